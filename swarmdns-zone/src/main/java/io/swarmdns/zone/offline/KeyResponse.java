@@ -39,7 +39,7 @@ public record KeyResponse(KeyRequest request, List<Signed> signatures) {
   public static KeyResponse sign(KeyRequest request, List<ZoneKey> ksks) {
     var answered = request.with(roles(request, ksks));
     var signatures =
-        KeySet.of(answered).stream()
+        OfflineKeySet.of(answered).stream()
             .map(set -> {
               var signer =
                   ksks.stream()
@@ -54,7 +54,7 @@ public record KeyResponse(KeyRequest request, List<Signed> signatures) {
   }
 
   private static List<ListedKey> roles(KeyRequest request, List<ZoneKey> ksks) {
-    var known = request.keys().stream().filter(KeyResponse::isOutside).toList();
+    var known = request.keys().stream().filter(KeyResponse::isOffline).toList();
     for (var key : known) {
       if (ksks.stream().noneMatch(ksk -> Arrays.equals(ksk.data(), key.data()))) {
         throw new IllegalArgumentException(
@@ -78,7 +78,7 @@ public record KeyResponse(KeyRequest request, List<Signed> signatures) {
         .toList();
   }
 
-  private static boolean isOutside(ListedKey key) {
+  private static boolean isOffline(ListedKey key) {
     return key.role() == Role.KSK || key.role() == Role.FORMER_KSK;
   }
 
@@ -107,7 +107,7 @@ public record KeyResponse(KeyRequest request, List<Signed> signatures) {
   }
 
   public String write() {
-    var sheet = RequestText.sheet(KIND, request);
+    var sheet = RequestText.document(KIND, request);
     for (var each : signatures) {
       sheet.add(SIGNATURE, RdataText.of(RrType.RRSIG, each.data()));
     }
@@ -121,9 +121,9 @@ public record KeyResponse(KeyRequest request, List<Signed> signatures) {
   ///
   /// @throws IllegalArgumentException with what is wrong, to follow "the response"
   public static KeyResponse read(String text) {
-    var sheet = Sheet.parse(KIND, text);
+    var sheet = ChecksummedText.parse(KIND, text);
     var request = RequestText.request(sheet);
-    var sets = KeySet.of(request);
+    var sets = OfflineKeySet.of(request);
     var given = sheet.values(SIGNATURE);
     if (sets.size() != given.size() || request.of(Role.KSK).isEmpty()) {
       throw new IllegalArgumentException("has not all signatures that were requested");

@@ -22,7 +22,7 @@ public final class RequestText {
   private RequestText() {}
 
   public static String write(KeyRequest request) {
-    return sheet(KIND, request)
+    return document(KIND, request)
         .text(
             List.of(
                 "Signatures that the KSK of " + request.zone() + " is to make. Where that key is:",
@@ -31,31 +31,31 @@ public final class RequestText {
 
   /// @throws IllegalArgumentException with what is wrong, to follow the file's name
   public static KeyRequest read(String text) {
-    return request(Sheet.parse(KIND, text));
+    return request(ChecksummedText.parse(KIND, text));
   }
 
   /// By which people see that a request has come as it was written.
   public static String sum(KeyRequest request) {
-    return sheet(KIND, request).sum();
+    return document(KIND, request).checksum();
   }
 
-  static Sheet sheet(String kind, KeyRequest request) {
-    var sheet =
-        new Sheet()
+  static ChecksummedText document(String kind, KeyRequest request) {
+    var document =
+        new ChecksummedText()
             .add(kind, VERSION)
             .add("zone", request.zone())
             .add("written", time(request.writtenSeconds()))
             .add("until", time(request.untilSeconds()))
             .add("ttl", request.ttlSeconds());
     for (var key : request.keys()) {
-      sheet.add("key", name(key.role()) + " " + RdataText.of(RrType.DNSKEY, key.data()));
+      document.add("key", name(key.role()) + " " + RdataText.of(RrType.DNSKEY, key.data()));
     }
     for (var period : request.periods()) {
       var numbers = String.join(" ", period.keys().stream().map(key -> "" + (key + 1)).toList());
-      sheet.add(
+      document.add(
           "sign", time(period.fromSeconds()) + " " + time(period.endSeconds()) + " " + numbers);
     }
-    return sheet;
+    return document;
   }
 
   private static String name(Role role) {
@@ -67,19 +67,19 @@ public final class RequestText {
   }
 
   /// @throws IllegalArgumentException with what is wrong
-  static KeyRequest request(Sheet sheet) {
-    if (!sheet.lines().getFirst().value().equals(VERSION)) {
+  static KeyRequest request(ChecksummedText document) {
+    if (!document.lines().getFirst().value().equals(VERSION)) {
       throw new IllegalArgumentException(
           "is of a later version of SwarmDNS: take swarmctl of that");
     }
     try {
       return new KeyRequest(
-          DomainName.parse(sheet.value("zone")),
-          seconds(sheet.value("written")),
-          seconds(sheet.value("until")),
-          Integer.parseInt(sheet.value("ttl")),
-          sheet.values("key").stream().map(RequestText::key).toList(),
-          sheet.values("sign").stream().map(RequestText::period).toList());
+          DomainName.parse(document.value("zone")),
+          seconds(document.value("written")),
+          seconds(document.value("until")),
+          Integer.parseInt(document.value("ttl")),
+          document.values("key").stream().map(RequestText::key).toList(),
+          document.values("sign").stream().map(RequestText::period).toList());
     } catch (DateTimeException | IndexOutOfBoundsException | NumberFormatException e) {
       throw new IllegalArgumentException("has a line that is not understood: " + e.getMessage(), e);
     }

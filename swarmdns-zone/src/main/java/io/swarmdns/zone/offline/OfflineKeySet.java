@@ -16,15 +16,15 @@ import java.util.stream.Stream;
 /// may change at any time, so there is a set for each state that this can bring.
 ///
 /// @param signer the data of its DNSKEY record
-record KeySet(Period period, int type, RRsetData records, byte[] signer) {
+record OfflineKeySet(Period period, int type, RRsetData records, byte[] signer) {
   /// Clocks of resolvers may be late.
-  static final int CLOCK_SECONDS = 3_600;
+  static final int CLOCK_SKEW_SECONDS = 3_600;
 
   /// All that a request comes to, always in the same order.
-  static List<KeySet> of(KeyRequest request) {
-    var sets = new ArrayList<KeySet>();
+  static List<OfflineKeySet> of(KeyRequest request) {
+    var sets = new ArrayList<OfflineKeySet>();
     for (var period : request.periods()) {
-      sets.addAll(shown(request, period));
+      sets.addAll(published(request, period));
     }
     request.periods().stream()
         .map(each -> new Period(each.fromSeconds(), each.endSeconds(), List.of()))
@@ -33,7 +33,7 @@ record KeySet(Period period, int type, RRsetData records, byte[] signer) {
     return sets;
   }
 
-  private static List<KeySet> shown(KeyRequest request, Period period) {
+  private static List<OfflineKeySet> published(KeyRequest request, Period period) {
     var others =
         joined(
             period.keys().stream().map(number -> request.keys().get(number).data()).toList(),
@@ -49,10 +49,10 @@ record KeySet(Period period, int type, RRsetData records, byte[] signer) {
 
   /// CDS and CDNSKEY records are signed by a key that the parent leads to (RFC 7344 §4.1), so never
   /// by the ZSK. They name one generation of keys.
-  private static List<KeySet> forParent(KeyRequest request, Period period) {
+  private static List<OfflineKeySet> forParent(KeyRequest request, Period period) {
     var signers = joined(request.of(Role.FORMER_KSK), request.of(Role.KSK));
     var foreign = request.entryPoints(Role.FOREIGN);
-    var sets = new ArrayList<KeySet>();
+    var sets = new ArrayList<OfflineKeySet>();
     for (var role : List.of(Role.SWARM, Role.FORMER_KSK, Role.KSK)) {
       if (!request.entryPoints(role).isEmpty()) {
         var keys = joined(request.entryPoints(role), foreign);
@@ -65,10 +65,10 @@ record KeySet(Period period, int type, RRsetData records, byte[] signer) {
     return sets;
   }
 
-  private static List<KeySet> of(
+  private static List<OfflineKeySet> of(
       KeyRequest request, Period period, int type, List<byte[]> records, List<byte[]> signers) {
     var rrset = RRsetData.of(type, request.ttlSeconds(), records);
-    return signers.stream().map(signer -> new KeySet(period, type, rrset, signer)).toList();
+    return signers.stream().map(signer -> new OfflineKeySet(period, type, rrset, signer)).toList();
   }
 
   private static List<byte[]> joined(List<byte[]> first, List<byte[]> second) {
@@ -84,7 +84,7 @@ record KeySet(Period period, int type, RRsetData records, byte[] signer) {
         type,
         records,
         new ZoneKey(signer, key),
-        (int) (period.fromSeconds() - CLOCK_SECONDS),
+        (int) (period.fromSeconds() - CLOCK_SKEW_SECONDS),
         (int) period.endSeconds());
   }
 }

@@ -11,7 +11,7 @@ import java.util.Locale;
 
 /// Lines of a name, a colon and a value, with a sum below that shows whether they are whole.
 /// Comments, empty lines, and spaces at both ends do not count: mail may change these.
-final class Sheet {
+final class ChecksummedText {
   private static final String SUM = "sum";
   private static final int SUM_BYTES = 16;
 
@@ -29,8 +29,8 @@ final class Sheet {
   ///
   /// @param kind what it is to be: the name of its first line
   /// @throws IllegalArgumentException when it is another, or changed
-  static Sheet parse(String kind, String text) {
-    var sheet = new Sheet();
+  static ChecksummedText parse(String kind, String text) {
+    var sheet = new ChecksummedText();
     var sum = "";
     for (String line : text.lines().map(String::strip).toList()) {
       int colon = line.indexOf(':');
@@ -54,7 +54,7 @@ final class Sheet {
     if (sheet.lines.isEmpty()) {
       throw new IllegalArgumentException("is no " + kind.replace('-', ' ') + ": it is empty");
     }
-    if (!sheet.sum().equals(sum)) {
+    if (!sheet.checksum().equals(sum)) {
       throw new IllegalArgumentException(
           sum.isEmpty()
               ? "is not whole: its end is missing"
@@ -67,7 +67,7 @@ final class Sheet {
     return line.length() > 40 ? line.substring(0, 40) + "…" : line;
   }
 
-  Sheet add(String name, Object value) {
+  ChecksummedText add(String name, Object value) {
     lines.add(new Line(name, value.toString()));
     return this;
   }
@@ -90,7 +90,7 @@ final class Sheet {
   }
 
   /// Of all lines, short enough for people to compare.
-  String sum() {
+  String checksum() {
     try {
       var hash = MessageDigest.getInstance("SHA-256");
       lines.forEach(line -> hash.update((line + "\n").getBytes(StandardCharsets.UTF_8)));
@@ -108,6 +108,6 @@ final class Sheet {
     var text = new StringBuilder();
     comment.forEach(line -> text.append("; ").append(line).append('\n'));
     lines.forEach(line -> text.append(line).append('\n'));
-    return text.append(SUM).append(": ").append(sum()).append('\n').toString();
+    return text.append(SUM).append(": ").append(checksum()).append('\n').toString();
   }
 }
