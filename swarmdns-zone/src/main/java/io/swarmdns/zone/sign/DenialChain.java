@@ -4,7 +4,7 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.ZoneVersion;
 
 /// A zone's chain of NSEC or of NSEC3 records, as one of its versions has it.
-interface DenialChain extends ChainPatch.Chain {
+interface DenialChain extends DenialChainPatch.Chain {
   /// The chain that a zone is to have.
   ///
   /// @param version which may have another, or none

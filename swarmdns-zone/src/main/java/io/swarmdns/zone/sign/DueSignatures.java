@@ -16,7 +16,7 @@ import java.util.Set;
 public final class DueSignatures {
   private static final int RECORD_HEADER_BYTES = 12;
   private static final int ALGORITHM_AT = RECORD_HEADER_BYTES + 2;
-  private static final int END_AT = RECORD_HEADER_BYTES + 8;
+  private static final int EXPIRATION_AT = RECORD_HEADER_BYTES + 8;
   private static final int TAG_AT = RECORD_HEADER_BYTES + 16;
 
   private static final int ROUTINE_SECONDS_MIN = 5 * 86_400;
@@ -75,7 +75,7 @@ public final class DueSignatures {
     int good = 0;
     long record = RRset.signatures(rrset);
     for (int left = RRset.signatureCount(rrset); left > 0; left--) {
-      if (isGood(record, signers)) {
+      if (isFresh(record, signers)) {
         good++;
       }
       record += RECORD_HEADER_BYTES + Memory.getShort(record + 10);
@@ -87,13 +87,13 @@ public final class DueSignatures {
     return good != signers.size() || good != RRset.signatureCount(rrset);
   }
 
-  private boolean isGood(long record, List<ZoneKey> signers) {
+  private boolean isFresh(long record, List<ZoneKey> signers) {
     int tag = Memory.getShort(record + TAG_AT);
-    int end = Memory.getInt(record + END_AT);
+    int end = Memory.getInt(record + EXPIRATION_AT);
     firstEndSeconds = Math.min(firstEndSeconds, Integer.toUnsignedLong(end));
     for (var key : signers) {
       if (key.tag() == tag && key.algorithm() == Memory.getByte(record + ALGORITHM_AT)) {
-        var made = key.made(Memory.getShort(record + RECORD_HEADER_BYTES));
+        var made = key.offlineSignature(Memory.getShort(record + RECORD_HEADER_BYTES));
         if (made.isPresent()) {
           return Signature.end(made.get()) == end; // somebody elsewhere makes the next
         }

@@ -83,7 +83,7 @@ public record EditSigner(SigningPlan plan, NameHash hasher) implements ZoneSigne
   private final class Edit {
     private final ZoneVersion next;
     private final DenialChain chain;
-    private final ChainPatch patch;
+    private final DenialChainPatch patch;
     private final Function<DomainName, NameContent> before;
     private final OwnerLookup lookup = new OwnerLookup(hasher);
     private final NodeRRsets rrsets;
@@ -101,7 +101,7 @@ public record EditSigner(SigningPlan plan, NameHash hasher) implements ZoneSigne
       signatures = new NameSignatures(next.origin(), plan);
       rrsets = new NodeRRsets(next.origin());
       chain = DenialChain.of(denial, base.orElse(next));
-      patch = new ChainPatch(base.isPresent() ? chain : ChainPatch.Chain.NONE);
+      patch = new DenialChainPatch(base.isPresent() ? chain : DenialChainPatch.Chain.NONE);
       before =
           name ->
               NameContent.read(
@@ -147,7 +147,7 @@ public record EditSigner(SigningPlan plan, NameHash hasher) implements ZoneSigne
                     List.of(chain.data(nextKey, bitmap == null ? bitmapAt(owner) : bitmap))));
           });
       var gone = new HashSet<DomainName>();
-      patch.gone().forEach(key -> gone.add(chain.owner(key)));
+      patch.removed().forEach(key -> gone.add(chain.owner(key)));
       gone.forEach(this::content);
       links.keySet().forEach(this::content);
       List.copyOf(contents.values())

@@ -33,17 +33,17 @@ record NameSignatures(DomainName origin, SigningPlan plan) {
 
   private byte[] signature(
       DomainName owner, int type, RRsetData rrset, ZoneKey key, List<byte[]> old) {
-    var made = key.made(type);
+    var made = key.offlineSignature(type);
     for (byte[] each : old) {
       if (RRsetData.covered(each) == type
-          && (made.isPresent() ? Arrays.equals(each, made.get()) : isGood(each, key))) {
+          && (made.isPresent() ? Arrays.equals(each, made.get()) : isFresh(each, key))) {
         return each;
       }
     }
     return made.orElseGet(() -> Signature.make(origin, owner, type, rrset, key, plan.times()));
   }
 
-  private boolean isGood(byte[] signature, ZoneKey key) {
+  private boolean isFresh(byte[] signature, ZoneKey key) {
     return Signature.isBy(signature, key) && plan.times().isGood(Signature.end(signature));
   }
 }

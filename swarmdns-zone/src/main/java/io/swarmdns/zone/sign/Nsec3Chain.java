@@ -79,7 +79,7 @@ final class Nsec3Chain implements DenialChain {
   }
 
   @Override
-  public ChainPatch.@Nullable Link before(byte[] key) {
+  public DenialChainPatch.@Nullable Link before(byte[] key) {
     byte[] below = key.clone();
     for (int i = below.length - 1; i >= 0 && below[i]-- == 0; i--) {
       // borrows from the next
@@ -88,17 +88,17 @@ final class Nsec3Chain implements DenialChain {
   }
 
   @Override
-  public ChainPatch.Link at(byte[] key) {
+  public DenialChainPatch.Link at(byte[] key) {
     return Objects.requireNonNull(link(version.chains().nsec3Matching(key)));
   }
 
-  private ChainPatch.@Nullable Link link(long node) {
+  private DenialChainPatch.@Nullable Link link(long node) {
     if (node == 0) {
       return null;
     }
     rrsets.read(node);
     byte[] data = Objects.requireNonNull(rrsets.ofType(RrType.NSEC3)).records().getFirst();
-    return new ChainPatch.Link(
+    return new DenialChainPatch.Link(
         DenialChains.nsec3Hash(node), Arrays.copyOfRange(data, HASH_AT, HASH_AT + HASH_BYTES));
   }
 

@@ -49,24 +49,24 @@ final class NsecChain implements DenialChain {
   }
 
   @Override
-  public ChainPatch.@Nullable Link before(byte[] key) {
+  public DenialChainPatch.@Nullable Link before(byte[] key) {
     // No key lies between this one and the same without its end; there is nothing below the apex.
     return link(version.chains().nsecAtOrBefore(key, Math.max(0, key.length - 1), scratch));
   }
 
   @Override
-  public ChainPatch.Link at(byte[] key) {
+  public DenialChainPatch.Link at(byte[] key) {
     return Objects.requireNonNull(link(version.chains().nsecAtOrBefore(key, key.length, scratch)));
   }
 
-  private ChainPatch.@Nullable Link link(long node) {
+  private DenialChainPatch.@Nullable Link link(long node) {
     if (node == 0) {
       return null;
     }
     rrsets.read(node);
     byte[] data = Objects.requireNonNull(rrsets.ofType(RrType.NSEC)).records().getFirst();
     var next = DomainName.ofWire(data, 0, DomainName.end(data, 0, data.length));
-    return new ChainPatch.Link(SortKey.of(OwnerNode.nameBytes(node)), key(next));
+    return new DenialChainPatch.Link(SortKey.of(OwnerNode.nameBytes(node)), key(next));
   }
 
   @Override

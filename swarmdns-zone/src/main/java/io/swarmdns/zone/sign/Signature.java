@@ -10,8 +10,8 @@ import java.nio.ByteBuffer;
 public final class Signature {
   private static final int CLASS_IN = 1;
   private static final int ALGORITHM_AT = 2;
-  private static final int END_AT = 8;
-  private static final int BEGIN_AT = 12;
+  private static final int EXPIRATION_AT = 8;
+  private static final int INCEPTION_AT = 12;
   private static final int TAG_AT = 16;
   private static final int HEADER_BYTES = 18;
 
@@ -27,7 +27,7 @@ public final class Signature {
       RRsetData rrset,
       ZoneKey key,
       SignatureTimes times) {
-    return make(zone, owner, type, rrset, key, times.begin(), times.end(zone, owner));
+    return make(zone, owner, type, rrset, key, times.inception(), times.end(zone, owner));
   }
 
   /// Signs an RRset at a zone's apex for another time than this one.
@@ -89,7 +89,7 @@ public final class Signature {
 
   /// When it ends, as it says itself.
   public static int end(byte[] data) {
-    return ByteBuffer.wrap(data).getInt(END_AT);
+    return ByteBuffer.wrap(data).getInt(EXPIRATION_AT);
   }
 
   /// The tag of the key that made it.
@@ -99,6 +99,6 @@ public final class Signature {
 
   /// From when on it counts, as it says itself.
   public static int begin(byte[] data) {
-    return ByteBuffer.wrap(data).getInt(BEGIN_AT);
+    return ByteBuffer.wrap(data).getInt(INCEPTION_AT);
   }
 }

@@ -10,7 +10,7 @@ import io.swarmdns.zone.store.ZoneVersion;
 /// @param firstEndSeconds when the first of its signatures ends, in seconds since 1970
 /// @param ttlSeconds the longest TTL in it
 public record SignatureEnds(long firstEndSeconds, int ttlSeconds) {
-  private static final int END_AT = 12 + 8;
+  private static final int EXPIRATION_AT = 12 + 8;
 
   /// Reads a whole zone, which has signatures and is held meanwhile.
   public static SignatureEnds of(ZoneVersion zone) {
@@ -23,7 +23,7 @@ public record SignatureEnds(long firstEndSeconds, int ttlSeconds) {
         ttl = Math.max(ttl, RRset.ttl(rrset));
         long record = RRset.signatures(rrset);
         for (int i = RRset.signatureCount(rrset); i > 0; i--) {
-          first = Math.min(first, Memory.getInt(record + END_AT) & 0xffffffffL);
+          first = Math.min(first, Memory.getInt(record + EXPIRATION_AT) & 0xffffffffL);
           record += 12 + Memory.getShort(record + 10);
         }
         rrset += RRset.size(rrset);

@@ -12,7 +12,7 @@ import java.time.Instant;
 /// @param spread so much earlier some of them end, so that not all are due at once
 public record SignatureTimes(int now, int renewal, int end, int spread) {
   /// Clocks of resolvers may be late.
-  private static final int BEGIN_SECONDS_AGO = 3_600;
+  private static final int INCEPTION_OFFSET_SECONDS = 3_600;
 
   /// What a signature holds for beside what it has to: the time in which it is renewed.
   private static final Duration RENEWAL = Duration.ofDays(7);
@@ -34,8 +34,8 @@ public record SignatureTimes(int now, int renewal, int end, int spread) {
         (int) RENEWAL.toSeconds() / 2);
   }
 
-  int begin() {
-    return now - BEGIN_SECONDS_AGO;
+  int inception() {
+    return now - INCEPTION_OFFSET_SECONDS;
   }
 
   /// A name's signatures end together, and a zone's at few moments: each renewal is an edit, with a

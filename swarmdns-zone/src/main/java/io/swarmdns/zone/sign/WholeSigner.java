@@ -23,10 +23,10 @@ import java.util.function.Consumer;
 /// signed it before is left out.
 public final class WholeSigner {
   /// Names that are signed as one piece of work.
-  private static final int NAMES = 512;
+  private static final int NAMES_PER_BATCH = 512;
 
   /// Pieces under way: each has the records of its names on the heap.
-  private static final int PIECES = 4 * Runtime.getRuntime().availableProcessors();
+  private static final int BATCHES_MAX = 4 * Runtime.getRuntime().availableProcessors();
 
   private final ZoneVersion zone;
   private final int serial;
@@ -35,8 +35,8 @@ public final class WholeSigner {
   private final NameSignatures signatures;
   private final ZoneBuilder builder;
   private final Executor workers;
-  private final ArrayDeque<CompletableFuture<List<SignedName>>> underWay = new ArrayDeque<>();
-  private List<Unsigned> piece = new ArrayList<>(NAMES);
+  private final ArrayDeque<CompletableFuture<List<SignedName>>> inFlight = new ArrayDeque<>();
+  private List<Unsigned> batch = new ArrayList<>(NAMES_PER_BATCH);
 
   /// Of NSEC3: the hashes of all names that have a link, in order.
   private byte[][] hashes = new byte[0][];
@@ -79,14 +79,14 @@ public final class WholeSigner {
     } else {
       signWithNsec3();
     }
-    send();
-    while (!underWay.isEmpty()) {
-      take();
+    submitBatch();
+    while (!inFlight.isEmpty()) {
+      collectBatch();
     }
   }
 
   /// Goes through the names of the zone, without what is there because it is signed.
-  private void each(Consumer<NameContent> visitor) {
+  private void forEachName(Consumer<NameContent> visitor) {
     var rrsets = new NodeRRsets(zone.origin());
     var nodes = zone.nodes();
     for (long node = nodes.next(); node != 0; node = nodes.next()) {
@@ -111,7 +111,7 @@ public final class WholeSigner {
   /// Each link names the next name, which comes later.
   private void signWithNsec() {
     var waiting = new ArrayList<NameContent>(); // the last with a link, and those without behind it
-    each(name -> {
+    forEachName(name -> {
       if (chain.covers(name) && !waiting.isEmpty()) {
         addWaiting(waiting, name.owner());
       }
@@ -134,14 +134,14 @@ public final class WholeSigner {
 
   private void signWithNsec3() {
     var all = new ArrayList<byte[]>();
-    each(name -> {
+    forEachName(name -> {
       if (chain.covers(name)) {
         all.add(chain.key(name.owner()));
       }
     });
     hashes = all.toArray(new byte[0][]);
     Arrays.parallelSort(hashes, Arrays::compareUnsigned);
-    each(name -> {
+    forEachName(name -> {
       add(name, Map.of());
       if (chain.covers(name)) {
         byte[] hash = chain.key(name.owner());
@@ -153,30 +153,30 @@ public final class WholeSigner {
   }
 
   private void add(NameContent name, Map<Integer, RRsetData> link) {
-    piece.add(new Unsigned(name, link));
-    if (piece.size() == NAMES) {
-      send();
+    batch.add(new Unsigned(name, link));
+    if (batch.size() == NAMES_PER_BATCH) {
+      submitBatch();
     }
   }
 
-  private void send() {
-    var names = piece;
-    piece = new ArrayList<>(NAMES);
-    underWay.addLast(
+  private void submitBatch() {
+    var names = batch;
+    batch = new ArrayList<>(NAMES_PER_BATCH);
+    inFlight.addLast(
         CompletableFuture.supplyAsync(
             () ->
                 names.stream()
                     .map(each -> new SignedName(each, signatures.of(each.name(), each.link())))
                     .toList(),
             workers));
-    if (underWay.size() == PIECES) {
-      take();
+    if (inFlight.size() == BATCHES_MAX) {
+      collectBatch();
     }
   }
 
   /// Puts the oldest piece into the image.
-  private void take() {
-    for (var signed : underWay.removeFirst().join()) {
+  private void collectBatch() {
+    for (var signed : inFlight.removeFirst().join()) {
       var name = signed.name().name();
       byte[] owner = name.owner().wire();
       name.data().forEach((type, rrset) -> record(owner, type, rrset));

@@ -9,10 +9,10 @@ public final class ZoneKey {
   private final int tag;
   private final PrivateHalf signing;
 
-  private final boolean isElsewhere;
+  private final boolean isOffline;
 
   /// Signatures that were made elsewhere, by the type that they cover.
-  private final Map<Integer, byte[]> made;
+  private final Map<Integer, byte[]> offlineSignature;
 
   /// Makes signatures, in the form that records have them. Thread-safe.
   @FunctionalInterface
@@ -27,11 +27,11 @@ public final class ZoneKey {
   }
 
   private ZoneKey(
-      byte[] data, PrivateHalf signing, boolean isElsewhere, Map<Integer, byte[]> made) {
+      byte[] data, PrivateHalf signing, boolean isOffline, Map<Integer, byte[]> offlineSignature) {
     this.data = data.clone();
     this.signing = signing;
-    this.isElsewhere = isElsewhere;
-    this.made = Map.copyOf(made);
+    this.isOffline = isOffline;
+    this.offlineSignature = Map.copyOf(offlineSignature);
     tag = KeyData.tag(data);
   }
 
@@ -48,12 +48,12 @@ public final class ZoneKey {
   }
 
   boolean signs(int type) {
-    return !isElsewhere || made.containsKey(type);
+    return !isOffline || offlineSignature.containsKey(type);
   }
 
   /// The signature that there is to be; empty when it is made here.
-  Optional<byte[]> made(int type) {
-    return Optional.ofNullable(made.get(type));
+  Optional<byte[]> offlineSignature(int type) {
+    return Optional.ofNullable(offlineSignature.get(type));
   }
 
   /// Of its DNSKEY record.

@@ -158,7 +158,7 @@ class EditSignerTest {
   }
 
   /// The same data, signed at once.
-  private ZoneStore signedAnew(ZoneStore edited, ZoneSigner signer) {
+  private ZoneStore signedFromScratch(ZoneStore edited, ZoneSigner signer) {
     var store = store(signer);
     try (var zone = edited.lease(ORIGIN).orElseThrow();
         var builder = new ZoneBuilder(ORIGIN, hasher)) {
@@ -206,7 +206,7 @@ class EditSignerTest {
         store.fold(ORIGIN);
       }
       assertEquals(
-          String.join("\n", lines(signedAnew(store, signer))),
+          String.join("\n", lines(signedFromScratch(store, signer))),
           String.join("\n", lines(store)),
           "round " + round + " " + edits);
     }
@@ -248,7 +248,7 @@ class EditSignerTest {
   }
 
   @Test
-  void anEditTakesTheDigestOfALargeZoneUntilItIsMadeAgain() {
+  void anEditRemovesTheZonemdOfALargeZoneUntilRecomputed() {
     var store = digested(Digest.LATER);
     var owner = DomainName.parse("a." + ORIGIN);
     commit(
@@ -301,7 +301,7 @@ class EditSignerTest {
   /// RFC 9077 §3. The rest of the chain follows later, because it may be long.
   @ParameterizedTest
   @EnumSource(Denial.class)
-  void theChainHasTheTtlThatTheSoaWantsByNow(Denial denial) {
+  void theChainTtlFollowsTheCurrentSoa(Denial denial) {
     var signer = signer(denial);
     var store = store(signer);
     try (var builder = new ZoneBuilder(ORIGIN, hasher)) {
@@ -324,7 +324,7 @@ class EditSignerTest {
 
   /// Only at the apex does a CDS record tell of the zone's keys, and is signed as these are.
   @Test
-  void whatLooksLikeAKeyBelowTheApexIsData() {
+  void keyRecordsBelowTheApexAreOrdinaryData() {
     var store = store(signer(Denial.NSEC));
     var name = DomainName.parse("a." + ORIGIN);
     try (var builder = new ZoneBuilder(ORIGIN, hasher)) {
@@ -347,7 +347,7 @@ class EditSignerTest {
   /// Nothing is due: the serial stays.
   @ParameterizedTest
   @EnumSource(Denial.class)
-  void whatIsSignedWellStays(Denial denial) {
+  void freshSignaturesAreKept(Denial denial) {
     var store = store(signer(denial));
     try (var builder = new ZoneBuilder(ORIGIN, hasher)) {
       add(builder, ORIGIN, RrType.SOA, soa(1));

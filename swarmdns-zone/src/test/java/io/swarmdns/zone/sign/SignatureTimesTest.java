@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class SignatureTimesTest {
   @Test
-  void signaturesOfAZoneEndAtFewMomentsAndNoneIsDueSoon() {
+  void signaturesExpireAtFewInstantsAndNoneIsDueSoon() {
     var zone = DomainName.parse("example.");
     var ends = new HashSet<Integer>();
     for (int i = 0; i < 10_000; i++) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// Names are brought in ascending order of their keys, each once. So the link before one that is
 /// gone has been decided when it is asked for, and a hundred thousand names that go at once take no
 /// longer than as many single ones.
-final class ChainPatch {
+final class DenialChainPatch {
   /// The chain before the edit.
   interface Chain {
     /// The last link below the key, the very last where there is none; null without any links.
@@ -47,9 +47,9 @@ final class ChainPatch {
   private final NavigableMap<byte[], byte[]> links = new TreeMap<>(Arrays::compareUnsigned);
 
   /// What is no link any more: the key of the last link before it that stays.
-  private final NavigableMap<byte[], byte[]> gone = new TreeMap<>(Arrays::compareUnsigned);
+  private final NavigableMap<byte[], byte[]> removed = new TreeMap<>(Arrays::compareUnsigned);
 
-  ChainPatch(Chain chain) {
+  DenialChainPatch(Chain chain) {
     this.chain = chain;
   }
 
@@ -72,7 +72,7 @@ final class ChainPatch {
     byte[] next = next(key);
     byte[] before = Objects.requireNonNull(before(key));
     links.remove(key);
-    gone.put(key, before);
+    removed.put(key, before);
     if (!Arrays.equals(before, key)) {
       links.put(before, next);
     }
@@ -86,7 +86,7 @@ final class ChainPatch {
   /// The key of the last link before this one, in the circle as it is by now; null for none.
   private byte @Nullable [] before(byte[] key) {
     var old = chain.before(key);
-    byte[] untouched = old == null ? null : gone.getOrDefault(old.key(), old.key());
+    byte[] untouched = old == null ? null : removed.getOrDefault(old.key(), old.key());
     var lower = links.lowerEntry(key);
     var touched = lower == null ? links.lastEntry() : lower;
     if (untouched == null || touched == null) {
@@ -106,7 +106,7 @@ final class ChainPatch {
   }
 
   /// Keys of what is no link any more.
-  Set<byte[]> gone() {
-    return Collections.unmodifiableSet(gone.keySet());
+  Set<byte[]> removed() {
+    return Collections.unmodifiableSet(removed.keySet());
   }
 }
