@@ -8,7 +8,7 @@ import java.util.Arrays;
 /// child. Reusable; belongs to one thread.
 final class Ancestors {
   private static final int DEPTH_MAX = DomainName.LENGTH_MAX / 2 + 1;
-  private static final int HIDING = OwnerNode.CUT | OwnerNode.DNAME | OwnerNode.OCCLUDED;
+  private static final int OCCLUDING = OwnerNode.CUT | OwnerNode.DNAME | OwnerNode.OCCLUDED;
 
   /// The name placed last; the names of all its ancestors are ends of it.
   private final byte[] last = new byte[DomainName.LENGTH_MAX];
@@ -51,7 +51,7 @@ final class Ancestors {
 
   /// Flags that the node gets from its closest ancestor: the name that was asked for last.
   int inheritedFlags() {
-    return depth >= 0 && (flags[depth] & HIDING) != 0 ? OwnerNode.OCCLUDED : 0;
+    return depth >= 0 && (flags[depth] & OCCLUDING) != 0 ? OwnerNode.OCCLUDED : 0;
   }
 
   /// The closest ancestor, 0 for none.

@@ -13,7 +13,7 @@ import java.util.Arrays;
 /// belongs to one thread.
 final class CanonicalOrder {
   /// Up to here, inserting one by one is faster.
-  private static final int FEW = 24;
+  private static final int INSERTION_SORT_MAX = 24;
 
   private static final int DIGITS = 8;
   private static final int VALUES = 256;
@@ -29,7 +29,7 @@ final class CanonicalOrder {
 
   void sort(OwnerList owners) {
     elements = owners.elements();
-    if (owners.size() <= FEW) {
+    if (owners.size() <= INSERTION_SORT_MAX) {
       insert(0, owners.size());
       return;
     }
@@ -61,7 +61,7 @@ final class CanonicalOrder {
 
   /// Sorts entries whose keys are the same up to `offset`.
   private void sortEqual(long from, long to, long scratch, int offset) {
-    if (to - from <= FEW) {
+    if (to - from <= INSERTION_SORT_MAX) {
       insert(from, to);
       return;
     }
@@ -166,7 +166,7 @@ final class CanonicalOrder {
       long entry = OwnerList.entry(elements, i);
       int length = key(i, left);
       long place = i;
-      while (place > from && isBehind(place - 1, length)) {
+      while (place > from && isAfter(place - 1, length)) {
         Memory.copy(element(place - 1), element(place), OwnerList.ELEMENT_BYTES);
         place--;
       }
@@ -176,7 +176,7 @@ final class CanonicalOrder {
   }
 
   /// Whether the entry comes behind the key in `left`.
-  private boolean isBehind(long index, int leftLength) {
+  private boolean isAfter(long index, int leftLength) {
     int rightLength = key(index, right);
     return Arrays.compareUnsigned(right, 0, rightLength, left, 0, leftLength) > 0;
   }

@@ -44,7 +44,7 @@ record ChainEdits(@Nullable OverlayTree links, @Nullable OverlayTree replaced) {
   /// @param scratch [SortKey#LENGTH_MAX] bytes to work in
   long floor(BaseLinks base, int position, byte[] key, int keyLength, byte[] scratch) {
     var edited = OverlayTree.floor(links, key, keyLength);
-    if (edited != null && (position < 0 || !isBehind(base.node(position), edited, scratch))) {
+    if (edited != null && (position < 0 || !isAfter(base.node(position), edited, scratch))) {
       return edited.node();
     }
     int untouched = lastUntouched(base, position, scratch);
@@ -52,10 +52,10 @@ record ChainEdits(@Nullable OverlayTree links, @Nullable OverlayTree replaced) {
       return edited == null ? 0 : edited.node();
     }
     long node = base.node(untouched);
-    return edited == null || isBehind(node, edited, scratch) ? node : edited.node();
+    return edited == null || isAfter(node, edited, scratch) ? node : edited.node();
   }
 
-  private static boolean isBehind(long node, Entry entry, byte[] scratch) {
+  private static boolean isAfter(long node, Entry entry, byte[] scratch) {
     byte[] key = entry.sortKey();
     return NsecIndex.compare(node, key, key.length, scratch) > 0;
   }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// Both chains are circles: before the first name comes the last. Immutable; searches allocate
 /// nothing while no link of the chain is edited.
 public final class DenialChains {
-  private static final byte[] BEHIND_ALL = {(byte) 0xff};
+  private static final byte[] AFTER_ALL = {(byte) 0xff};
 
   private final NsecIndex nsec;
   private final Nsec3Index nsec3;
@@ -87,7 +87,7 @@ public final class DenialChains {
   /// @param scratch [SortKey#LENGTH_MAX] bytes to work in
   public long nsecAtOrBefore(byte[] key, int keyLength, byte[] scratch) {
     long node = nsecFloor(key, keyLength, scratch);
-    return node != 0 ? node : nsecFloor(BEHIND_ALL, BEHIND_ALL.length, scratch);
+    return node != 0 ? node : nsecFloor(AFTER_ALL, AFTER_ALL.length, scratch);
   }
 
   private long nsecFloor(byte[] key, int keyLength, byte[] scratch) {
@@ -119,6 +119,6 @@ public final class DenialChains {
     long node = edited.nsec3.floor(nsec3, nsec3.floor(hash), key, key.length, scratch);
     return node != 0
         ? node
-        : edited.nsec3.floor(nsec3, nsec3.count() - 1, BEHIND_ALL, BEHIND_ALL.length, scratch);
+        : edited.nsec3.floor(nsec3, nsec3.count() - 1, AFTER_ALL, AFTER_ALL.length, scratch);
   }
 }

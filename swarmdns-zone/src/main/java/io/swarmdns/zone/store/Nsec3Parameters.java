@@ -36,7 +36,7 @@ public final class Nsec3Parameters {
     }
     long record = RRset.records(rrset);
     for (int left = RRset.count(rrset); left > 0; left--) {
-      if (isMine(record + 12)) {
+      if (matches(record + 12)) {
         return true;
       }
       record += 12 + Memory.getShort(record + 10);
@@ -44,7 +44,7 @@ public final class Nsec3Parameters {
     return false;
   }
 
-  private boolean isMine(long rdata) {
+  private boolean matches(long rdata) {
     if (Memory.getByte(rdata) != SHA1
         || Memory.getShort(rdata + 2) != iterations
         || Memory.getByte(rdata + 4) != salt.length) {

@@ -57,7 +57,7 @@ final class OwnerList implements AutoCloseable {
   private long size;
 
   OwnerList() {
-    makeRoom(stage.length);
+    ensureCapacity(stage.length);
   }
 
   /// How many elements there are; at least as many as there are different names.
@@ -116,7 +116,7 @@ final class OwnerList implements AutoCloseable {
     if (bytes > stage.length || stage.length < STAGE_MAX_BYTES) {
       stage = new byte[Math.max(bytes, Math.min(STAGE_MAX_BYTES, stage.length * STAGE_GROWTH))];
     }
-    makeRoom(stage.length);
+    ensureCapacity(stage.length);
   }
 
   private void moveStaged() {
@@ -126,7 +126,7 @@ final class OwnerList implements AutoCloseable {
   }
 
   /// Sees to it that `bytes` bytes can be moved to [#next].
-  private void makeRoom(int bytes) {
+  private void ensureCapacity(int bytes) {
     if (chunkEnd - next < bytes) {
       long chunkBytes = bytes < STAGE_MAX_BYTES ? bytes : (long) bytes * STAGES_PER_CHUNK;
       var chunk = Region.allocate(chunkBytes);

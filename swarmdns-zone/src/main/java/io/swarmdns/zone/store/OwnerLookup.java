@@ -29,7 +29,7 @@ public final class OwnerLookup {
   }
 
   /// Whether names of the version are found by our hash of them: with another seed none would be.
-  boolean hasOurHashes(ZoneVersion version) {
+  boolean hasSameHashSeed(ZoneVersion version) {
     byte[] wire = version.origin().wire();
     return name.set(wire, wire.length)
         && version.find(name.hash(0), name.lower(), 0) == version.apex();

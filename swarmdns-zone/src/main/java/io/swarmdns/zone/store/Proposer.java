@@ -23,7 +23,7 @@ final class Proposer {
     @Nullable ZoneVersion of(DomainName origin);
   }
 
-  private static final String FOREIGN_HASHES = "the version was built with another hash of names";
+  private static final String WRONG_HASH_SEED = "the version was built with another hash of names";
 
   private final Workbench workbench;
   private final ZoneValidator validator;
@@ -63,7 +63,7 @@ final class Proposer {
     }
     Set<DomainName> seen = new HashSet<>();
     for (var change : changes) {
-      var refusal = seen.add(change.origin()) ? step(change, steps) : twice(change.origin());
+      var refusal = seen.add(change.origin()) ? step(change, steps) : duplicateZone(change.origin());
       if (refusal != null) {
         return refusal;
       }
@@ -76,7 +76,7 @@ final class Proposer {
   @Nullable Refusal adopt(List<ZoneResult> results, List<ZoneStep> steps) {
     Set<DomainName> seen = new HashSet<>();
     for (var result : results) {
-      var refusal = seen.add(result.origin()) ? adopt(result, steps) : twice(result.origin());
+      var refusal = seen.add(result.origin()) ? adopt(result, steps) : duplicateZone(result.origin());
       if (refusal != null) {
         return refusal;
       }
@@ -84,7 +84,7 @@ final class Proposer {
     return null;
   }
 
-  private static Refusal twice(DomainName origin) {
+  private static Refusal duplicateZone(DomainName origin) {
     return Refusal.of(Kind.MALFORMED, origin, "zone " + origin + " occurs twice in one commit");
   }
 
@@ -125,7 +125,7 @@ final class Proposer {
               : edit(
                   base,
                   EditChecks.operations(origin, operations),
-                  draft -> operations.forEach(each -> PassedOver.applyOthers(draft, each)),
+                  draft -> operations.forEach(each -> IgnoredUpdates.applyUnlessIgnored(draft, each)),
                   ZoneChange.Unsigning.REFUSED,
                   /* byUpdate= */ true,
                   steps);
@@ -191,8 +191,8 @@ final class Proposer {
 
   private @Nullable Refusal place(
       @Nullable ZoneVersion base, ZoneVersion version, List<ZoneStep> steps) {
-    if (!lookup.hasOurHashes(version)) {
-      return Refusal.of(Kind.MALFORMED, version.origin(), FOREIGN_HASHES);
+    if (!lookup.hasSameHashSeed(version)) {
+      return Refusal.of(Kind.MALFORMED, version.origin(), WRONG_HASH_SEED);
     }
     steps.add(ZoneStep.replace(base, version));
     version.retain(); // the caller's count is given back whatever comes of it
@@ -307,7 +307,7 @@ final class Proposer {
       var signer = change.names().isEmpty() ? signing.get().unhurried() : signing.get();
       sign(base, draft, change, signer);
       EditResolver.set(draft, signer.finish(base, draft.changes()));
-      if (draft.changes().stream().allMatch(Proposer::isOfSerial)
+      if (draft.changes().stream().allMatch(Proposer::isSerialOnly)
           && isSoaSigned(base, signing.get())) {
         return null;
       }
@@ -345,7 +345,7 @@ final class Proposer {
 
   /// Whether the change is no other than that of the SOA, of the digest that has its serial, or of
   /// their signatures.
-  private static boolean isOfSerial(RRsetChange change) {
+  private static boolean isSerialOnly(RRsetChange change) {
     return change.type() == RrType.SOA
         || change.type() == RrType.ZONEMD && change.before() != null && change.after() != null
         || change.type() == RrType.RRSIG
@@ -414,7 +414,7 @@ final class Proposer {
     }
     // From now on proofs are made of another chain, and an image has the index of one.
     try {
-      return Folding.imageOf(edited, workbench.hasher());
+      return ImageCompaction.imageOf(edited, workbench.hasher());
     } finally {
       edited.discard();
     }
@@ -491,7 +491,7 @@ final class Proposer {
   }
 
   /// The versions whose counts come with the changes.
-  static List<ZoneVersion> given(List<ZoneChange> changes) {
+  static List<ZoneVersion> ownedVersions(List<ZoneChange> changes) {
     List<ZoneVersion> given = new ArrayList<>();
     for (var change : changes) {
       switch (change) {
@@ -510,7 +510,7 @@ final class Proposer {
   }
 
   /// The versions whose counts come with the results.
-  static List<ZoneVersion> givenWith(List<ZoneResult> results) {
+  static List<ZoneVersion> ownedVersionsOf(List<ZoneResult> results) {
     List<ZoneVersion> given = new ArrayList<>();
     for (var result : results) {
       if (result instanceof ZoneResult.Replaced replaced) {

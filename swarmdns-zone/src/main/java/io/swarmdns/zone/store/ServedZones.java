@@ -162,7 +162,7 @@ public final class ServedZones {
   private synchronized void namesUnknown(boolean unknown) {
     if (unknown != namesUnknown) {
       namesUnknown = unknown;
-      turnTo(tables, List.of(DomainName.ROOT));
+      switchTo(tables, List.of(DomainName.ROOT));
     }
   }
 
@@ -180,7 +180,7 @@ public final class ServedZones {
               origin, new Zone(hasher(), origin, groups.computeIfAbsent(group, ZoneGroup::new)));
         }
       });
-      turnTo(tables, changed.keySet());
+      switchTo(tables, changed.keySet());
     }
   }
 
@@ -190,7 +190,7 @@ public final class ServedZones {
     joinFirst();
     synchronized (this) {
       this.incomplete = incomplete;
-      turnTo(tables, List.of(DomainName.ROOT));
+      switchTo(tables, List.of(DomainName.ROOT));
     }
   }
 
@@ -202,7 +202,7 @@ public final class ServedZones {
       var changed = new HashSet<>(expected);
       changed.addAll(origins);
       expected = Set.copyOf(origins);
-      turnTo(tables, changed);
+      switchTo(tables, changed);
     }
   }
 
@@ -219,14 +219,14 @@ public final class ServedZones {
   synchronized void show(ZoneGroup group, ZoneTable table, Collection<DomainName> changed) {
     var next = new LinkedHashMap<>(tables);
     next.put(group, table);
-    turnTo(next, changed);
+    switchTo(next, changed);
   }
 
   /// Takes back what [#show] has shown of a group.
   synchronized void hide(ZoneGroup group) {
     var next = new LinkedHashMap<>(tables);
     var hidden = Objects.requireNonNull(next.remove(group));
-    turnTo(next, names(hidden));
+    switchTo(next, names(hidden));
   }
 
   static List<DomainName> names(ZoneTable table) {
@@ -234,15 +234,15 @@ public final class ServedZones {
   }
 
   /// A store has another [ZoneStore#silentSeconds].
-  synchronized void hearSilence() {
+  synchronized void updateSilence() {
     silent = tables.keySet().stream().anyMatch(ZoneGroup::mayHaveExpired);
   }
 
   /// @param changed the names for which another zone may have to answer now
-  private void turnTo(Map<ZoneGroup, ZoneTable> nextTables, Collection<DomainName> changed) {
+  private void switchTo(Map<ZoneGroup, ZoneTable> nextTables, Collection<DomainName> changed) {
     var next = nextTable(nextTables, changed);
     tables = nextTables;
-    hearSilence();
+    updateSilence();
     current = next;
   }
 

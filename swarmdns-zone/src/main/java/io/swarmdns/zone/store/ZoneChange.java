@@ -82,7 +82,7 @@ public sealed interface ZoneChange {
   }
 
   /// As [Update], for another program's update by DNS itself: steps that RFC 2136 §3.4.2 has passed
-  /// over are passed over ([PassedOver]).
+  /// over are passed over ([IgnoredUpdates]).
   record Dynamic(DomainName origin, List<EditOperation> operations) implements ZoneChange {
     public Dynamic {
       operations = List.copyOf(operations);

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 /// touches every name below it. One editor makes one version. Not thread-safe: it runs under the
 /// commit lock.
 final class ZoneEditor {
-  private static final int HIDING = OwnerNode.CUT | OwnerNode.DNAME | OwnerNode.OCCLUDED;
+  private static final int OCCLUDING = OwnerNode.CUT | OwnerNode.DNAME | OwnerNode.OCCLUDED;
 
   /// Searches that passed fewer edited names than this are not worth remembering.
   private static final int REMEMBERED_STEPS_MIN = 8;
@@ -128,7 +128,7 @@ final class ZoneEditor {
     } else {
       remove(owner, before);
     }
-    followUp(owner, flagsBefore);
+    updateRelatives(owner, flagsBefore);
   }
 
   private static int records(long node) {
@@ -201,11 +201,11 @@ final class ZoneEditor {
   /// What a node has from its surroundings: occlusion from above, a wildcard from below.
   private int inheritedFlags(DomainName owner, long before) {
     int wildcard = before == 0 ? 0 : OwnerNode.flags(before) & OwnerNode.WILDCARD_BELOW;
-    return wildcard | (isHiddenByParent(owner) ? OwnerNode.OCCLUDED : 0);
+    return wildcard | (isOccludedByParent(owner) ? OwnerNode.OCCLUDED : 0);
   }
 
-  private boolean isHiddenByParent(DomainName owner) {
-    return !owner.equals(origin) && (OwnerNode.flags(find(parent(owner))) & HIDING) != 0;
+  private boolean isOccludedByParent(DomainName owner) {
+    return !owner.equals(origin) && (OwnerNode.flags(find(parent(owner))) & OCCLUDING) != 0;
   }
 
   private static DomainName parent(DomainName name) {
@@ -222,8 +222,8 @@ final class ZoneEditor {
       return;
     }
     createParents(parent);
-    placeEmpty(parent, isHiddenByParent(parent) ? OwnerNode.OCCLUDED : 0);
-    followUp(parent, 0);
+    placeEmpty(parent, isOccludedByParent(parent) ? OwnerNode.OCCLUDED : 0);
+    updateRelatives(parent, 0);
   }
 
   private void placeEmpty(DomainName owner, int inherited) {
@@ -252,7 +252,7 @@ final class ZoneEditor {
     long above = find(parent);
     if (!parent.equals(origin) && OwnerNode.rrsetCount(above) == 0) {
       remove(parent, above);
-      followUp(parent, OwnerNode.flags(above));
+      updateRelatives(parent, OwnerNode.flags(above));
     }
   }
 
@@ -263,11 +263,11 @@ final class ZoneEditor {
   }
 
   /// Brings the surroundings of a changed name up to date.
-  private void followUp(DomainName owner, int flagsBefore) {
+  private void updateRelatives(DomainName owner, int flagsBefore) {
     long after = find(owner);
     int flags = after == 0 ? 0 : OwnerNode.flags(after);
-    boolean hides = (flags & HIDING) != 0;
-    if (hides != ((flagsBefore & HIDING) != 0)) {
+    boolean hides = (flags & OCCLUDING) != 0;
+    if (hides != ((flagsBefore & OCCLUDING) != 0)) {
       occlude(owner, hides);
     }
     boolean isWildcard = owner.wireLength() > 2 && owner.wire()[0] == 1 && owner.wire()[1] == '*';
@@ -286,7 +286,7 @@ final class ZoneEditor {
     }
     // In canonical order, so that a parent is right before its children look at it.
     for (var descendant : names) {
-      boolean occluded = hidden || isHiddenByParent(descendant);
+      boolean occluded = hidden || isOccludedByParent(descendant);
       setFlag(descendant, OwnerNode.OCCLUDED, occluded);
     }
   }

@@ -151,7 +151,7 @@ public final class ZoneStore {
     group.silentSeconds(seconds);
     var served = together;
     if (served != null) {
-      served.hearSilence();
+      served.updateSilence();
     }
   }
 
@@ -161,7 +161,7 @@ public final class ZoneStore {
     group.expired(origins);
     var served = together;
     if (served != null) {
-      served.hearSilence();
+      served.updateSilence();
     }
   }
 
@@ -197,7 +197,7 @@ public final class ZoneStore {
     group.number(number);
     served.show(group, current, ServedZones.names(current));
     together = served;
-    served.hearSilence(); // what was said meanwhile
+    served.updateSilence(); // what was said meanwhile
   }
 
   /// Ends what [#join] began.
@@ -230,7 +230,7 @@ public final class ZoneStore {
   ///
   /// @throws IllegalStateException when proposals wait: they come first
   public synchronized Commit commit(List<ZoneChange> changes) {
-    return atOnce(Proposer.given(changes), steps -> proposer.propose(changes, List.of(), steps));
+    return commitNow(Proposer.ownedVersions(changes), steps -> proposer.propose(changes, List.of(), steps));
   }
 
   /// The same, once no proposal waits.
@@ -257,19 +257,19 @@ public final class ZoneStore {
   /// @throws IllegalStateException when proposals wait: a node that follows must have discarded
   ///   them
   public Commit apply(List<ZoneResult> results) {
-    results.forEach(result -> learnDigest(result.origin()));
+    results.forEach(result -> precomputeDigest(result.origin()));
     synchronized (this) {
-      return atOnce(Proposer.givenWith(results), steps -> proposer.adopt(results, steps));
+      return commitNow(Proposer.ownedVersionsOf(results), steps -> proposer.adopt(results, steps));
     }
   }
 
   /// Adds steps; null when nothing stands against it.
   @FunctionalInterface
-  private interface Making {
+  private interface StepProducer {
     @Nullable Refusal make(List<ZoneStep> steps);
   }
 
-  private Commit atOnce(List<ZoneVersion> given, Making making) {
+  private Commit commitNow(List<ZoneVersion> given, StepProducer making) {
     List<ZoneStep> steps = new ArrayList<>();
     List<Event> events;
     boolean done = false;
@@ -282,7 +282,7 @@ public final class ZoneStore {
       if (refusal != null) {
         return new Commit.Refused(refusal);
       }
-      events = show(steps);
+      events = makeVisible(steps);
       done = true;
     } finally {
       if (!done) {
@@ -290,7 +290,7 @@ public final class ZoneStore {
       }
       given.forEach(ZoneVersion::release);
     }
-    events.forEach(this::tell);
+    events.forEach(this::notifyListeners);
     return new Commit.Done();
   }
 
@@ -307,7 +307,7 @@ public final class ZoneStore {
   /// @param preconditions must hold before the changes
   /// @return a [Proposal], to be published or discarded, or the [Refusal]
   public Proposed propose(List<ZoneChange> changes, List<Precondition> preconditions) {
-    return digested(changes, () -> proposeDigested(changes, preconditions));
+    return withDigests(changes, () -> proposeDigested(changes, preconditions));
   }
 
   /// What the changes would come to, at any node; nothing of it stays. As [#propose] else.
@@ -315,7 +315,7 @@ public final class ZoneStore {
   /// @param reader is shown it, while everybody who changes zones waits
   public <T> T preview(
       List<ZoneChange> changes, List<Precondition> preconditions, Function<Proposed, T> reader) {
-    return digested(
+    return withDigests(
         changes,
         () -> {
           synchronized (this) {
@@ -332,11 +332,11 @@ public final class ZoneStore {
   }
 
   /// Runs what takes the commit lock once the digests are known that it needs.
-  private <T> T digested(List<ZoneChange> changes, Supplier<T> work) {
-    var given = Proposer.given(changes);
+  private <T> T withDigests(List<ZoneChange> changes, Supplier<T> work) {
+    var given = Proposer.ownedVersions(changes);
     try {
       given.forEach(ZoneVersion::digest);
-      changes.forEach(change -> learnDigest(change.origin()));
+      changes.forEach(change -> precomputeDigest(change.origin()));
       return work.get();
     } finally {
       given.forEach(ZoneVersion::release);
@@ -344,7 +344,7 @@ public final class ZoneStore {
   }
 
   /// Reads the zone for its digest before the commit lock is taken, so that nobody waits for it.
-  private void learnDigest(DomainName origin) {
+  private void precomputeDigest(DomainName origin) {
     var lease = lease(origin);
     if (lease.isPresent()) {
       try (var held = lease.get()) {
@@ -392,7 +392,7 @@ public final class ZoneStore {
       throw new IllegalStateException(
           "not the oldest of " + proposals.size() + " proposals that wait");
     }
-    var events = show(proposal.steps());
+    var events = makeVisible(proposal.steps());
     proposals.removeFirst();
     notifyAll(); // [#commitInTurn]
     for (var step : proposal.steps()) {
@@ -402,7 +402,7 @@ public final class ZoneStore {
         waiting.remove(step.origin());
       }
     }
-    events.forEach(this::tell);
+    events.forEach(this::notifyListeners);
   }
 
   /// Drops a proposal that nothing was built upon yet; does nothing when it was dropped already.
@@ -453,7 +453,7 @@ public final class ZoneStore {
     try (var held = lease.get()) {
       var before = held.get();
       if (before.isEdited()) {
-        replaceImage(before, Folding.imageOf(before, hasher));
+        replaceImage(before, ImageCompaction.imageOf(before, hasher));
       }
     }
   }
@@ -468,7 +468,7 @@ public final class ZoneStore {
       folded.release(); // replaced or removed meanwhile
       return;
     }
-    var rebased = Folding.rebased(folded, before, latest);
+    var rebased = ImageCompaction.rebased(folded, before, latest);
     rebaseProposals(before, rebased);
     zone.publish(rebased);
     epochs.retire(latest::release);
@@ -508,7 +508,7 @@ public final class ZoneStore {
   }
 
   /// Makes the steps visible; what may fail comes before the first of them is.
-  private List<Event> show(List<ZoneStep> steps) {
+  private List<Event> makeVisible(List<ZoneStep> steps) {
     var table = current;
     List<Event> events = new ArrayList<>(steps.size());
     List<ZoneVersion> versions = new ArrayList<>(steps.size());
@@ -528,7 +528,7 @@ public final class ZoneStore {
       only.publish(versions.getFirst());
     } else if (!steps.isEmpty()) {
       var zones = versions.stream().map(version -> new Zone(hasher, version, group)).toList();
-      turnTo(table.with(zones, removed), steps.stream().map(ZoneStep::origin).toList());
+      switchTo(table.with(zones, removed), steps.stream().map(ZoneStep::origin).toList());
     }
     return events;
   }
@@ -536,7 +536,7 @@ public final class ZoneStore {
   /// Puts the next table in place of the current one.
   ///
   /// @param changed the names that make the difference
-  private void turnTo(ZoneTable next, List<DomainName> changed) {
+  private void switchTo(ZoneTable next, List<DomainName> changed) {
     var served = together;
     if (served != null) {
       served.show(group, next, changed);
@@ -548,7 +548,7 @@ public final class ZoneStore {
   private record Event(
       DomainName origin, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {}
 
-  private void tell(Event event) {
+  private void notifyListeners(Event event) {
     for (var listener : listeners) {
       try {
         listener.changed(event.origin, event.before, event.after);

@@ -29,7 +29,7 @@ final class CanonicalOrderTest {
 
   @ParameterizedTest
   @ValueSource(ints = {30, 5000})
-  void namesThatDifferOnlyFarBehindAreInCanonicalOrder(int count) {
+  void namesWithLongCommonPrefixesAreInCanonicalOrder(int count) {
     var random = new SplittableRandom(count);
     List<byte[]> names = new ArrayList<>();
     for (int i = 0; i < count; i++) {

@@ -12,27 +12,27 @@ import org.junit.jupiter.api.Test;
 /// What a query pays for edits, counted in links of the base image that are looked at.
 class ChainEditsTest {
   private static final int NAMES = 20_000;
-  private static final int LOOKS_MAX = 2 * 15; // twice the binary logarithm of the names
+  private static final int READS_MAX = 2 * 15; // twice the binary logarithm of the names
 
   private final byte[] scratch = new byte[SortKey.LENGTH_MAX];
 
-  private static final class Counting implements ChainEdits.BaseLinks {
+  private static final class CountingLinks implements ChainEdits.BaseLinks {
     private final NsecIndex index;
-    private int looks;
+    private int reads;
 
-    Counting(NsecIndex index) {
+    CountingLinks(NsecIndex index) {
       this.index = index;
     }
 
     @Override
     public long node(int position) {
-      looks++;
+      reads++;
       return index.node(position);
     }
   }
 
   @Test
-  void namesDeletedInARowAreNotLookedAtOneByOne() {
+  void consecutiveDeletedNamesAreNotScannedOneByOne() {
     var zone = chain();
     for (int first : new int[] {0, 1, 5_000, NAMES - 1}) {
       var edits = ChainEdits.NONE;
@@ -40,17 +40,17 @@ class ChainEditsTest {
         edits = edits.put(gone(i), false, true);
       }
       byte[] key = key(NAMES - 1);
-      var counting = new Counting(zone.image().nsec());
+      var counting = new CountingLinks(zone.image().nsec());
       int position = counting.index.floor(key, key.length, scratch);
       long found = edits.floor(counting, position, key, key.length, scratch);
       assertEquals(first == 0 ? "none" : label(first - 1), label(found));
-      assertTrue(counting.looks <= LOOKS_MAX, counting.looks + " looks");
+      assertTrue(counting.reads <= READS_MAX, counting.reads + " looks");
     }
     zone.release();
   }
 
   @Test
-  void namesThatWereAddedWithoutLinksAreNotLookedAt() {
+  void addedNamesWithoutLinksAreNotScanned() {
     var edits = ChainEdits.NONE;
     for (int i = 0; i < NAMES; i++) {
       edits = edits.put(gone(i), false, false);
@@ -59,7 +59,7 @@ class ChainEditsTest {
   }
 
   @Test
-  void aLinkThatBecomesNoneIsForgotten() {
+  void aRemovedLinkLeavesTheChain() {
     var edits = ChainEdits.NONE;
     for (int i = 0; i < NAMES; i++) {
       edits = edits.put(gone(i), true, false);

@@ -96,7 +96,7 @@ class EditChecksTest {
   }
 
   @Test
-  void aSoaOfNumbersAloneIsRefused() {
+  void aSoaWithoutItsNamesIsRefused() {
     for (int length = 0; length < 22; length++) {
       byte[] data = new byte[length];
       Arrays.fill(data, (byte) 0xff);

@@ -52,7 +52,7 @@ class EditModelTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void editsLeadWhereBuildingLeads(long seed) {
+  void anEditedZoneEqualsARebuiltZone(long seed) {
     var random = new Random(seed);
     for (int i = 0; i < HASHES; i++) {
       byte[] hash = new byte[Nsec3Index.HASH_BYTES];
@@ -112,7 +112,7 @@ class EditModelTest {
 
   private BegunFolding beginFolding() {
     var before = store.lease(ORIGIN).orElseThrow();
-    return new BegunFolding(before, Folding.imageOf(before.get(), hasher));
+    return new BegunFolding(before, ImageCompaction.imageOf(before.get(), hasher));
   }
 
   private void endFolding(BegunFolding folding) {

@@ -38,13 +38,13 @@ class EditOperationTest {
   }
 
   @Test
-  void addingWhatIsThereChangesNothing() {
+  void addingAnExistingRecordChangesNothing() {
     done(new AddRecords(A, RrType.A, 300, List.of(address(1))));
     assertEquals(1, serial());
   }
 
   @Test
-  void anAddedCnameTakesThePlaceOfTheOther() {
+  void anAddedCnameReplacesTheExistingOne() {
     var b = TestZones.name("b");
     done(new AddRecords(b, RrType.CNAME, 60, List.of(A.wire())));
     done(new AddRecords(b, RrType.CNAME, 60, List.of(ORIGIN.wire())));
@@ -79,7 +79,7 @@ class EditOperationTest {
   }
 
   @Test
-  void changingAnRRsetTakesItsSignatures() {
+  void changingAnRRsetRemovesItsSignatures() {
     byte[] ofAddress = signature(RrType.A);
     byte[] ofText = signature(RrType.TXT);
     done(
@@ -113,7 +113,7 @@ class EditOperationTest {
   }
 
   @Test
-  void aTtlThatIsNotSaidIsThatOfTheRRsetOrOfTheSoa() {
+  void anOmittedTtlDefaultsToTheRRsetOrSoaTtl() {
     int ofSoa = ttl(ORIGIN, RrType.SOA);
     var fresh = TestZones.name("without-ttl");
     done(new AddRecords(fresh, RrType.A, EditOperation.TTL_AS_IT_IS, List.of(new byte[4])));

@@ -29,7 +29,7 @@ final class ImagePackerTest {
   }
 
   @Test
-  void packedZonesAreWhatTheyWereAndShareMemory() {
+  void packedZonesAreUnchangedAndShareMemory() {
     long before = Region.bytesInUse();
     List<ZoneVersion> packed = new ArrayList<>();
     List<ZoneDigest> digests = new ArrayList<>();
@@ -56,7 +56,7 @@ final class ImagePackerTest {
 
   /// Zones are loaded anew one by one, and each may stay for years.
   @Test
-  void aSingleZoneTakesLittle() {
+  void aSingleZoneUsesLittleMemory() {
     long before = Region.bytesInUse();
     ZoneVersion packed;
     try (var packer = new ImagePacker()) {

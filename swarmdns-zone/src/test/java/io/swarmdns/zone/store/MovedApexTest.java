@@ -60,7 +60,7 @@ class MovedApexTest {
   }
 
   @Test
-  void whatProvesTheOldNamesStaysBehind() {
+  void dnssecRecordsOfTheOldNamesAreDropped() {
     var rrsets = new TreeMap<Integer, RRsetData>();
     for (int type : new int[] {RrType.A, RrType.DS, RrType.RRSIG, RrType.NSEC, RrType.DNSKEY}) {
       rrsets.put(type, new RRsetData(60, List.of(new byte[4])));

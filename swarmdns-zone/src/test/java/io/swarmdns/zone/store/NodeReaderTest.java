@@ -34,7 +34,7 @@ class NodeReaderTest {
       """;
 
   @Test
-  void whatWasBuiltIsReadBack() throws IOException {
+  void builtRecordsAreReadBack() throws IOException {
     Set<String> given = new TreeSet<>();
     var origin = DomainName.parse("example.test.");
     try (var builder = new ZoneBuilder(origin, new NameHash(7));

@@ -13,7 +13,7 @@ class NodeWriterTest {
 
   @ParameterizedTest
   @ValueSource(ints = {254, 255, 256, 300, 600})
-  void typesBeyondWhatANodeCountsAreReportedAndLeftOut(int types) {
+  void typesBeyondTheNodeLimitAreReportedAndOmitted(int types) {
     try (var builder = new ZoneBuilder(TestZones.ORIGIN, new NameHash(5))) {
       for (int i = 0; i < types; i++) {
         TestZones.add(builder, TestZones.name("a"), FIRST_PRIVATE_TYPE - i, new byte[] {1});

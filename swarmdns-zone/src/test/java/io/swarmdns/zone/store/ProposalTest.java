@@ -33,7 +33,7 @@ class ProposalTest {
   private final ZoneStore follower = new ZoneStore(hasher, ZoneValidator.NONE);
 
   @AfterEach
-  void everythingIsGivenBack() {
+  void assertNoLeak() {
     for (var each : List.of(store, follower)) {
       each.discardProposals();
       each.commit(List.of(new ZoneChange.Remove(ONE), new ZoneChange.Remove(TWO)));
@@ -75,7 +75,7 @@ class ProposalTest {
   }
 
   @Test
-  void whatDecidesAloneWaitsForProposals() {
+  void directCommitsWaitForPendingProposals() {
     serve(ONE, "a");
     proposed(edit(ONE, "b", 1));
     var two = new ZoneChange.Replace(TestZones.zone(TWO, hasher, "a"));
@@ -105,7 +105,7 @@ class ProposalTest {
 
   /// [EditMemory#rewind]: only the end of it can be taken back.
   @Test
-  void aVersionIsNotTakenBackBeforeThoseMadeFromIt() {
+  void aVersionIsNotDiscardedBeforeItsSuccessors() {
     var base = TestZones.zone(ONE, hasher, "a");
     var older = ZoneEditor.apply(base, List.of(address("b")), new Workbench(hasher));
     var newer = ZoneEditor.apply(older, List.of(address("c")), new Workbench(hasher));
@@ -194,7 +194,7 @@ class ProposalTest {
   }
 
   @Test
-  void foldingMovesWhatWaits() {
+  void foldingRebasesPendingProposals() {
     serve(ONE, "a");
     store.commit(List.of(edit(ONE, "b", 1)));
     var first = proposed(edit(ONE, "c", 1));
@@ -218,7 +218,7 @@ class ProposalTest {
   }
 
   @Test
-  void preconditionsLookAtTheNewestProposal() {
+  void preconditionsSeeTheNewestProposal() {
     serve(ONE, "a");
     var first = proposed(edit(ONE, "b", 1));
     var at = new Precondition.SerialIs(ONE, 1);
@@ -230,7 +230,7 @@ class ProposalTest {
   }
 
   @Test
-  void aFollowerRefusesWhatBeginsElsewhere() {
+  void aFollowerRefusesAResultWithAnotherPredecessor() {
     serve(ONE, "a");
     follower.commit(List.of(new ZoneChange.Replace(TestZones.zone(ONE, hasher, "a"))));
     var first = proposed(edit(ONE, "b", 1));
@@ -262,7 +262,7 @@ class ProposalTest {
   }
 
   @Test
-  void aFollowerRefusesWhatIsNoResult() {
+  void aFollowerRefusesAnInvalidResult() {
     serve(ONE, "a");
     follower.commit(List.of(new ZoneChange.Replace(TestZones.zone(ONE, hasher, "a"))));
     var edited =
@@ -308,7 +308,7 @@ class ProposalTest {
   }
 
   @Test
-  void resultsCanBeTurnedAround() {
+  void resultsCanBeInverted() {
     serve(ONE, "a", "b");
     String before = dump(store, ONE);
     var edited =
@@ -336,7 +336,7 @@ class ProposalTest {
   }
 
   @Test
-  void aStoreThatDecidesAloneComputesNoDigest() {
+  void aStoreWithOnlyDirectCommitsComputesNoDigest() {
     serve(ONE, "a");
     store.commit(List.of(edit(ONE, "b", 1)));
     try (var lease = store.lease(ONE).orElseThrow()) {
@@ -393,7 +393,7 @@ class ProposalTest {
 
   private Refusal refused(ZoneChange... changes) {
     long bytes = Region.bytesInUse();
-    int versions = Proposer.given(List.of(changes)).size();
+    int versions = Proposer.ownedVersions(List.of(changes)).size();
     var refusal = assertInstanceOf(Refusal.class, store.propose(List.of(changes), List.of()));
     assertTrue(versions > 0 ? Region.bytesInUse() < bytes : Region.bytesInUse() == bytes);
     return refusal;

@@ -74,7 +74,7 @@ class ReplicationModelTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-  void aFollowerHasWhatTheLeaderHas(long seed) throws IOException {
+  void aFollowerHasTheLeadersContent(long seed) throws IOException {
     var random = new Random(seed);
     for (int round = 0; round < ROUNDS; round++) {
       String where = "seed " + seed + " round " + round;
@@ -160,7 +160,7 @@ class ReplicationModelTest {
       return;
     }
     try (var before = lease.get()) {
-      var folded = Folding.imageOf(before.get(), leaderHash);
+      var folded = ImageCompaction.imageOf(before.get(), leaderHash);
       for (int i = random.nextInt(6); i > 0; i--) {
         propose(random, where);
         if (random.nextBoolean()) {

@@ -30,47 +30,47 @@ class ServedZonesTest {
 
   private final long bytesBefore = Region.bytesInUse();
   private final NameHash hasher = new NameHash(5);
-  private final ZoneStore everywhere = new ZoneStore(hasher, ZoneValidator.NONE);
-  private final ZoneStore second = besides(everywhere);
-  private final ServedZones served = new ServedZones(everywhere);
+  private final ZoneStore rootGroup = new ZoneStore(hasher, ZoneValidator.NONE);
+  private final ZoneStore second = besides(rootGroup);
+  private final ServedZones served = new ServedZones(rootGroup);
 
   private static ZoneStore besides(ZoneStore store) {
     return new ZoneStore(store.hasher(), ZoneValidator.NONE, store.epochs());
   }
 
   @AfterEach
-  void everythingIsGivenBack() {
-    for (var store : List.of(everywhere, second)) {
+  void assertNoLeak() {
+    for (var store : List.of(rootGroup, second)) {
       for (var origin : List.of(ONE, TWO, THREE)) {
         store.commit(List.of(new ZoneChange.Remove(origin)));
       }
     }
-    assertEquals(0, everywhere.epochs().collect());
+    assertEquals(0, rootGroup.epochs().collect());
     assertEquals(bytesBefore, Region.bytesInUse());
   }
 
   @Test
   void oneStoreAloneIsServedByItsOwnTable() {
-    assertSame(everywhere.current(), served.current());
-    create(everywhere, ONE);
-    assertSame(everywhere.current(), served.current());
+    assertSame(rootGroup.current(), served.current());
+    create(rootGroup, ONE);
+    assertSame(rootGroup.current(), served.current());
     served.incomplete(true);
     served.incomplete(false);
     served.placed(NOWHERE);
-    assertSame(everywhere.current(), served.current());
-    create(everywhere, TWO);
-    assertSame(everywhere.current(), served.current());
+    assertSame(rootGroup.current(), served.current());
+    create(rootGroup, TWO);
+    assertSame(rootGroup.current(), served.current());
   }
 
   @Test
   void zonesOfAllStoresAreInOneTable() {
-    create(everywhere, ONE);
+    create(rootGroup, ONE);
     create(second, TWO);
     served.add(1, second);
     assertEquals("0:1 1:1 -", shown());
     create(second, THREE);
     assertEquals("0:1 1:1 1:1", shown());
-    everywhere.commit(List.of(new ZoneChange.Remove(ONE)));
+    rootGroup.commit(List.of(new ZoneChange.Remove(ONE)));
     assertEquals("- 1:1 1:1", shown());
     served.remove(1);
     assertEquals("- - -", shown());
@@ -79,29 +79,29 @@ class ServedZonesTest {
   }
 
   @Test
-  void anExpectedZoneIsElsewhereUntilItIsHere() {
+  void anExpectedZoneIsRemoteUntilItIsLoaded() {
     served.expect(Set.of(ONE, TWO));
     assertEquals("0:elsewhere 0:elsewhere -", shown());
-    create(everywhere, ONE);
+    create(rootGroup, ONE);
     assertEquals("0:1 0:elsewhere -", shown());
     served.expect(Set.of());
-    assertSame(everywhere.current(), served.current());
+    assertSame(rootGroup.current(), served.current());
   }
 
   @Test
   void aNewVersionIsInTheTableWhenItsCommitReturns() {
-    create(everywhere, ONE);
+    create(rootGroup, ONE);
     create(second, TWO, THREE);
     served.add(1, second);
     var table = served.current();
-    edit(everywhere, ONE);
+    edit(rootGroup, ONE);
     edit(second, TWO);
     assertEquals("0:2 1:2 1:1", shown());
     assertSame(table, served.current(), "a new table for versions of single zones");
     edit(second, TWO, THREE);
     assertEquals("0:2 1:3 1:2", shown());
     edit(second, THREE);
-    edit(everywhere, ONE);
+    edit(rootGroup, ONE);
     second.fold(THREE);
     assertEquals("0:3 1:3 1:3", shown());
     assertSame(version(second, THREE), version(served.current(), THREE));
@@ -124,7 +124,7 @@ class ServedZonesTest {
   /// Memory that is freed while it is read ends the JVM, or shows another serial.
   @Test
   @Timeout(60)
-  void aReaderNeverSeesHalfOfAChangeWhateverElseGoesOn() throws InterruptedException {
+  void aConcurrentReaderNeverSeesAPartialChange() throws InterruptedException {
     create(second, TWO, THREE);
     served.add(1, second);
     var done = new AtomicBoolean();
@@ -141,8 +141,8 @@ class ServedZonesTest {
             .start(() -> {
               for (int i = 0; !done.get(); i++) {
                 served.placed(i % 2 == 0 ? Map.of(ONE, 7, TWO, 1, THREE, 1) : NOWHERE);
-                create(everywhere, ONE);
-                everywhere.commit(List.of(new ZoneChange.Remove(ONE)));
+                create(rootGroup, ONE);
+                rootGroup.commit(List.of(new ZoneChange.Remove(ONE)));
               }
             });
     int last = 0;
@@ -164,14 +164,14 @@ class ServedZonesTest {
   }
 
   @Test
-  void aZoneThatIsPlacedWhereThisNodeIsNotIsElsewhere() {
-    create(everywhere, ONE);
+  void aZoneInAnotherNodesGroupIsRemote() {
+    create(rootGroup, ONE);
     served.placed(Map.of(TWO, 4, THREE, 1));
     assertEquals("0:1 4:elsewhere 1:elsewhere", shown());
     create(second, THREE);
     served.add(1, second);
     assertEquals("0:1 4:elsewhere 1:1", shown());
-    edit(everywhere, ONE);
+    edit(rootGroup, ONE);
     edit(second, THREE);
     assertEquals("0:2 4:elsewhere 1:2", shown());
     served.remove(1);
@@ -181,8 +181,8 @@ class ServedZonesTest {
   }
 
   @Test
-  void aZoneThatMovesIsTakenFromWhereItIsPlaced() {
-    create(everywhere, ONE);
+  void aMovingZoneIsServedFromItsAssignedGroup() {
+    create(rootGroup, ONE);
     served.add(1, second);
     served.placed(Map.of(ONE, 1));
     assertEquals("0:1 - -", shown()); // it has not come yet
@@ -192,55 +192,55 @@ class ServedZonesTest {
     served.placed(NOWHERE);
     assertEquals("0:1 - -", shown());
     served.placed(Map.of(ONE, 1));
-    create(everywhere, TWO);
-    edit(everywhere, ONE, TWO); // of the one that is not shown nothing may show
+    create(rootGroup, TWO);
+    edit(rootGroup, ONE, TWO); // of the one that is not shown nothing may show
     assertEquals("1:2 0:2 -", shown());
-    everywhere.commit(List.of(new ZoneChange.Remove(ONE)));
+    rootGroup.commit(List.of(new ZoneChange.Remove(ONE)));
     assertEquals("1:2 0:2 -", shown());
     second.commit(List.of(new ZoneChange.Remove(ONE)));
     assertEquals("1:elsewhere 0:2 -", shown());
   }
 
   @Test
-  void whileZonesMayBeUnknownTheRootIsElsewhere() {
-    create(everywhere, ONE);
+  void theRootIsRemoteWhileZonesAreUnknown() {
+    create(rootGroup, ONE);
     served.incomplete(true);
     assertEquals("0:1 - -", shown());
     assertEquals("0:elsewhere", shown(DomainName.ROOT));
-    create(everywhere, TWO);
+    create(rootGroup, TWO);
     assertEquals("0:elsewhere", shown(DomainName.ROOT));
     served.incomplete(false);
     assertEquals("-", shown(DomainName.ROOT));
   }
 
   @Test
-  void zonesThatAreHiddenAreElsewhereUntilTheyAreShown() {
-    create(everywhere, ONE);
+  void hiddenZonesAreRemoteUntilTheyAreShown() {
+    create(rootGroup, ONE);
     served.remove(0);
     assertEquals("- - -", shown());
     assertEquals("0:elsewhere", shown(DomainName.ROOT));
-    create(everywhere, TWO);
-    edit(everywhere, ONE);
-    everywhere.silentFor(7);
+    create(rootGroup, TWO);
+    edit(rootGroup, ONE);
+    rootGroup.silentFor(7);
     served.placed(Map.of(THREE, 1));
     assertEquals("- - 1:elsewhere", shown());
     assertFalse(served.isSilent());
-    served.add(0, everywhere);
+    served.add(0, rootGroup);
     assertEquals("0:2 0:1 1:elsewhere", shown());
     assertEquals("-", shown(DomainName.ROOT));
     assertTrue(served.isSilent());
   }
 
   @Test
-  void eachStoresSilenceIsItsOwn() {
-    create(everywhere, ONE);
+  void eachStoreTracksItsOwnStaleness() {
+    create(rootGroup, ONE);
     assertFalse(served.isSilent());
-    everywhere.silentFor(7);
+    rootGroup.silentFor(7);
     assertTrue(served.isSilent());
     create(second, TWO);
     served.add(1, second);
     assertTrue(served.isSilent());
-    everywhere.silentFor(0);
+    rootGroup.silentFor(0);
     assertFalse(served.isSilent());
     second.silentFor(70);
     assertTrue(served.isSilent());
@@ -253,12 +253,12 @@ class ServedZonesTest {
   @Test
   void aStoreBelongsToOneTableAndSharesItsEpochs() {
     served.add(1, second);
-    assertThrows(IllegalStateException.class, () -> served.add(1, besides(everywhere)));
-    assertThrows(IllegalStateException.class, () -> new ServedZones(everywhere).add(2, second));
-    assertThrows(IllegalStateException.class, () -> served.add(0, besides(everywhere)));
+    assertThrows(IllegalStateException.class, () -> served.add(1, besides(rootGroup)));
+    assertThrows(IllegalStateException.class, () -> new ServedZones(rootGroup).add(2, second));
+    assertThrows(IllegalStateException.class, () -> served.add(0, besides(rootGroup)));
     var alone = new ZoneStore(hasher, ZoneValidator.NONE);
     assertThrows(IllegalArgumentException.class, () -> served.add(2, alone));
-    var other = new ZoneStore(new NameHash(6), ZoneValidator.NONE, everywhere.epochs());
+    var other = new ZoneStore(new NameHash(6), ZoneValidator.NONE, rootGroup.epochs());
     assertThrows(IllegalArgumentException.class, () -> served.add(2, other));
     served.remove(2);
     served.remove(1);

@@ -36,7 +36,7 @@ class UpdateTest {
   }
 
   @Test
-  void whatTheZoneCannotDoWithoutStays() {
+  void theSoaAndTheLastApexNsAreKept() {
     update(
         new DeleteRRset(ORIGIN, RrType.SOA),
         new DeleteRRset(ORIGIN, RrType.NS),
@@ -63,7 +63,7 @@ class UpdateTest {
   }
 
   @Test
-  void aSerialThatDoesNotRiseIsPassedOver() {
+  void aSerialThatDoesNotRiseIsIgnored() {
     update(new AddRecords(ORIGIN, RrType.SOA, 300, List.of(TestZones.soa(1))));
     assertEquals(1, serial());
     update(new AddRecords(ORIGIN, RrType.SOA, 300, List.of(TestZones.soa(2_026_122_200))));
@@ -71,7 +71,7 @@ class UpdateTest {
   }
 
   @Test
-  void whatAnUpdateWroteIsItsOwnUntilSomebodyElseEditsIt() throws IOException {
+  void anRRsetStaysMarkedAsUpdatedUntilAnotherEdit() throws IOException {
     update(new AddRecords(TOKEN, RrType.TXT, 60, List.of(TEXT)));
     assertTrue(isUpdated(TOKEN, RrType.TXT));
     assertFalse(isUpdated(ORIGIN, RrType.SOA));
@@ -95,7 +95,7 @@ class UpdateTest {
   }
 
   @Test
-  void aTextLeavesItAlone() {
+  void aZoneTextKeepsUpdatedRRsets() {
     update(
         new AddRecords(TOKEN, RrType.TXT, 60, List.of(TEXT)),
         new AddRecords(A, RrType.A, 300, List.of(new byte[4])));

@@ -20,7 +20,7 @@ class ZoneStoreTest {
   private static final DomainName TWO = DomainName.parse("two.test.");
 
   /// Forbids zones with a name `bad` at their first level; throws at the sight of one `worse`.
-  private static final class Picky implements ZoneValidator {
+  private static final class RejectingValidator implements ZoneValidator {
     @Override
     public List<String> errors(ZoneVersion version) {
       String content = TestZones.dump(version);
@@ -38,17 +38,17 @@ class ZoneStoreTest {
 
   private final long bytesBefore = Region.bytesInUse();
   private final NameHash hasher = new NameHash(5);
-  private final ZoneStore store = new ZoneStore(hasher, new Picky());
+  private final ZoneStore store = new ZoneStore(hasher, new RejectingValidator());
 
   @AfterEach
-  void everythingIsGivenBack() {
+  void assertNoLeak() {
     store.commit(List.of(new ZoneChange.Remove(ONE), new ZoneChange.Remove(TWO)));
     assertEquals(0, store.epochs().collect());
     assertEquals(bytesBefore, Region.bytesInUse());
   }
 
   @Test
-  void aRefusedCommitChangesNothingAndGivesBackWhatComesBeforeAndBehind() {
+  void aRefusedCommitChangesNothingAndReleasesAllVersions() {
     store.commit(List.of(replace(ONE, "a")));
     var refused = store.commit(List.of(edit(ONE, "b"), replace(TWO, "bad"), replace(three(), "a")));
     assertEquals(
@@ -69,7 +69,7 @@ class ZoneStoreTest {
   }
 
   @Test
-  void refusedEditsTakeNoMemoryThatLasts() {
+  void refusedEditsRetainNoMemory() {
     store.commit(List.of(replace(ONE, "a")));
     store.commit(List.of(edit(ONE, "good")));
     String before = dump(ONE);
@@ -85,7 +85,7 @@ class ZoneStoreTest {
   }
 
   @Test
-  void aNameEditedOverAndOverIsSeenToTakeMemory() {
+  void repeatedEditsOfANameCountTowardsMemoryUse() {
     store.commit(List.of(replace(ONE, "a")));
     for (int i = 1; i <= 1000; i++) {
       var address = new byte[] {10, 0, (byte) (i >> 8), (byte) i};
@@ -103,7 +103,7 @@ class ZoneStoreTest {
   }
 
   @Test
-  void aValidatorThatThrowsLosesNoMemory() {
+  void aValidatorThatThrowsLeaksNoMemory() {
     store.commit(List.of(replace(ONE, "a")));
     assertThrows(
         IllegalStateException.class,
@@ -134,7 +134,7 @@ class ZoneStoreTest {
   }
 
   @Test
-  void removingWhatIsNotThereTellsNobody() {
+  void removingAnAbsentZoneNotifiesNoListener() {
     store.subscribe((origin, _, _) -> {
       throw new AssertionError("told about " + origin);
     });
@@ -150,7 +150,7 @@ class ZoneStoreTest {
   }
 
   @Test
-  void aListenerThatThrowsKeepsNobodyFromHearingAndNoMemory() {
+  void aThrowingListenerBlocksNoOtherAndLeaksNoMemory() {
     List<Throwable> uncaught = new ArrayList<>();
     List<DomainName> told = new ArrayList<>();
     store.commit(List.of(replace(ONE, "a"), replace(TWO, "a")));
@@ -163,7 +163,7 @@ class ZoneStoreTest {
       assertEquals(new Commit.Done(), store.commit(List.of(replace(ONE, "b"), edit(TWO, "b"))));
       assertEquals(List.of(ONE, TWO), told);
       assertEquals(2, uncaught.size());
-      everythingIsGivenBack();
+      assertNoLeak();
     } finally {
       Thread.currentThread().setUncaughtExceptionHandler(null);
     }

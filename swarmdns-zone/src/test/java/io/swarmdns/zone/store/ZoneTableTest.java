@@ -27,7 +27,7 @@ class ZoneTableTest {
   /// Beside a map, with names of 0 to 4 labels; few enough that most steps meet names that are
   /// there.
   @Test
-  void aTableIsTheOneBeforeWithTheDifference() {
+  void aNewTableIsThePreviousOnePlusTheChanges() {
     var random = new Random(4);
     var names = names(60, random);
     Map<DomainName, Zone> model = new HashMap<>();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class FoldingTest {
+class ImageCompactionTest {
   private final long bytesBefore = Region.bytesInUse();
   private final NameHash hasher = new NameHash(5);
   private final ZoneStore store = new ZoneStore(hasher, ZoneValidator.NONE);
@@ -28,7 +28,7 @@ class FoldingTest {
   }
 
   @AfterEach
-  void everythingIsGivenBack() {
+  void assertNoLeak() {
     store.commit(List.of(new ZoneChange.Remove(TestZones.ORIGIN)));
     assertEquals(0, store.epochs().collect());
     assertEquals(bytesBefore, Region.bytesInUse());
@@ -69,7 +69,7 @@ class FoldingTest {
   /// What [ZoneStore#fold] does, with something in between.
   private void foldWhile(Runnable meanwhile) {
     try (var before = lease()) {
-      var folded = Folding.imageOf(before.get(), hasher);
+      var folded = ImageCompaction.imageOf(before.get(), hasher);
       meanwhile.run();
       String wanted = dump();
       store.replaceImage(before.get(), folded);

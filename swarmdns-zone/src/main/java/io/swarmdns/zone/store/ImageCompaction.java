@@ -8,8 +8,8 @@ import io.swarmdns.zone.store.ZoneVersion.Edits;
 import java.lang.foreign.Arena;
 
 /// Turns a version with many edits into one with a new base image.
-final class Folding {
-  private Folding() {}
+final class ImageCompaction {
+  private ImageCompaction() {}
 
   /// An image of the whole content of the version, as a version without edits.
   static ZoneVersion imageOf(ZoneVersion version, NameHash hasher) {

@@ -7,17 +7,17 @@ import java.util.Set;
 
 /// Steps of updates by DNS that do nothing, because the zone would not be one afterwards (RFC 2136
 /// §3.4.2). Their clients count on that: the rest of the update is made. Stateless.
-final class PassedOver {
+final class IgnoredUpdates {
   /// What may stand beside a CNAME (RFC 2181 §10.1, RFC 4034 §2.5).
   private static final Set<Integer> BESIDE_CNAME = Set.of(RrType.KEY, RrType.RRSIG, RrType.NSEC);
 
-  private PassedOver() {}
+  private IgnoredUpdates() {}
 
   /// Makes a step, unless it is one of those.
-  static void applyOthers(ZoneDraft draft, EditOperation step) {
+  static void applyUnlessIgnored(ZoneDraft draft, EditOperation step) {
     boolean isPassedOver =
         switch (step) {
-          case EditOperation.AddRecords add -> isAdditionPassedOver(draft, add);
+          case EditOperation.AddRecords add -> isAdditionIgnored(draft, add);
           case EditOperation.RemoveRecords(var owner, int type, var records) ->
               type == RrType.SOA || leavesNoNameServer(draft, owner, type, records);
           case EditOperation.DeleteRRset(var owner, int type) ->
@@ -29,7 +29,7 @@ final class PassedOver {
     }
   }
 
-  private static boolean isAdditionPassedOver(ZoneDraft draft, EditOperation.AddRecords add) {
+  private static boolean isAdditionIgnored(ZoneDraft draft, EditOperation.AddRecords add) {
     int type = add.type();
     if (type == RrType.SOA) {
       var present = draft.get(add.owner(), type);
