@@ -2,7 +2,7 @@ package io.swarmdns.zone.text;
 
 import java.net.InetAddress;
 
-/// IPv4 and IPv6 addresses from wire format to text: the counterpart of [Addresses].
+/// IPv4 and IPv6 addresses from wire format to text: the counterpart of [AddressParser].
 public final class AddressText {
   private static final int GROUPS = 8;
 

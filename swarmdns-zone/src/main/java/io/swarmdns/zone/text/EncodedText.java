@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 
-/// Binary fields from wire format to text: the counterpart of [Encodings].
+/// Binary fields from wire format to text: the counterpart of [EncodingParser].
 final class EncodedText {
   private static final String HEX = "0123456789abcdef";
   private static final String BASE32 = "0123456789abcdefghijklmnopqrstuv";

@@ -80,8 +80,8 @@ enum FieldKind {
     this.bytes = bytes;
   }
 
-  Field of(String what, NameUse... uses) {
-    return new Field(this, what, Set.of(uses));
+  RdataField of(String what, NameUse... uses) {
+    return new RdataField(this, what, Set.of(uses));
   }
 
   /// How many bytes it always has, 0 when that depends on the data.
@@ -97,36 +97,36 @@ enum FieldKind {
   /// Reads the field from text.
   ///
   /// @param what what complaints call it
-  void read(Fields in, String what, Rdata to) throws BadText {
+  void read(FieldParser in, String what, RdataParser to) throws SyntaxException {
     var out = to.buffer();
     switch (this) {
       case U8 -> in.putByte(what, out);
       case U16 -> in.putShort(what, out);
       case U32 -> in.putInt(what, out);
       case SECONDS -> in.putDuration(what, out);
-      case TIME -> SecurityRdata.putTime(in, what, out);
+      case TIME -> DnssecRdata.putTime(in, what, out);
       case TYPE -> in.putType(what, out);
-      case ALGORITHM -> SecurityRdata.putAlgorithm(in, what, out);
-      case IPV4 -> Addresses.putIpv4(in, what, out);
-      case IPV6 -> Addresses.putIpv6(in, what, out);
+      case ALGORITHM -> DnssecRdata.putAlgorithm(in, what, out);
+      case IPV4 -> AddressParser.putIpv4(in, what, out);
+      case IPV6 -> AddressParser.putIpv6(in, what, out);
       case NAME -> in.putName(what, out);
       case NAMES -> in.putNames(what, out);
       case STRING -> in.putString(what, out);
       case STRINGS -> in.putStrings(what, out);
       case LONG_STRING -> in.putBytes(in.next(what), out);
       case TAG -> in.putTag(what, out);
-      case HEX -> Encodings.putHexRest(in, what, out);
-      case BASE64, BASE64_OR_NONE -> Encodings.putBase64Rest(in, what, out);
-      case DIGEST -> SecurityRdata.putDigest(in, what, out);
-      case FINGERPRINT -> SecurityRdata.putFingerprint(in, what, out);
+      case HEX -> EncodingParser.putHexRest(in, what, out);
+      case BASE64, BASE64_OR_NONE -> EncodingParser.putBase64Rest(in, what, out);
+      case DIGEST -> DnssecRdata.putDigest(in, what, out);
+      case FINGERPRINT -> DnssecRdata.putFingerprint(in, what, out);
       case ZONE_DIGEST -> RareRdata.putZoneDigest(in, what, out);
-      case SALT -> Encodings.putSalt(in, what, out);
-      case HASH -> Encodings.putBase32(in, what, out);
+      case SALT -> EncodingParser.putSalt(in, what, out);
+      case HASH -> EncodingParser.putBase32(in, what, out);
       case TYPES -> to.bitmap().putRest(in, what, out);
       case SERVICE_PARAMETERS -> to.service().put(in, out);
-      case CERTIFICATE_TYPE -> SecurityRdata.putCertificateType(in, what, out);
-      case LOCATION -> Location.put(in, out);
-      case HOST_IDENTITY -> RareRdata.putHostIdentity(in, out);
+      case CERTIFICATE_TYPE -> DnssecRdata.putCertificateType(in, what, out);
+      case LOCATION -> LocRdata.put(in, out);
+      case HOST_IDENTITY -> RareRdata.putHip(in, out);
       case RELAY_TYPE -> RareRdata.putRelayType(in, what, out);
       case RELAY, GATEWAY -> RareRdata.putRelay(in, what, out);
       case SCHEME -> RareRdata.putScheme(in, what, out);
@@ -136,7 +136,7 @@ enum FieldKind {
   }
 
   /// Writes the field as text.
-  void write(WireFields in) {
+  void write(FieldFormatter in) {
     switch (this) {
       case U8, ALGORITHM -> in.u8();
       case U16, CERTIFICATE_TYPE -> in.u16();
@@ -153,15 +153,15 @@ enum FieldKind {
       case TAG -> in.tag();
       case HEX -> in.hexRest(0, 1);
       case BASE64, BASE64_OR_NONE -> in.base64Rest();
-      case DIGEST -> in.hexRest(SecurityRdata.digestBytes(in.lastNumber()), 1);
-      case FINGERPRINT -> in.hexRest(SecurityRdata.fingerprintBytes(in.lastNumber()), 1);
+      case DIGEST -> in.hexRest(DnssecRdata.digestBytes(in.lastNumber()), 1);
+      case FINGERPRINT -> in.hexRest(DnssecRdata.fingerprintBytes(in.lastNumber()), 1);
       case ZONE_DIGEST -> in.hexRest(0, RareRdata.ZONEMD_DIGEST_MIN);
       case SALT -> in.salt();
       case HASH -> in.base32();
       case TYPES -> in.bitmapRest();
-      case SERVICE_PARAMETERS -> ServiceText.append(in);
-      case LOCATION -> LocationText.append(in);
-      case HOST_IDENTITY -> RareText.hostIdentity(in);
+      case SERVICE_PARAMETERS -> SvcbText.append(in);
+      case LOCATION -> LocText.append(in);
+      case HOST_IDENTITY -> RareText.hip(in);
       case RELAY_TYPE -> RareText.relayType(in);
       case RELAY, GATEWAY -> RareText.relay(in);
       case SCHEME -> RareText.scheme(in);
@@ -195,10 +195,10 @@ enum FieldKind {
         yield next;
       }
       case HEX, BASE64 -> atLeast(1, at, end);
-      case DIGEST -> exactly(SecurityRdata.digestBytes(data[at - 1] & 0xff), at, end);
-      case FINGERPRINT -> exactly(SecurityRdata.fingerprintBytes(data[at - 1] & 0xff), at, end);
+      case DIGEST -> exactly(DnssecRdata.digestBytes(data[at - 1] & 0xff), at, end);
+      case FINGERPRINT -> exactly(DnssecRdata.fingerprintBytes(data[at - 1] & 0xff), at, end);
       case ZONE_DIGEST -> atLeast(RareRdata.ZONEMD_DIGEST_MIN, at, end);
-      case HOST_IDENTITY -> RareRdata.hostIdentityEnd(data, at, end);
+      case HOST_IDENTITY -> RareRdata.hipEnd(data, at, end);
       case RELAY -> RareRdata.relayEnd(data, from, at, end);
       case GATEWAY -> RareRdata.isRelayName(data, from) ? DomainName.end(data, at, end) : at;
       case LONG_STRING, BASE64_OR_NONE, TYPES, SERVICE_PARAMETERS -> end;

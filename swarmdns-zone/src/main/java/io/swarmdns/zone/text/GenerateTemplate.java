@@ -27,7 +27,7 @@ final class GenerateTemplate {
   private final List<Part> parts = new ArrayList<>();
 
   /// @param token the token that the text came from, for its line
-  GenerateTemplate(byte[] text, int token) throws BadText {
+  GenerateTemplate(byte[] text, int token) throws SyntaxException {
     var literal = new ByteArrayOutputStream();
     for (int i = 0; i < text.length; i++) {
       boolean more = i + 1 < text.length;
@@ -50,41 +50,41 @@ final class GenerateTemplate {
     parts.add(new Part.Literal(literal.toString(StandardCharsets.ISO_8859_1)));
   }
 
-  private static int closingBrace(byte[] text, int from, int token) throws BadText {
+  private static int closingBrace(byte[] text, int from, int token) throws SyntaxException {
     for (int i = from; i < text.length; i++) {
       if (text[i] == '}') {
         return i;
       }
     }
-    throw new BadText(token, "'${' without '}'", "write \\$ for a dollar sign");
+    throw new SyntaxException(token, "'${' without '}'", "write \\$ for a dollar sign");
   }
 
-  private static Part modifier(byte[] text, int from, int end, int token) throws BadText {
+  private static Part modifier(byte[] text, int from, int end, int token) throws SyntaxException {
     var inner = new String(text, from, end - from, StandardCharsets.ISO_8859_1);
     var match = MODIFIER.matcher(inner);
     if (!match.matches()) {
-      throw new BadText(
+      throw new SyntaxException(
           token,
           "bad modifier in $GENERATE",
           "${offset,width,base} with a base out of d, o, x, X, n, N");
     }
     int width = match.group(2) == null ? 0 : Integer.parseInt(match.group(2));
     if (width > WIDTH_MAX) {
-      throw new BadText(token, "width above " + WIDTH_MAX + " in $GENERATE", "");
+      throw new SyntaxException(token, "width above " + WIDTH_MAX + " in $GENERATE", "");
     }
     char base = match.group(3) == null ? 'd' : match.group(3).charAt(0);
     return new Part.Counter(Integer.parseInt(match.group(1)), width, base);
   }
 
   /// Appends the text of a round.
-  void expand(int round, int token, ByteArrayOutputStream out) throws BadText {
+  void expand(int round, int token, ByteArrayOutputStream out) throws SyntaxException {
     for (var part : parts) {
       switch (part) {
         case Part.Literal(var text) -> out.writeBytes(text.getBytes(StandardCharsets.ISO_8859_1));
         case Part.Counter(var offset, var width, var base) -> {
           long value = (long) round + offset;
           if (value < 0 || value > Integer.MAX_VALUE) {
-            throw new BadText(token, "$GENERATE makes the number " + value, "mend the offset");
+            throw new SyntaxException(token, "$GENERATE makes the number " + value, "mend the offset");
           }
           out.writeBytes(digits(value, width, base).getBytes(StandardCharsets.US_ASCII));
         }

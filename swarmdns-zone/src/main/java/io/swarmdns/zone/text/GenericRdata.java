@@ -10,19 +10,19 @@ final class GenericRdata {
   private GenericRdata() {}
 
   /// Appends the data; of a type that is known it must be well formed and uncompressed.
-  static void put(int type, Fields in, RdataBuffer out) throws BadText {
+  static void put(int type, FieldParser in, RdataBuffer out) throws SyntaxException {
     int first = in.next("\\#");
     int expected = (int) in.number("length", RdataBuffer.LENGTH_MAX);
     if (expected > 0) {
-      Encodings.putHexRest(in, "data", out);
+      EncodingParser.putHexRest(in, "data", out);
     }
     if (out.length() != expected) {
-      throw new BadText(
+      throw new SyntaxException(
           first, "\\# announces " + expected + " bytes, and " + out.length() + " follow", "");
     }
     byte[] data = Arrays.copyOf(out.bytes(), expected);
     if (!wellFormed(type, data)) {
-      throw new BadText(
+      throw new SyntaxException(
           first, "the bytes after \\# are no " + RecordTypes.name(type) + " data", "");
     }
   }
@@ -35,7 +35,7 @@ final class GenericRdata {
     }
     try {
       var record = Record.newRecord(Name.root, type, DClass.IN, 0, data);
-      return record != null && Arrays.equals(ForeignRdata.data(record), data);
+      return record != null && Arrays.equals(DnsjavaRdata.data(record), data);
     } catch (RuntimeException e) {
       // dnsjava meets bytes that it did not expect: they are not well formed.
       return false;

@@ -9,7 +9,7 @@ final class InvisibleCharacters {
   private InvisibleCharacters() {}
 
   /// Where the first one of an entry is that has a mistake; empty when there is none.
-  static Optional<String> in(Tokens tokens) {
+  static Optional<String> in(ZoneTokenizer tokens) {
     int from = tokens.start(0);
     int end = tokens.end(tokens.count() - 1);
     int lineAt = from;

@@ -21,33 +21,33 @@ final class RareRdata {
   static final int SCHEME_NOTIFY = 1;
 
   /// The lengths and the algorithm of HIP, a tag and a key.
-  private static final int HOST_IDENTITY_MIN = 6;
+  private static final int HIP_MIN_BYTES = 6;
 
   private RareRdata() {}
 
   /// RFC 8976 §2.2.4.
-  static void putZoneDigest(Fields in, String what, RdataBuffer out) throws BadText {
+  static void putZoneDigest(FieldParser in, String what, RdataBuffer out) throws SyntaxException {
     int first = in.position();
     int digestAt = out.length();
-    Encodings.putHexRest(in, what, out);
+    EncodingParser.putHexRest(in, what, out);
     if (out.length() - digestAt < ZONEMD_DIGEST_MIN) {
-      throw new BadText(first, what + " shorter than " + ZONEMD_DIGEST_MIN + " bytes", "");
+      throw new SyntaxException(first, what + " shorter than " + ZONEMD_DIGEST_MIN + " bytes", "");
     }
   }
 
   /// The first three fields of HIP (RFC 8005 §6). The key is one field, so that names can follow
   /// it.
-  static void putHostIdentity(Fields in, RdataBuffer out) throws BadText {
+  static void putHip(FieldParser in, RdataBuffer out) throws SyntaxException {
     int lengthsAt = out.length();
     out.putByte(0);
     in.putByte("public key algorithm", out);
     out.putShort(0);
     int tagAt = out.length();
-    Encodings.putHexField(in, in.next("host identity tag"), "host identity tag", out);
+    EncodingParser.putHexField(in, in.next("host identity tag"), "host identity tag", out);
     int tagBytes = out.length() - tagAt;
     byte[] key = base64(in, in.next("public key"), "public key");
     if (tagBytes == 0 || tagBytes > 255 || key.length == 0) {
-      throw in.not(in.position() - 1, "host identity tag and public key");
+      throw in.invalid(in.position() - 1, "host identity tag and public key");
     }
     out.put(key, 0, key.length);
     out.bytes()[lengthsAt] = (byte) tagBytes;
@@ -56,15 +56,15 @@ final class RareRdata {
   }
 
   /// Where the tag and the key of HIP end, -1 when they are not all there.
-  static int hostIdentityEnd(byte[] data, int at, int end) {
-    if (end - at < HOST_IDENTITY_MIN) {
+  static int hipEnd(byte[] data, int at, int end) {
+    if (end - at < HIP_MIN_BYTES) {
       return -1;
     }
     int next = at + 4 + (data[at] & 0xff) + ((data[at + 2] & 0xff) << 8 | data[at + 3] & 0xff);
     return next <= end ? next : -1;
   }
 
-  private static byte[] base64(Fields in, int token, String what) throws BadText {
+  private static byte[] base64(FieldParser in, int token, String what) throws SyntaxException {
     try {
       byte[] data = Base64.getDecoder().decode(in.tokens().text(token));
       if (data.length <= 0xffff && in.tokens().length(token) % 4 == 0) {
@@ -73,26 +73,26 @@ final class RareRdata {
     } catch (IllegalArgumentException e) {
       // Said below.
     }
-    throw in.not(token, what + " in base 64");
+    throw in.invalid(token, what + " in base 64");
   }
 
   /// Whether discovery is optional, and what the relay is: one byte (RFC 8777 §4.3.1).
-  static void putRelayType(Fields in, String what, RdataBuffer out) throws BadText {
+  static void putRelayType(FieldParser in, String what, RdataBuffer out) throws SyntaxException {
     int optional = (int) in.number("discovery optional, 0 or 1", 1);
     out.putByte(optional << 7 | (int) in.number(what, RELAY_NAME));
   }
 
   /// RFC 8777 §4.3.1.
-  static void putRelay(Fields in, String what, RdataBuffer out) throws BadText {
+  static void putRelay(FieldParser in, String what, RdataBuffer out) throws SyntaxException {
     switch (relayType(out.bytes(), 0)) {
       case RELAY_NONE -> {
         int token = in.next("'.' for no relay");
         if (!in.tokens().is(token, '.')) {
-          throw in.not(token, "'.' for no relay");
+          throw in.invalid(token, "'.' for no relay");
         }
       }
-      case RELAY_IPV4 -> Addresses.putIpv4(in, "IPv4 address", out);
-      case RELAY_IPV6 -> Addresses.putIpv6(in, "IPv6 address", out);
+      case RELAY_IPV4 -> AddressParser.putIpv4(in, "IPv4 address", out);
+      case RELAY_IPV6 -> AddressParser.putIpv6(in, "IPv6 address", out);
       default -> in.putName(what, out);
     }
   }
@@ -118,7 +118,7 @@ final class RareRdata {
   }
 
   /// RFC 9859 §2.
-  static void putScheme(Fields in, String what, RdataBuffer out) throws BadText {
+  static void putScheme(FieldParser in, String what, RdataBuffer out) throws SyntaxException {
     if (in.more() && in.tokens().isWord(in.position(), "NOTIFY")) {
       in.next(what);
       out.putByte(SCHEME_NOTIFY);
@@ -129,17 +129,17 @@ final class RareRdata {
 
   /// Groups of hexadecimal digits; of two digits each makes a byte, of up to four two bytes.
   static void putGroups(
-      Fields in, String what, int groups, int digits, char separator, RdataBuffer out)
-      throws BadText {
+      FieldParser in, String what, int groups, int digits, char separator, RdataBuffer out)
+      throws SyntaxException {
     int token = in.next(what);
     var parts = in.tokens().text(token).split(String.valueOf(separator), groups + 1);
     if (parts.length != groups) {
-      throw in.not(token, what);
+      throw in.invalid(token, what);
     }
     for (var part : parts) {
       boolean sized = digits == 2 ? part.length() == 2 : !part.isEmpty() && part.length() <= 4;
       if (!sized || !part.chars().allMatch(c -> Character.digit(c, 16) >= 0 && c < 128)) {
-        throw in.not(token, what);
+        throw in.invalid(token, what);
       }
       int value = Integer.parseInt(part, 16);
       if (digits == 4) {

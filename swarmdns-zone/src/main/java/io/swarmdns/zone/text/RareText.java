@@ -5,7 +5,7 @@ final class RareText {
   private RareText() {}
 
   /// Algorithm, tag and key of HIP (RFC 8005 §6). Their lengths come first in wire format.
-  static void hostIdentity(WireFields in) {
+  static void hip(FieldFormatter in) {
     int tagBytes = (int) in.takeNumber(1);
     in.u8();
     int keyBytes = (int) in.takeNumber(2);
@@ -18,7 +18,7 @@ final class RareText {
   }
 
   /// RFC 8777 §4.3.1.
-  static void relayType(WireFields in) {
+  static void relayType(FieldFormatter in) {
     int both = (int) in.takeNumber(1);
     if (both >= 0) {
       in.field().append(both >> 7);
@@ -27,7 +27,7 @@ final class RareText {
   }
 
   /// RFC 8777 §4.3.1.
-  static void relay(WireFields in) {
+  static void relay(FieldFormatter in) {
     if (in.isBroken()) {
       return;
     }
@@ -41,7 +41,7 @@ final class RareText {
   }
 
   /// RFC 9859 §2.
-  static void scheme(WireFields in) {
+  static void scheme(FieldFormatter in) {
     int scheme = (int) in.takeNumber(1);
     if (scheme == RareRdata.SCHEME_NOTIFY) {
       in.field().append("NOTIFY");
@@ -51,7 +51,7 @@ final class RareText {
   }
 
   /// The locator of NID and L64: four groups (RFC 6742 §2.1.2, §2.3.2).
-  static void locator(WireFields in) {
+  static void locator(FieldFormatter in) {
     var text = in.field();
     for (int group = 0; group < 4; group++) {
       text.append(group == 0 ? "" : ":").append(Integer.toHexString((int) in.takeNumber(2)));
@@ -59,7 +59,7 @@ final class RareText {
   }
 
   /// EUI-48 and EUI-64 addresses (RFC 7043).
-  static void eui(WireFields in, int octets) {
+  static void eui(FieldFormatter in, int octets) {
     int from = in.take(octets);
     if (from < 0) {
       return;

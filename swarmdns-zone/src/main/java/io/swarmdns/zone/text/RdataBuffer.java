@@ -10,10 +10,10 @@ final class RdataBuffer {
   static final int LENGTH_MAX = 65535;
 
   /// Room for one name or string beyond the longest rdata, so that writers check once, after.
-  private static final int ROOM = 2 * NameText.ROOM;
+  private static final int SLACK_BYTES = 2 * NameParser.BUFFER_BYTES;
 
   private static final int BYTES_MIN = 2048;
-  private static final int BYTES_MAX = LENGTH_MAX + ROOM;
+  private static final int BYTES_MAX = LENGTH_MAX + SLACK_BYTES;
 
   private byte[] bytes = new byte[BYTES_MIN];
   private int length;
@@ -34,11 +34,11 @@ final class RdataBuffer {
   /// Sets the length after a write straight into the bytes.
   void length(int bytesWritten) {
     length = bytesWritten;
-    makeRoom(0);
+    ensureCapacity(0);
   }
 
-  private void makeRoom(int count) {
-    int wanted = length + count + ROOM;
+  private void ensureCapacity(int count) {
+    int wanted = length + count + SLACK_BYTES;
     if (wanted > bytes.length && bytes.length < BYTES_MAX) {
       bytes = Arrays.copyOf(bytes, Math.clamp(2L * wanted, BYTES_MIN, BYTES_MAX));
     }
@@ -73,7 +73,7 @@ final class RdataBuffer {
   }
 
   void put(byte[] from, int offset, int count) {
-    makeRoom(count);
+    ensureCapacity(count);
     int fits = Math.min(count, bytes.length - length);
     System.arraycopy(from, offset, bytes, length, fits);
     length(length + fits);

@@ -12,7 +12,7 @@ public final class RdataForm {
 
   private final int type;
   private final String mnemonic;
-  private final Field[] fields;
+  private final RdataField[] fields;
   private boolean littleKnown;
   private boolean leftToDnsjava;
 
@@ -33,7 +33,7 @@ public final class RdataForm {
   private final int fixedBytes;
 
   /// @param fields none for data that this server does not look into
-  RdataForm(int type, String mnemonic, Field... fields) {
+  RdataForm(int type, String mnemonic, RdataField... fields) {
     this.type = type;
     this.mnemonic = mnemonic;
     this.fields = fields;
@@ -105,14 +105,14 @@ public final class RdataForm {
   }
 
   /// Reads all fields from text.
-  void read(Fields in, Rdata to) throws BadText {
+  void read(FieldParser in, RdataParser to) throws SyntaxException {
     for (var field : fields) {
-      field.kind().read(in, field.what(), to);
+      field.kind().read(in, field.label(), to);
     }
   }
 
   /// Writes all fields as text; false, with some of it written, when the data does not allow it.
-  boolean write(WireFields in) {
+  boolean write(FieldFormatter in) {
     for (var field : fields) {
       field.kind().write(in);
     }

@@ -45,7 +45,7 @@ public final class RdataText {
   private static boolean ownForm(int type, byte[] rdata, StringBuilder to) {
     var form = RecordTable.form(type);
     return form.isLeftToDnsjava()
-        ? ForeignText.append(type, rdata, to)
-        : form.write(new WireFields(rdata, to));
+        ? DnsjavaText.append(type, rdata, to)
+        : form.write(new FieldFormatter(rdata, to));
   }
 }

@@ -20,10 +20,10 @@ final class RecordParser {
 
   private final RecordSink sink;
   private final Warnings warnings;
-  private final Fields fields = new Fields();
-  private final Rdata rdata;
+  private final FieldParser fields = new FieldParser();
+  private final RdataParser rdata;
   private byte[] origin;
-  private final byte[] owner = new byte[NameText.ROOM];
+  private final byte[] owner = new byte[NameParser.BUFFER_BYTES];
   private int ownerLength;
 
   // TTLs in seconds: from $TTL, and of the record before (RFC 1035 §5.1; RFC 2308 §4).
@@ -36,7 +36,7 @@ final class RecordParser {
   private int type;
   private int at;
 
-  RecordParser(DomainName origin, Rdata rdata, RecordSink sink, Warnings warnings) {
+  RecordParser(DomainName origin, RdataParser rdata, RecordSink sink, Warnings warnings) {
     this.origin = origin.wire();
     this.rdata = rdata;
     this.sink = sink;
@@ -66,21 +66,21 @@ final class RecordParser {
   }
 
   /// Parses the entry and hands the record to the sink.
-  void parse(Tokens tokens) throws BadText {
+  void parse(ZoneTokenizer tokens) throws SyntaxException {
     at = 0;
     if (!tokens.leadingBlank()) {
-      ownerLength = NameText.parse(tokens, at++, origin, owner, 0);
+      ownerLength = NameParser.parse(tokens, at++, origin, owner, 0);
     } else if (ownerLength == 0) {
-      throw new BadText(
+      throw new SyntaxException(
           0, "no owner name", "a line that begins with a space takes the owner of the line before");
     }
     header(tokens);
     fields.begin(tokens, at, origin);
     rdata.parse(type, fields);
     if (type == RrType.TXT) {
-      UnquotedText.look(tokens, at, warnings);
+      UnquotedTxtCheck.check(tokens, at, warnings);
     } else if (type >= RrType.NAPTR) {
-      warnOfDoubt(tokens);
+      warnOfRdata(tokens);
     }
     var data = rdata.buffer();
     int seconds = ttl(tokens, data);
@@ -88,15 +88,15 @@ final class RecordParser {
         owner, ownerLength, type, seconds, data.bytes(), 0, data.length(), tokens.firstLine());
   }
 
-  private void warnOfDoubt(Tokens tokens) {
-    var doubt = rdata.doubt(type);
+  private void warnOfRdata(ZoneTokenizer tokens) {
+    var doubt = rdata.warning(type);
     if (!doubt.isEmpty()) {
       warnings.warn(tokens.firstLine(), doubt + ": some resolvers answer SERVFAIL", "");
     }
   }
 
   /// TTL and class, either, both or none, in either order, then the type.
-  private void header(Tokens tokens) throws BadText {
+  private void header(ZoneTokenizer tokens) throws SyntaxException {
     ttl = UNSET;
     boolean classSeen = false;
     for (; at < tokens.count(); at++) {
@@ -106,12 +106,12 @@ final class RecordParser {
       int first = tokens.bytes()[tokens.start(at)];
       if (first >= '0' && first <= '9') {
         if (ttl != UNSET) {
-          throw new BadText(at, "a second TTL: " + tokens.shown(at), "");
+          throw new SyntaxException(at, "a second TTL: " + tokens.shown(at), "");
         }
         ttl = ttl(tokens, at);
       } else if (isClass(tokens, at)) {
         if (classSeen) {
-          throw new BadText(at, "a second class: " + tokens.shown(at), "");
+          throw new SyntaxException(at, "a second class: " + tokens.shown(at), "");
         }
         classSeen = true;
       } else {
@@ -121,13 +121,13 @@ final class RecordParser {
     type = type(tokens);
   }
 
-  private int type(Tokens tokens) throws BadText {
+  private int type(ZoneTokenizer tokens) throws SyntaxException {
     if (at >= tokens.count()) {
-      throw new BadText(at, "the record ends where its type is expected", "");
+      throw new SyntaxException(at, "the record ends where its type is expected", "");
     }
     int found = RecordTypes.parse(tokens.bytes(), tokens.start(at), tokens.end(at));
     if (found < 0 || tokens.quoted(at)) {
-      throw new BadText(
+      throw new SyntaxException(
           at,
           "unknown record type " + tokens.shown(at),
           tokens.bytes()[tokens.start(0)] == '#'
@@ -135,14 +135,14 @@ final class RecordParser {
               : "a type without a name here is written TYPEnnn \\# length hexadecimal");
     }
     if (RecordTypes.isMeta(found)) {
-      throw new BadText(at, "type " + RecordTypes.name(found) + " has no place in a zone", "");
+      throw new SyntaxException(at, "type " + RecordTypes.name(found) + " has no place in a zone", "");
     }
     at++;
     return found;
   }
 
   /// Whether the token is a class; any but IN is an error.
-  private static boolean isClass(Tokens tokens, int token) throws BadText {
+  private static boolean isClass(ZoneTokenizer tokens, int token) throws SyntaxException {
     if (tokens.isWord(token, "IN")) {
       return true;
     }
@@ -155,16 +155,16 @@ final class RecordParser {
                 && RecordTypes.parseNumbered(tokens.text(token).toUpperCase(Locale.ROOT), "CLASS")
                     >= 0;
     if (other && !tokens.isWord(token, "CLASS" + CLASS_IN)) {
-      throw new BadText(token, "class " + tokens.shown(token) + ": only IN is served", "");
+      throw new SyntaxException(token, "class " + tokens.shown(token) + ": only IN is served", "");
     }
     return other;
   }
 
   /// The TTL that the token says. One above 2^31-1 is taken as 0 (RFC 2181 §8).
-  long ttl(Tokens tokens, int token) throws BadText {
-    long seconds = Durations.parse(tokens.bytes(), tokens.start(token), tokens.end(token));
-    if (seconds == Durations.NONE) {
-      throw new BadText(token, "TTL expected, not " + tokens.shown(token), "");
+  long ttl(ZoneTokenizer tokens, int token) throws SyntaxException {
+    long seconds = DurationParser.parse(tokens.bytes(), tokens.start(token), tokens.end(token));
+    if (seconds == DurationParser.NONE) {
+      throw new SyntaxException(token, "TTL expected, not " + tokens.shown(token), "");
     }
     return limited(seconds, tokens.line(token));
   }
@@ -179,7 +179,7 @@ final class RecordParser {
 
   /// The record's TTL: its own, that of `$TTL`, or that of the record before; an SOA record without
   /// any takes its minimum field, which then is as good as `$TTL` (as BIND does).
-  private int ttl(Tokens tokens, RdataBuffer data) throws BadText {
+  private int ttl(ZoneTokenizer tokens, RdataBuffer data) throws SyntaxException {
     if (ttl != UNSET) {
       lastTtl = ttl;
     } else if (defaultTtl != UNSET) {
@@ -197,7 +197,7 @@ final class RecordParser {
       // Said once: the zone is refused anyway.
       lastTtl = 0;
       warnedOfLastTtl = true;
-      throw new BadText(0, "no TTL", "set $TTL at the top of the file");
+      throw new SyntaxException(0, "no TTL", "set $TTL at the top of the file");
     }
     return (int) lastTtl;
   }

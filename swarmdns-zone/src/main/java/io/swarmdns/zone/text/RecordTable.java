@@ -50,14 +50,14 @@ import java.util.Arrays;
 /// is left to dnsjava.
 public final class RecordTable {
   // What several types have.
-  private static final Field[] TEXT = {STRINGS.of("text")};
-  private static final Field[] DS = {
+  private static final RdataField[] TEXT = {STRINGS.of("text")};
+  private static final RdataField[] DS = {
     U16.of("key tag"), ALGORITHM.of("algorithm"), U8.of("digest type"), DIGEST.of("digest")
   };
-  private static final Field[] DNSKEY = {
+  private static final RdataField[] DNSKEY = {
     U16.of("flags"), U8.of("protocol"), ALGORITHM.of("algorithm"), BASE64.of("public key")
   };
-  private static final Field[] RRSIG = {
+  private static final RdataField[] RRSIG = {
     TYPE.of("type covered"),
     ALGORITHM.of("algorithm"),
     U8.of("labels"),
@@ -68,13 +68,13 @@ public final class RecordTable {
     NAME.of("signer's name", FOLDED),
     BASE64_OR_NONE.of("signature")
   };
-  private static final Field[] TLSA = {
+  private static final RdataField[] TLSA = {
     U8.of("certificate usage"),
     U8.of("selector"),
     U8.of("matching type"),
     HEX.of("certificate association data")
   };
-  private static final Field[] SVCB = {
+  private static final RdataField[] SVCB = {
     U16.of("priority"), NAME.of("target", ADDRESSES), SERVICE_PARAMETERS.of("parameters")
   };
 
@@ -259,7 +259,7 @@ public final class RecordTable {
 
   private RecordTable() {}
 
-  private static RdataForm type(int number, String mnemonic, Field... fields) {
+  private static RdataForm type(int number, String mnemonic, RdataField... fields) {
     return new RdataForm(number, mnemonic, fields);
   }
 

@@ -12,9 +12,9 @@ public final class RecordText {
   private static final String WHAT = "record data";
   private static final int TYPE_MAX = 65_535;
 
-  private final OneLine line = new OneLine();
-  private final Fields fields = new Fields();
-  private final Rdata rdata = new Rdata();
+  private final SingleLineTokens line = new SingleLineTokens();
+  private final FieldParser fields = new FieldParser();
+  private final RdataParser rdata = new RdataParser();
 
   // The origin of the call before and its wire format: an edit has one for all its records.
   private DomainName lastOrigin = DomainName.ROOT;
@@ -38,7 +38,7 @@ public final class RecordText {
     fields.begin(line.split(data, WHAT), 0, lastOriginWire);
     try {
       rdata.parse(type, fields);
-    } catch (BadText e) {
+    } catch (SyntaxException e) {
       throw new TextRefused(e);
     }
     return Arrays.copyOf(rdata.buffer().bytes(), rdata.buffer().length());
@@ -48,6 +48,6 @@ public final class RecordText {
   ///
   /// @param type the data's
   public String doubt(int type) {
-    return rdata.doubt(type);
+    return rdata.warning(type);
   }
 }

@@ -19,7 +19,7 @@ final class ResolverRules {
   private ResolverRules() {}
 
   /// Whether data of the type has rules.
-  static boolean concern(int type) {
+  static boolean appliesTo(int type) {
     return switch (type) {
       case RrType.SVCB, RrType.HTTPS, RrType.ZONEMD, RrType.NAPTR -> true;
       default -> false;
@@ -27,16 +27,16 @@ final class ResolverRules {
   }
 
   /// What is wrong with the data; empty: nothing.
-  static String broken(int type, byte[] data, int length) {
+  static String violation(int type, byte[] data, int length) {
     return switch (type) {
-      case RrType.SVCB, RrType.HTTPS -> service(data, length);
-      case RrType.ZONEMD -> digest(data, length);
-      case RrType.NAPTR -> rewriting(data, length);
+      case RrType.SVCB, RrType.HTTPS -> checkSvcb(data, length);
+      case RrType.ZONEMD -> checkZonemd(data, length);
+      case RrType.NAPTR -> checkNaptr(data, length);
       default -> "";
     };
   }
 
-  private static String service(byte[] data, int length) {
+  private static String checkSvcb(byte[] data, int length) {
     int at = length > 2 ? DomainName.end(data, 2, length) : -1;
     while (at >= 0 && at + 4 <= length) {
       int key = (data[at] & 0xff) << 8 | data[at + 1] & 0xff;
@@ -52,7 +52,7 @@ final class ResolverRules {
     return "";
   }
 
-  private static String digest(byte[] data, int length) {
+  private static String checkZonemd(byte[] data, int length) {
     int scheme = length > 5 ? data[4] : 0;
     int algorithm = length > 5 ? data[5] : 0;
     boolean isKnown = scheme == 1 && algorithm > 0 && algorithm < DIGEST_BYTES.length;
@@ -64,7 +64,7 @@ final class ResolverRules {
 
   /// RFC 3402 §3.2: a delimiter, an expression, the delimiter, what takes its place, the delimiter,
   /// and `i` perhaps.
-  private static String rewriting(byte[] data, int length) {
+  private static String checkNaptr(byte[] data, int length) {
     int at = 4;
     for (int string = 0; string < 2 && at < length; string++) {
       at += 1 + (data[at] & 0xff);

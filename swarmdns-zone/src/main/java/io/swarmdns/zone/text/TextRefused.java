@@ -14,7 +14,7 @@ public final class TextRefused extends Exception {
     this.advice = advice;
   }
 
-  TextRefused(BadText bad) {
+  TextRefused(SyntaxException bad) {
     this(bad.message(), bad.advice());
   }
 

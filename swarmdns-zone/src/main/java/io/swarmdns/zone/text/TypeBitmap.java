@@ -17,7 +17,7 @@ final class TypeBitmap {
   private int windows;
 
   /// Appends the bitmap of the types that are left in the fields; of none, nothing.
-  void putRest(Fields in, String what, RdataBuffer out) throws BadText {
+  void putRest(FieldParser in, String what, RdataBuffer out) throws SyntaxException {
     if (bits.length == 0) {
       bits = new byte[WINDOWS * WINDOW_BYTES];
     }

@@ -11,13 +11,13 @@ import java.util.function.LongConsumer;
 ///
 /// The files are not trusted: whatever is in them, the outcome is records and problems, never an
 /// exception, and memory stays bounded by what the sink keeps. The bounds are named where they are
-/// enforced: [Tokens#COUNT_MAX], [FileText#ENTRY_BYTES_MAX], [RdataBuffer#LENGTH_MAX],
-/// [ZoneLoad#DEPTH_MAX], [ZoneLoad#INCLUDES_MAX], [Generator#RECORDS_MAX].
+/// enforced: [ZoneTokenizer#COUNT_MAX], [ZoneFileBuffer#ENTRY_BYTES_MAX], [RdataBuffer#LENGTH_MAX],
+/// [ZoneLoad#DEPTH_MAX], [ZoneLoad#INCLUDES_MAX], [GenerateDirective#RECORDS_MAX].
 ///
 /// Belongs to one thread, which keeps its buffers from one zone to the next.
 public final class ZoneFileReader {
   private final SourceDirectory directory;
-  private final Rdata rdata = new Rdata();
+  private final RdataParser rdata = new RdataParser();
 
   /// @param directory what relative file names are relative to; files that do not lie in it, after
   ///   symbolic links are resolved, are not read

@@ -28,7 +28,7 @@ final class ZoneLoad {
   private final Problems problems;
   private final LongConsumer progress;
   private final RecordParser records;
-  private final Generator generator;
+  private final GenerateDirective generator;
   private final List<SourceFile> files = new ArrayList<>();
   private final Deque<Path> open = new ArrayDeque<>();
   private String file = "";
@@ -36,7 +36,7 @@ final class ZoneLoad {
 
   ZoneLoad(
       Optional<SourceDirectory> directory,
-      Rdata rdata,
+      RdataParser rdata,
       DomainName origin,
       RecordSink sink,
       Problems problems,
@@ -46,7 +46,7 @@ final class ZoneLoad {
     this.problems = problems;
     this.progress = progress;
     records = new RecordParser(origin, rdata, sink, this::warn);
-    generator = new Generator(records);
+    generator = new GenerateDirective(records);
   }
 
   /// Reads the zone's own file and returns all the files that were read or looked for.
@@ -69,7 +69,7 @@ final class ZoneLoad {
   /// @param name what messages call it
   void read(String name, ReadableByteChannel stream, long bytesMax) {
     file = name;
-    try (var text = new FileText(stream, bytesMax)) {
+    try (var text = new ZoneFileBuffer(stream, bytesMax)) {
       readEntries(name, text);
     } catch (IOException e) {
       problems.error(name, 0, "cannot read: " + SourceDirectory.reason(e), "");
@@ -92,7 +92,7 @@ final class ZoneLoad {
       throw new FileSystemException(path.toString(), null, "it includes itself");
     }
     looks.awaitClockStep();
-    try (var text = new FileText(SourceDirectory.open(real), looks.sizeBytes())) {
+    try (var text = new ZoneFileBuffer(SourceDirectory.open(real), looks.sizeBytes())) {
       open.push(real);
       readEntries(path.toString(), text);
     } finally {
@@ -100,9 +100,9 @@ final class ZoneLoad {
     }
   }
 
-  private void readEntries(String name, FileText text) throws IOException {
+  private void readEntries(String name, ZoneFileBuffer text) throws IOException {
     var outer = file;
-    var tokens = new Tokens();
+    var tokens = new ZoneTokenizer();
     int line = 1;
     enter(name);
     try {
@@ -119,7 +119,7 @@ final class ZoneLoad {
           }
           case ENTRY -> entry(tokens);
           case MALFORMED ->
-              problems.error(file, tokens.complaintLine(), tokens.complaint(), tokens.remedy());
+              problems.error(file, tokens.errorLine(), tokens.error(), tokens.errorAdvice());
         }
         text.from(tokens.next());
         line = tokens.nextLine();
@@ -141,7 +141,7 @@ final class ZoneLoad {
     problems.error(
         file,
         line,
-        "record longer than " + FileText.ENTRY_BYTES_MAX + " bytes; the rest is not read",
+        "record longer than " + ZoneFileBuffer.ENTRY_BYTES_MAX + " bytes; the rest is not read",
         "is a parenthesis left open?");
   }
 
@@ -149,7 +149,7 @@ final class ZoneLoad {
     problems.warning(file, line, message, advice);
   }
 
-  private void entry(Tokens tokens) {
+  private void entry(ZoneTokenizer tokens) {
     if (tokens.count() == 0) {
       return;
     }
@@ -159,17 +159,17 @@ final class ZoneLoad {
       } else {
         records.parse(tokens);
       }
-    } catch (BadText e) {
+    } catch (SyntaxException e) {
       var unseen = InvisibleCharacters.in(tokens);
       problems.error(file, tokens.line(e.token()), e.message() + unseen.orElse(""), e.advice());
     }
   }
 
-  private static boolean isDirective(Tokens tokens) {
+  private static boolean isDirective(ZoneTokenizer tokens) {
     return !tokens.quoted(0) && tokens.length(0) > 0 && tokens.bytes()[tokens.start(0)] == '$';
   }
 
-  private void directive(Tokens tokens) throws BadText {
+  private void directive(ZoneTokenizer tokens) throws SyntaxException {
     if (tokens.isWord(0, "$TTL")) {
       requireCount(tokens, 2, 2, "$TTL time");
       records.defaultTtl(records.ttl(tokens, 1));
@@ -185,7 +185,7 @@ final class ZoneLoad {
       records.owner(owner);
     } else if (!tokens.isWord(0, "$DATE")) {
       // BIND writes $DATE into files and ignores it.
-      throw new BadText(
+      throw new SyntaxException(
           0,
           "unknown directive " + tokens.shown(0),
           "$TTL, $ORIGIN, $INCLUDE and $GENERATE are known; a name that begins with a dollar is"
@@ -193,23 +193,23 @@ final class ZoneLoad {
     }
   }
 
-  private static void requireCount(Tokens tokens, int min, int max, String form) throws BadText {
+  private static void requireCount(ZoneTokenizer tokens, int min, int max, String form) throws SyntaxException {
     if (tokens.count() < min || tokens.count() > max) {
-      throw new BadText(Math.min(tokens.count() - 1, max), "bad directive", "write " + form);
+      throw new SyntaxException(Math.min(tokens.count() - 1, max), "bad directive", "write " + form);
     }
   }
 
-  private byte[] name(Tokens tokens, int token) throws BadText {
-    byte[] name = new byte[NameText.ROOM];
-    int length = NameText.parse(tokens, token, records.origin(), name, 0);
+  private byte[] name(ZoneTokenizer tokens, int token) throws SyntaxException {
+    byte[] name = new byte[NameParser.BUFFER_BYTES];
+    int length = NameParser.parse(tokens, token, records.origin(), name, 0);
     return Arrays.copyOf(name, length);
   }
 
   /// RFC 1035 §5.1: the origin and the last owner are afterwards what they were before. A `$TTL` in
   /// the included file stays, as in BIND.
-  private void include(Tokens tokens) throws BadText {
+  private void include(ZoneTokenizer tokens) throws SyntaxException {
     if (directory.isEmpty()) {
-      throw new BadText(
+      throw new SyntaxException(
           0,
           "$INCLUDE in text that is not a file: nothing else is read",
           "put the records of " + tokens.shown(1) + " in its place");
@@ -220,16 +220,16 @@ final class ZoneLoad {
     var included =
         new String(tokens.bytes(), tokens.start(1), tokens.length(1), StandardCharsets.UTF_8);
     if (open.size() >= DEPTH_MAX) {
-      throw new BadText(1, "$INCLUDE nested deeper than " + DEPTH_MAX + " files", "");
+      throw new SyntaxException(1, "$INCLUDE nested deeper than " + DEPTH_MAX + " files", "");
     }
     if (files.size() > INCLUDES_MAX) {
-      throw new BadText(1, "more than " + INCLUDES_MAX + " files included", "");
+      throw new SyntaxException(1, "more than " + INCLUDES_MAX + " files included", "");
     }
     try {
       records.origin(innerOrigin);
       readFile(directory.get().resolve(included, Path.of(file)), directory.get());
     } catch (IOException e) {
-      throw new BadText(
+      throw new SyntaxException(
           1, "cannot include " + tokens.shown(1) + ": " + SourceDirectory.reason(e), "");
     } finally {
       records.origin(origin);

@@ -27,7 +27,7 @@ public final class ZoneTextReader {
       RecordSink sink,
       Problems problems,
       LongConsumer progress) {
-    var load = new ZoneLoad(Optional.empty(), new Rdata(), origin, sink, problems, progress);
+    var load = new ZoneLoad(Optional.empty(), new RdataParser(), origin, sink, problems, progress);
     try (var stream = new BoundedStream(text.opener().open(), text.bytesMax())) {
       load.read(text.name(), stream, text.bytesMax());
     } catch (IOException e) {

@@ -22,7 +22,7 @@ class AgainstDnsjavaTest {
   private static final int ROUNDS = 400;
 
   private final byte[] origin = DomainName.parse("sub.example.").wire();
-  private final Tokens tokens = new Tokens();
+  private final ZoneTokenizer tokens = new ZoneTokenizer();
 
   @ParameterizedTest
   @FieldSource("TYPES")
@@ -41,8 +41,8 @@ class AgainstDnsjavaTest {
     for (int round = 0; round < ROUNDS; round++) {
       var text = random.name();
       scan(text);
-      byte[] name = new byte[NameText.ROOM];
-      int length = NameText.parse(tokens, 0, origin, name, 0);
+      byte[] name = new byte[NameParser.BUFFER_BYTES];
+      int length = NameParser.parse(tokens, 0, origin, name, 0);
       assertEquals(new Name(text, new Name(origin)), new Name(Arrays.copyOf(name, length)), text);
     }
   }
@@ -75,14 +75,14 @@ class AgainstDnsjavaTest {
 
   private String ours(String type, String text) {
     scan(text);
-    var fields = new Fields();
+    var fields = new FieldParser();
     fields.begin(tokens, 0, origin);
-    var rdata = new Rdata();
+    var rdata = new RdataParser();
     byte[] name = type.getBytes(StandardCharsets.US_ASCII);
     try {
       rdata.parse(RecordTypes.parse(name, 0, name.length), fields);
       return HexFormat.of().formatHex(rdata.buffer().bytes(), 0, rdata.buffer().length());
-    } catch (BadText e) {
+    } catch (SyntaxException e) {
       return "refused: " + e.message();
     }
   }
@@ -90,6 +90,6 @@ class AgainstDnsjavaTest {
   private String theirs(String type, String text) throws IOException {
     int number = org.xbill.DNS.Type.value(type, true);
     var record = Record.fromString(Name.root, number, DClass.IN, 0, text, new Name(origin));
-    return HexFormat.of().formatHex(ForeignRdata.data(record));
+    return HexFormat.of().formatHex(DnsjavaRdata.data(record));
   }
 }

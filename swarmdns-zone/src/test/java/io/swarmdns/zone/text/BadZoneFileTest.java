@@ -138,7 +138,7 @@ class BadZoneFileTest {
   }
 
   @Test
-  void readingGoesOnAfterAnErrorUpToTheBound() {
+  void readingContinuesAfterErrorsUpToTheLimit() {
     var zone = ReadZone.of(directory, "a 60 A x\n".repeat(1000));
     assertEquals(Problems.EACH_DEFAULT, zone.problems().size());
     assertTrue(zone.problems().getLast().startsWith("zone:100: error:"));

@@ -18,7 +18,7 @@ class DamagedZoneFileTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void nothingThatIsInAFileEscapesAsAnException(long seed) throws IOException {
+  void noFileContentCausesAnException(long seed) throws IOException {
     var random = new SplittableRandom(seed);
     byte[] good = zone(seed).getBytes(StandardCharsets.ISO_8859_1);
     var file = directory.resolve("zone");

@@ -33,14 +33,14 @@ class GenerateTest {
           1-1 @ TXT "\\"a b\\" c$\\032"         | example. 60 IN TXT "a b" "c1 "
           1-1 h${+4} CNAME x                  | h5.example. 60 IN CNAME x.example.
           """)
-  void dollarsStandForTheRound(String directive, String record) {
+  void dollarSignsExpandToTheIterator(String directive, String record) {
     var zone = ReadZone.of(directory, "$TTL 60\n$GENERATE " + directive + "\n");
     assertEquals(List.of(), zone.problems());
     assertEquals(List.of(record), zone.records());
   }
 
   @Test
-  void roundsGoFromStartToStopByStep() {
+  void theIteratorRunsFromStartToStopByStep() {
     var zone =
         ReadZone.of(
             directory, "$TTL 60\nx A 192.0.2.9\n$GENERATE 1-6/2 $ A 192.0.2.$\n A 192.0.2.8\n");
@@ -90,7 +90,7 @@ class GenerateTest {
             (owner, ownerLength, type, ttl, rdata, offset, length, line) -> count[0]++,
             problems,
             _ -> {});
-    assertEquals(Generator.RECORDS_MAX, count[0]);
+    assertEquals(GenerateDirective.RECORDS_MAX, count[0]);
     assertEquals(1, problems.errors());
   }
 }

@@ -38,14 +38,14 @@ class RareRdataTest {
           CLA a | 0161
           TA 1 13 200 ab | 0001 0d c8 ab
           """)
-  void textBecomesTheBytesOfItsRfc(String text, String hex) throws BadText {
-    var tokens = new Tokens();
+  void textBecomesTheBytesOfItsRfc(String text, String hex) throws SyntaxException {
+    var tokens = new ZoneTokenizer();
     byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
     tokens.scan(bytes, 0, bytes.length, true, 1);
-    var fields = new Fields();
+    var fields = new FieldParser();
     fields.begin(tokens, 1, ROOT);
     int type = RecordTypes.parse(bytes, tokens.start(0), tokens.end(0));
-    var rdata = new Rdata();
+    var rdata = new RdataParser();
     rdata.parse(type, fields);
     var out = rdata.buffer();
     assertEquals(hex.replace(" ", ""), HexFormat.of().formatHex(out.bytes(), 0, out.length()));

@@ -24,7 +24,7 @@ class RdataTextTest {
 
   /// The text is one line of printable ASCII, whatever the data, and if the data is well formed in
   /// its generic form then the text reads as the data.
-  private void assertLaw(int type, byte[] data) {
+  private void assertRoundTrip(int type, byte[] data) {
     var text = RdataText.of(type, data);
     assertTrue(text.chars().allMatch(c -> c >= ' ' && c < 127), text);
     var generic = "\\# " + data.length + " " + HexFormat.of().formatHex(data);
@@ -44,7 +44,7 @@ class RdataTextTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void everyTypesTextReadsAsItsData(long seed) throws TextRefused {
+  void everyTypeRoundTripsThroughText(long seed) throws TextRefused {
     var random = new RandomRecords(seed);
     for (int round = 0; round < ROUNDS; round++) {
       for (var name : RandomRecords.TYPES) {
@@ -70,7 +70,7 @@ class RdataTextTest {
         for (int i = random.nextInt(1, 4); i > 0 && data.length > 0; i--) {
           data[random.nextInt(data.length)] = (byte) random.nextInt(random.nextBoolean() ? 4 : 256);
         }
-        assertLaw(type, Arrays.copyOf(data, Math.max(0, data.length + random.nextInt(-2, 2))));
+        assertRoundTrip(type, Arrays.copyOf(data, Math.max(0, data.length + random.nextInt(-2, 2))));
       }
     }
   }
@@ -88,8 +88,8 @@ class RdataTextTest {
           // Mostly small numbers: lengths that fit.
           data[i] &= (byte) (random.nextInt(3) == 0 ? 0xff : random.nextInt(2) == 0 ? 3 : 0);
         }
-        assertLaw(type, data);
-        assertLaw(random.nextInt(-1, 70_000), data);
+        assertRoundTrip(type, data);
+        assertRoundTrip(random.nextInt(-1, 70_000), data);
       }
     }
   }
@@ -163,7 +163,7 @@ class RdataTextTest {
         "TYPE65280~ \\# 3 abcdef",
         "TYPE65280~ \\# 0",
       })
-  void textStaysAsToolsOfTheFieldWriteIt(String type, String text) throws TextRefused {
+  void textMatchesTheOutputOfCommonDnsTools(String type, String text) throws TextRefused {
     int number = RecordTypes.parse(type).orElseThrow();
     var data = text.strip().replace('|', '"');
     assertEquals(data, RdataText.of(number, parser.parse(number, data, ORIGIN)));
@@ -206,7 +206,7 @@ class RdataTextTest {
     "ZONEMD, 000000010101aa",
     "OPT, 00",
   })
-  void oddDataIsWrittenAsBytes(String type, String hex) {
+  void unusualDataIsWrittenInGenericForm(String type, String hex) {
     byte[] data = HexFormat.of().parseHex(hex.replace(" ", ""));
     var bytes = data.length == 0 ? "" : " " + HexFormat.of().formatHex(data);
     assertEquals(

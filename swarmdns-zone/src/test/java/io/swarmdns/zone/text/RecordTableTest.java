@@ -35,7 +35,7 @@ class RecordTableTest {
   private static final int ROUNDS = 100;
 
   private final RecordText parser = new RecordText();
-  private final Rdata rdata = new Rdata();
+  private final RdataParser rdata = new RdataParser();
   private final MessageRdata received = new MessageRdata();
 
   @ParameterizedTest
@@ -67,7 +67,7 @@ class RecordTableTest {
   /// dnsjava makes odd data of these, which must stay readable wherever it is stored.
   @ParameterizedTest
   @CsvSource({"IPSECKEY, 10 2 2 ::ffff:192.0.2.1 AQID", "OPENPGPKEY, .g=="})
-  void whatTextAllowsHasTheFormOfItsType(String name, String text) throws TextRefused {
+  void parsedTextIsWellFormedForItsType(String name, String text) throws TextRefused {
     int type = RecordTypes.parse(name).orElseThrow();
     byte[] data = parser.parse(type, text, ORIGIN);
     assertTrue(RecordTable.form(type).fits(data, data.length));
@@ -91,10 +91,10 @@ class RecordTableTest {
   }
 
   private interface Parser {
-    void parse(int type, Fields in) throws BadText;
+    void parse(int type, FieldParser in) throws SyntaxException;
   }
 
-  private void parseByTable(int type, Fields in) throws BadText {
+  private void parseByTable(int type, FieldParser in) throws SyntaxException {
     rdata.buffer().clear();
     rdata.parseByTable(type, in);
     in.end();
@@ -103,14 +103,14 @@ class RecordTableTest {
   /// The data, or the complaint.
   private String outcome(int type, String text, Parser parse) {
     byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
-    var tokens = new Tokens();
+    var tokens = new ZoneTokenizer();
     tokens.scan(bytes, 0, bytes.length, true, 1);
-    var fields = new Fields();
+    var fields = new FieldParser();
     fields.begin(tokens, 0, ORIGIN.wire());
     try {
       parse.parse(type, fields);
       return HexFormat.of().formatHex(rdata.buffer().bytes(), 0, rdata.buffer().length());
-    } catch (BadText e) {
+    } catch (SyntaxException e) {
       return text + ": " + e.token() + " " + e.message();
     }
   }
@@ -174,7 +174,7 @@ class RecordTableTest {
   private void assertReadAs(Record theirs) {
     if (!(theirs instanceof UNKRecord)) {
       assertArrayEquals(
-          ForeignRdata.data(theirs),
+          DnsjavaRdata.data(theirs),
           Arrays.copyOf(received.data(), received.length()),
           theirs::toString);
     }

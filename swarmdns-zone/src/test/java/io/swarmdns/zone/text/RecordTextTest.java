@@ -73,7 +73,7 @@ class RecordTextTest {
         "AXFR | x | type AXFR has no place in a zone",
         "OPT | \\# 0 | type OPT has no place in a zone",
       })
-  void whatIsWrongIsSaid(String type, String data, String expected) {
+  void errorsNameTheDefect(String type, String data, String expected) {
     assertEquals(expected, refusal(type, data));
   }
 

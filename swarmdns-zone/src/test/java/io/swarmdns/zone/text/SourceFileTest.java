@@ -28,7 +28,7 @@ final class SourceFileTest {
   }
 
   @Test
-  void anotherContentOfTheSameSizeAndTimeShows() throws IOException {
+  void aChangeWithTheSameSizeAndTimeIsDetected() throws IOException {
     var file = directory.resolve("a");
     var before = write(file, "1");
     assertFalse(before.changed());
@@ -58,13 +58,13 @@ final class SourceFileTest {
   }
 
   @Test
-  void aTimeOfChangeInWholeSecondsIsNoneOfTheKernels() {
+  void aCtimeInWholeSecondsIsNotTrusted() {
     assertFalse(FileStatus.isKernelTime(FileTime.from(Instant.ofEpochSecond(1))));
     assertTrue(FileStatus.isKernelTime(FileTime.from(Instant.ofEpochSecond(1, 4_000_000))));
   }
 
   @Test
-  void filesThatAreGoneOrNoFilesHaveLooks() throws IOException {
+  void missingAndIrregularFilesHaveAStatus() throws IOException {
     var absent = SourceFile.look(directory.resolve("a"));
     assertFalse(absent.changed());
     Files.createDirectory(directory.resolve("a"));
@@ -73,7 +73,7 @@ final class SourceFileTest {
   }
 
   @Test
-  void whatWasWrittenAMomentAgoIsReadWhenTheClockOfFilesHasGoneOn() {
+  void aJustWrittenFileIsReadAfterTheNextClockTick() {
     var written = Instant.parse("2026-01-01T00:00:00Z");
     var file = new SourceFile(directory, 1, FileTime.from(written), "");
     assertEquals(Duration.ofMillis(10), file.untilClockStep(written));

@@ -77,7 +77,7 @@ class ZoneTextTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void whatIsWrittenReadsTheSame(long seed) throws Exception {
+  void writtenTextRoundTrips(long seed) throws Exception {
     var random = new SplittableRandom(seed);
     var records = new RandomRecords(seed);
     var parser = new RecordText();
@@ -129,7 +129,7 @@ class ZoneTextTest {
   }
 
   @Test
-  void aWriterThatFailsTellsItsCaller() {
+  void aWriteFailureReachesTheCaller() {
     var writer =
         new ZoneTextWriter(
             new Appendable() {

@@ -4,9 +4,9 @@ import io.swarmdns.zone.name.RrType;
 
 /// From the fields of a record to its data in wire format, as [RecordTable] has them for the type.
 /// Not thread-safe: buffers are used again.
-final class Rdata {
+final class RdataParser {
   private final TypeBitmap bitmap = new TypeBitmap();
-  private final ServiceRdata service = new ServiceRdata();
+  private final SvcbRdata service = new SvcbRdata();
   private final RdataBuffer out = new RdataBuffer();
 
   /// The data of the record parsed last.
@@ -18,26 +18,26 @@ final class Rdata {
     return bitmap;
   }
 
-  ServiceRdata service() {
+  SvcbRdata service() {
     return service;
   }
 
   /// Why resolvers may refuse the record parsed last, though it is whole; empty: nothing is known.
   ///
   /// @param type the record's
-  String doubt(int type) {
-    if (!ResolverRules.concern(type)) {
+  String warning(int type) {
+    if (!ResolverRules.appliesTo(type)) {
       return "";
     }
-    var ofText = service.doubt();
-    return ofText.isEmpty() ? ResolverRules.broken(type, out.bytes(), out.length()) : ofText;
+    var ofText = service.warning();
+    return ofText.isEmpty() ? ResolverRules.violation(type, out.bytes(), out.length()) : ofText;
   }
 
   /// Parses the fields that are left as data of the type into [#buffer].
-  void parse(int type, Fields in) throws BadText {
+  void parse(int type, FieldParser in) throws SyntaxException {
     out.clear();
     if (type >= RrType.SVCB) {
-      service.clearDoubt();
+      service.clearWarning();
     }
     if (in.more() && in.tokens().isWord(in.position(), "\\#")) {
       GenericRdata.put(type, in, out);
@@ -52,10 +52,10 @@ final class Rdata {
 
   /// The types that large zones are made of stand here, too: reading a file takes 4 to 10 % longer
   /// when they are looked up in the table field by field. A test holds them to what is there.
-  private void parseFields(int type, Fields in) throws BadText {
+  private void parseFields(int type, FieldParser in) throws SyntaxException {
     switch (type) {
-      case RrType.A -> Addresses.putIpv4(in, "IPv4 address", out);
-      case RrType.AAAA -> Addresses.putIpv6(in, "IPv6 address", out);
+      case RrType.A -> AddressParser.putIpv4(in, "IPv4 address", out);
+      case RrType.AAAA -> AddressParser.putIpv6(in, "IPv6 address", out);
       case RrType.NS -> in.putName("name server", out);
       case RrType.CNAME -> in.putName("target", out);
       case RrType.MX -> {
@@ -76,16 +76,16 @@ final class Rdata {
   }
 
   /// The same for any type.
-  void parseByTable(int type, Fields in) throws BadText {
+  void parseByTable(int type, FieldParser in) throws SyntaxException {
     var form = RecordTable.form(type);
     if (form.isLeftToDnsjava()) {
-      ForeignRdata.put(type, in, out);
+      DnsjavaRdata.put(type, in, out);
     } else {
       form.read(in, this);
     }
   }
 
-  private void putSoa(Fields in) throws BadText {
+  private void putSoa(FieldParser in) throws SyntaxException {
     in.putName("primary name server", out);
     in.putName("mail address", out);
     in.putInt("serial", out);
@@ -95,31 +95,31 @@ final class Rdata {
     in.putDuration("minimum", out);
   }
 
-  private void putDs(Fields in) throws BadText {
+  private void putDs(FieldParser in) throws SyntaxException {
     in.putShort("key tag", out);
-    SecurityRdata.putAlgorithm(in, "algorithm", out);
+    DnssecRdata.putAlgorithm(in, "algorithm", out);
     in.putByte("digest type", out);
-    SecurityRdata.putDigest(in, "digest", out);
+    DnssecRdata.putDigest(in, "digest", out);
   }
 
-  private void putRrsig(Fields in) throws BadText {
+  private void putRrsig(FieldParser in) throws SyntaxException {
     in.putType("type covered", out);
-    SecurityRdata.putAlgorithm(in, "algorithm", out);
+    DnssecRdata.putAlgorithm(in, "algorithm", out);
     in.putByte("labels", out);
     in.putDuration("original TTL", out);
-    SecurityRdata.putTime(in, "signature expiration", out);
-    SecurityRdata.putTime(in, "signature inception", out);
+    DnssecRdata.putTime(in, "signature expiration", out);
+    DnssecRdata.putTime(in, "signature inception", out);
     in.putShort("key tag", out);
     in.putName("signer's name", out);
-    Encodings.putBase64Rest(in, "signature", out);
+    EncodingParser.putBase64Rest(in, "signature", out);
   }
 
-  private void putNsec3(Fields in) throws BadText {
+  private void putNsec3(FieldParser in) throws SyntaxException {
     in.putByte("hash algorithm", out);
     in.putByte("flags", out);
     in.putShort("iterations", out);
-    Encodings.putSalt(in, "salt", out);
-    Encodings.putBase32(in, "next hashed owner", out);
+    EncodingParser.putSalt(in, "salt", out);
+    EncodingParser.putBase32(in, "next hashed owner", out);
     bitmap.putRest(in, "record type", out);
   }
 }

@@ -9,19 +9,19 @@ import java.util.Arrays;
 
 /// Domain names from presentation format to uncompressed wire format, the case kept (RFC 1035
 /// §5.1).
-final class NameText {
+final class NameParser {
   /// Bytes that must be free in the array written to.
-  static final int ROOM = 2 * DomainName.LENGTH_MAX + 2;
+  static final int BUFFER_BYTES = 2 * DomainName.LENGTH_MAX + 2;
 
-  private NameText() {}
+  private NameParser() {}
 
   /// Writes the name of a token and returns its length.
   ///
   /// @param origin what relative names end in and `@` means, in wire format
-  /// @param to has at least [#ROOM] bytes at `at`
-  static int parse(Tokens tokens, int token, byte[] origin, byte[] to, int at) throws BadText {
+  /// @param to has at least [#BUFFER_BYTES] bytes at `at`
+  static int parse(ZoneTokenizer tokens, int token, byte[] origin, byte[] to, int at) throws SyntaxException {
     if (tokens.quoted(token)) {
-      throw new BadText(token, "a name is not quoted: " + tokens.shown(token), "");
+      throw new SyntaxException(token, "a name is not quoted: " + tokens.shown(token), "");
     }
     if (tokens.length(token) == 1) {
       if (tokens.is(token, '@')) {
@@ -34,12 +34,12 @@ final class NameText {
       }
     }
     return tokens.beyondAscii(token)
-        ? beyondAscii(tokens, token, origin, to, at)
+        ? parseIdn(tokens, token, origin, to, at)
         : labels(tokens, token, origin, to, at);
   }
 
-  private static int labels(Tokens tokens, int token, byte[] origin, byte[] to, int at)
-      throws BadText {
+  private static int labels(ZoneTokenizer tokens, int token, byte[] origin, byte[] to, int at)
+      throws SyntaxException {
     byte[] text = tokens.bytes();
     int end = tokens.end(token);
     // The root's length byte is still to come.
@@ -77,27 +77,27 @@ final class NameText {
   }
 
   /// A name that somebody wrote as people read it: what DNS has for it is `xn--`.
-  private static int beyondAscii(Tokens tokens, int token, byte[] origin, byte[] to, int at)
-      throws BadText {
+  private static int parseIdn(ZoneTokenizer tokens, int token, byte[] origin, byte[] to, int at)
+      throws SyntaxException {
     byte[] name = Arrays.copyOfRange(tokens.bytes(), tokens.start(token), tokens.end(token));
     String ascii;
     try {
       ascii = AsciiNames.of(utf8(name));
     } catch (CharacterCodingException e) {
-      throw new BadText(
+      throw new SyntaxException(
           token,
           "name beyond ASCII, and not in UTF-8: " + tokens.shown(token),
           "save the file as UTF-8, or write the name's xn-- form");
     } catch (IllegalArgumentException e) {
-      throw new BadText(token, String.valueOf(e.getMessage()), "");
+      throw new SyntaxException(token, String.valueOf(e.getMessage()), "");
     }
     byte[] text = ascii.getBytes(StandardCharsets.US_ASCII);
-    var converted = new Tokens();
+    var converted = new ZoneTokenizer();
     converted.scan(text, 0, text.length, true, tokens.line(token));
     try {
       return labels(converted, 0, origin, to, at);
-    } catch (BadText e) {
-      throw new BadText(token, e.message(), e.advice());
+    } catch (SyntaxException e) {
+      throw new SyntaxException(token, e.message(), e.advice());
     }
   }
 
@@ -105,7 +105,7 @@ final class NameText {
     return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(text)).toString();
   }
 
-  private static int escape(Tokens tokens, int token, int at) throws BadText {
+  private static int escape(ZoneTokenizer tokens, int token, int at) throws SyntaxException {
     int value = Escapes.value(tokens.bytes(), at, tokens.end(token));
     if (value < 0) {
       throw badEscape(tokens, token);
@@ -113,14 +113,14 @@ final class NameText {
     return value;
   }
 
-  private static void close(Tokens tokens, int token, byte[] to, int label, int write)
-      throws BadText {
+  private static void close(ZoneTokenizer tokens, int token, byte[] to, int label, int write)
+      throws SyntaxException {
     int length = write - label - 1;
     if (length == 0) {
-      throw new BadText(token, "empty label in name " + tokens.shown(token), "");
+      throw new SyntaxException(token, "empty label in name " + tokens.shown(token), "");
     }
     if (length > DomainName.LABEL_MAX) {
-      throw new BadText(
+      throw new SyntaxException(
           token,
           "label longer than " + DomainName.LABEL_MAX + " bytes in name " + tokens.shown(token),
           "");
@@ -128,15 +128,15 @@ final class NameText {
     to[label] = (byte) length;
   }
 
-  private static BadText tooLong(Tokens tokens, int token) {
-    return new BadText(
+  private static SyntaxException tooLong(ZoneTokenizer tokens, int token) {
+    return new SyntaxException(
         token,
         "name longer than " + DomainName.LENGTH_MAX + " bytes: " + tokens.shown(token),
         "a name without a final dot is taken below the origin");
   }
 
-  static BadText badEscape(Tokens tokens, int token) {
-    return new BadText(
+  static SyntaxException badEscape(ZoneTokenizer tokens, int token) {
+    return new SyntaxException(
         token,
         "bad escape in " + tokens.shown(token),
         "\\ is followed by a character or by three digits up to 255");

@@ -2,7 +2,7 @@ package io.swarmdns.zone.text;
 
 /// The data of LOC (RFC 1876 §2, §3), in whole numbers: nothing is rounded, and what is finer than
 /// the wire format is refused.
-final class Location {
+final class LocRdata {
   private static final long DEGREE = 3_600_000;
   private static final long MINUTE = 60_000;
   private static final long EQUATOR = 1L << 31;
@@ -17,9 +17,9 @@ final class Location {
   private static final int HORIZONTAL_DEFAULT = 0x16; // 10 km
   private static final int VERTICAL_DEFAULT = 0x13; // 10 m
 
-  private Location() {}
+  private LocRdata() {}
 
-  static void put(Fields in, RdataBuffer out) throws BadText {
+  static void put(FieldParser in, RdataBuffer out) throws SyntaxException {
     long latitude = angle(in, "latitude", 90, 'N', 'S');
     long longitude = angle(in, "longitude", 180, 'E', 'W');
     long altitude = metres(in, "altitude", -ALTITUDE_BASE_CM, ALTITUDE_MAX_CM);
@@ -34,8 +34,8 @@ final class Location {
 
   /// Degrees, minutes and seconds, the last two optional, and the hemisphere; in thousandths of a
   /// second.
-  private static long angle(Fields in, String what, int degreesMax, char positive, char negative)
-      throws BadText {
+  private static long angle(FieldParser in, String what, int degreesMax, char positive, char negative)
+      throws SyntaxException {
     int first = in.position();
     long angle = in.number(what, degreesMax) * DEGREE;
     if (isNumber(in)) {
@@ -46,12 +46,12 @@ final class Location {
       var tokens = in.tokens();
       long part = decimal(tokens.bytes(), tokens.start(token), tokens.end(token), 3);
       if (part < 0 || part >= MINUTE) {
-        throw in.not(token, what + " in seconds");
+        throw in.invalid(token, what + " in seconds");
       }
       angle += part;
     }
     if (angle > degreesMax * DEGREE) {
-      throw new BadText(first, what + " above " + degreesMax + " degrees", "");
+      throw new SyntaxException(first, what + " above " + degreesMax + " degrees", "");
     }
     var sides = "'" + positive + "' or '" + negative + "'";
     int side = in.next(sides);
@@ -59,19 +59,19 @@ final class Location {
       return -angle;
     }
     if (!in.tokens().isWord(side, String.valueOf(positive))) {
-      throw in.not(side, sides);
+      throw in.invalid(side, sides);
     }
     return angle;
   }
 
-  private static boolean isNumber(Fields in) {
+  private static boolean isNumber(FieldParser in) {
     var tokens = in.tokens();
     int token = in.position();
     return in.more() && tokens.length(token) > 0 && isDigit(tokens.bytes()[tokens.start(token)]);
   }
 
   /// Metres with or without their unit, in centimetres.
-  private static long metres(Fields in, String what, long min, long max) throws BadText {
+  private static long metres(FieldParser in, String what, long min, long max) throws SyntaxException {
     int token = in.next(what);
     byte[] text = in.tokens().bytes();
     int start = in.tokens().start(token);
@@ -81,13 +81,13 @@ final class Location {
     long size = decimal(text, minus ? start + 1 : start, unit ? end - 1 : end, 2);
     long value = minus ? -size : size;
     if (size < 0 || value < min || value > max) {
-      throw in.not(token, what + " in metres");
+      throw in.invalid(token, what + " in metres");
     }
     return value;
   }
 
   /// A size as a digit and a power of ten, in one byte (RFC 1876 §2).
-  private static int size(Fields in, String what, int otherwise) throws BadText {
+  private static int size(FieldParser in, String what, int otherwise) throws SyntaxException {
     if (!in.more()) {
       return otherwise;
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.TreeSet;
 
 /// The value of one service parameter, from text to wire format (RFC 9460 §7, appendix A).
-final class ServiceParameter {
+final class SvcParam {
   static final int MANDATORY = 0;
   static final int ALPN = 1;
   static final int NO_DEFAULT_ALPN = 2;
@@ -19,7 +19,7 @@ final class ServiceParameter {
   static final int IPV6HINT = 6;
   static final int OHTTP = 8;
 
-  private final Fields in;
+  private final FieldParser in;
   private final int token;
   private final byte[] raw;
   private final RdataBuffer scratch;
@@ -27,7 +27,7 @@ final class ServiceParameter {
 
   /// @param from where in the text of the token the value begins
   /// @param scratch to work in
-  ServiceParameter(Fields in, int token, int from, RdataBuffer scratch) throws BadText {
+  SvcParam(FieldParser in, int token, int from, RdataBuffer scratch) throws SyntaxException {
     this.in = in;
     this.token = token;
     this.scratch = scratch;
@@ -50,7 +50,7 @@ final class ServiceParameter {
   }
 
   /// The value in the wire format of the key.
-  byte[] encode(int key) throws BadText {
+  byte[] encode(int key) throws SyntaxException {
     return switch (key) {
       case MANDATORY -> mandatory();
       case ALPN -> alpn();
@@ -95,12 +95,12 @@ final class ServiceParameter {
     return at == wire.length && wire.length > 0;
   }
 
-  private byte[] mandatory() throws BadText {
+  private byte[] mandatory() throws SyntaxException {
     var keys = new TreeSet<Integer>();
     for (byte[] item : items()) {
-      int key = ServiceRdata.key(new String(item, StandardCharsets.ISO_8859_1));
+      int key = SvcbRdata.key(new String(item, StandardCharsets.ISO_8859_1));
       if (key < 0 || !keys.add(key)) {
-        throw in.not(token, "list of parameters, each once");
+        throw in.invalid(token, "list of parameters, each once");
       }
     }
     var out = new ByteArrayOutputStream();
@@ -111,11 +111,11 @@ final class ServiceParameter {
     return out.toByteArray();
   }
 
-  private byte[] alpn() throws BadText {
+  private byte[] alpn() throws SyntaxException {
     var out = new ByteArrayOutputStream();
     for (byte[] item : items()) {
       if (item.length == 0 || item.length > 255) {
-        throw in.not(token, "list of protocols of 1 to 255 bytes");
+        throw in.invalid(token, "list of protocols of 1 to 255 bytes");
       }
       out.write(item.length);
       out.writeBytes(item);
@@ -123,40 +123,40 @@ final class ServiceParameter {
     return out.toByteArray();
   }
 
-  private byte[] port() throws BadText {
+  private byte[] port() throws SyntaxException {
     int port = 0;
     for (byte digit : raw) {
       port = digit >= '0' && digit <= '9' ? port * 10 + digit - '0' : 0x10000;
       if (port > 0xffff) {
-        throw in.not(token, "port");
+        throw in.invalid(token, "port");
       }
     }
     return raw.length == 0 ? raw : new byte[] {(byte) (port >> 8), (byte) port};
   }
 
-  private byte[] addresses(int key) throws BadText {
+  private byte[] addresses(int key) throws SyntaxException {
     scratch.clear();
     for (byte[] item : items()) {
       boolean good =
           key == IPV4HINT
-              ? Addresses.putIpv4(item, 0, item.length, scratch)
-              : Addresses.putIpv6(item, 0, item.length, scratch);
+              ? AddressParser.putIpv4(item, 0, item.length, scratch)
+              : AddressParser.putIpv6(item, 0, item.length, scratch);
       if (!good || scratch.overflows()) {
-        throw in.not(token, key == IPV4HINT ? "IPv4 addresses" : "IPv6 addresses");
+        throw in.invalid(token, key == IPV4HINT ? "IPv4 addresses" : "IPv6 addresses");
       }
     }
     return Arrays.copyOf(scratch.bytes(), scratch.length());
   }
 
-  private byte[] ech() throws BadText {
+  private byte[] ech() throws SyntaxException {
     // The decoder would do without the padding.
     if (raw.length % 4 != 0) {
-      throw in.not(token, "base 64");
+      throw in.invalid(token, "base 64");
     }
     try {
       return Base64.getDecoder().decode(raw);
     } catch (IllegalArgumentException e) {
-      throw in.not(token, "base 64");
+      throw in.invalid(token, "base 64");
     }
   }
 

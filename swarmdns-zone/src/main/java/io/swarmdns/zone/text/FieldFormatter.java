@@ -5,12 +5,12 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 
 /// The fields of a record's data in wire format, read one after the other and appended as text with
-/// a space between them: the counterpart of [Fields].
+/// a space between them: the counterpart of [FieldParser].
 ///
 /// A field that is not there, or not of its form, breaks the sequence: what is called afterwards
 /// does nothing, and [#complete] is false. Nothing here throws for what is in the data. Not
 /// thread-safe.
-final class WireFields {
+final class FieldFormatter {
   private final byte[] data;
   private final StringBuilder to;
   private int at;
@@ -18,7 +18,7 @@ final class WireFields {
   private int lastNumber;
   private boolean broken;
 
-  WireFields(byte[] rdata, StringBuilder text) {
+  FieldFormatter(byte[] rdata, StringBuilder text) {
     data = rdata;
     to = text;
   }

@@ -3,14 +3,14 @@ package io.swarmdns.zone.text;
 import java.util.Arrays;
 
 /// Binary fields as text: hexadecimal, base 64, base 32 with the extended hex alphabet (RFC 4648).
-final class Encodings {
+final class EncodingParser {
   private static final byte[] HEX = alphabet("0123456789abcdef", "0123456789ABCDEF");
   private static final byte[] BASE32 =
       alphabet("0123456789abcdefghijklmnopqrstuv", "0123456789ABCDEFGHIJKLMNOPQRSTUV");
   private static final byte[] BASE64 =
       alphabet("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/", "");
 
-  private Encodings() {}
+  private EncodingParser() {}
 
   private static byte[] alphabet(String digits, String others) {
     byte[] values = new byte[256];
@@ -25,7 +25,7 @@ final class Encodings {
   }
 
   /// All fields that are left, as one run of hexadecimal digits; at least one byte.
-  static void putHexRest(Fields in, String what, RdataBuffer out) throws BadText {
+  static void putHexRest(FieldParser in, String what, RdataBuffer out) throws SyntaxException {
     int last = in.next(what);
     int carry = putHex(in, last, what, out, -1);
     while (in.more()) {
@@ -36,18 +36,18 @@ final class Encodings {
   }
 
   /// One field of hexadecimal digits.
-  static void putHexField(Fields in, int token, String what, RdataBuffer out) throws BadText {
+  static void putHexField(FieldParser in, int token, String what, RdataBuffer out) throws SyntaxException {
     requireWhole(in, token, what, putHex(in, token, what, out, -1));
   }
 
-  private static int putHex(Fields in, int token, String what, RdataBuffer out, int carry)
-      throws BadText {
+  private static int putHex(FieldParser in, int token, String what, RdataBuffer out, int carry)
+      throws SyntaxException {
     byte[] text = in.tokens().bytes();
     int half = carry;
     for (int i = in.tokens().start(token); i < in.tokens().end(token); i++) {
       int digit = HEX[text[i] & 0xff];
       if (digit < 0) {
-        throw in.not(token, what + " in hexadecimal");
+        throw in.invalid(token, what + " in hexadecimal");
       }
       if (half < 0) {
         half = digit;
@@ -59,9 +59,9 @@ final class Encodings {
     return half;
   }
 
-  private static void requireWhole(Fields in, int token, String what, int carry) throws BadText {
+  private static void requireWhole(FieldParser in, int token, String what, int carry) throws SyntaxException {
     if (carry >= 0) {
-      throw new BadText(
+      throw new SyntaxException(
           token,
           what + " has an odd number of hexadecimal digits: " + in.tokens().shown(token),
           "");
@@ -69,7 +69,7 @@ final class Encodings {
   }
 
   /// All fields that are left, as one run of base 64; at least one byte.
-  static void putBase64Rest(Fields in, String what, RdataBuffer out) throws BadText {
+  static void putBase64Rest(FieldParser in, String what, RdataBuffer out) throws SyntaxException {
     int token = in.next(what);
     int before = out.length();
     int word = 0;
@@ -81,13 +81,13 @@ final class Encodings {
         int digit = BASE64[text[i] & 0xff];
         boolean pad = text[i] == '=' && digits >= 2;
         if (digit < 0 && !pad || padding > 0 && !pad || padding > 2) {
-          throw in.not(token, what + " in base 64");
+          throw in.invalid(token, what + " in base 64");
         }
         padding += pad ? 1 : 0;
         word = word << 6 | (pad ? 0 : digit);
         if (++digits == 4) {
           if ((word & (1 << 8 * padding) - 1) != 0) {
-            throw in.not(token, what + " in base 64");
+            throw in.invalid(token, what + " in base 64");
           }
           putGroup(word, padding, out);
           digits = 0;
@@ -103,7 +103,7 @@ final class Encodings {
       token = in.next(what);
     }
     if (digits != 0 || out.length() == before) {
-      throw new BadText(
+      throw new SyntaxException(
           token, what + " in base 64 is incomplete", "its length is a multiple of four characters");
     }
   }
@@ -119,7 +119,7 @@ final class Encodings {
   }
 
   /// One field in hexadecimal behind its length byte, `-` for none (RFC 5155 §3.3).
-  static void putSalt(Fields in, String what, RdataBuffer out) throws BadText {
+  static void putSalt(FieldParser in, String what, RdataBuffer out) throws SyntaxException {
     int token = in.next(what);
     int lengthAt = out.length();
     out.putByte(0);
@@ -129,19 +129,19 @@ final class Encodings {
     putHexField(in, token, what, out);
     int length = out.length() - lengthAt - 1;
     if (length > 255) {
-      throw new BadText(token, what + " longer than 255 bytes", "");
+      throw new SyntaxException(token, what + " longer than 255 bytes", "");
     }
     out.bytes()[lengthAt] = (byte) length;
   }
 
   /// One field in base 32 with the extended hex alphabet, without padding, behind its length byte
   /// (RFC 5155 §3.3).
-  static void putBase32(Fields in, String what, RdataBuffer out) throws BadText {
+  static void putBase32(FieldParser in, String what, RdataBuffer out) throws SyntaxException {
     int token = in.next(what);
     byte[] text = in.tokens().bytes();
     int bytes = in.tokens().length(token) * 5 / 8;
     if (bytes < 1 || bytes > 255) {
-      throw in.not(token, what + " in base 32");
+      throw in.invalid(token, what + " in base 32");
     }
     out.putByte(bytes);
     int word = 0;
@@ -149,7 +149,7 @@ final class Encodings {
     for (int i = in.tokens().start(token); i < in.tokens().end(token); i++) {
       int digit = BASE32[text[i] & 0xff];
       if (digit < 0) {
-        throw in.not(token, what + " in base 32");
+        throw in.invalid(token, what + " in base 32");
       }
       word = (word & 0xff) << 5 | digit;
       bits += 5;
@@ -159,7 +159,7 @@ final class Encodings {
       }
     }
     if (bits >= 5 || (word & (1 << bits) - 1) != 0) {
-      throw in.not(token, what + " in base 32");
+      throw in.invalid(token, what + " in base 32");
     }
   }
 }

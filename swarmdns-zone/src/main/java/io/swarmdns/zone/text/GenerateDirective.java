@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 ///
 /// Rdata may be one quoted token, whose content is then the fields, as in BIND, or simply the rest
 /// of the line. Not thread-safe: one generator belongs to one load.
-final class Generator {
+final class GenerateDirective {
   /// Records made by all `$GENERATE` directives of a zone together.
   static final int RECORDS_MAX = 1 << 20;
 
@@ -22,17 +22,17 @@ final class Generator {
   private int made;
   private long textBytes;
 
-  Generator(RecordParser records) {
+  GenerateDirective(RecordParser records) {
     this.records = records;
   }
 
   /// Carries out the directive; stops at the first record that cannot be parsed.
-  void generate(Tokens directive) throws BadText {
+  void generate(ZoneTokenizer directive) throws SyntaxException {
     var range = directive.count() > 1 ? directive.text(1) : "";
     var match = RANGE.matcher(range);
     int dataAt = dataAt(directive);
     if (!match.matches() || dataAt >= directive.count()) {
-      throw new BadText(
+      throw new SyntaxException(
           Math.min(1, directive.count() - 1),
           "bad $GENERATE",
           "$GENERATE start-stop[/step] owner [ttl] [class] type rdata");
@@ -41,12 +41,12 @@ final class Generator {
     int stop = bound(match.group(2));
     int step = match.group(3) == null ? 1 : bound(match.group(3));
     if (start > stop || step < 1) {
-      throw new BadText(1, "$GENERATE range " + range + " is empty", "start-stop[/step]");
+      throw new SyntaxException(1, "$GENERATE range " + range + " is empty", "start-stop[/step]");
     }
     var owner = new GenerateTemplate(bytes(directive, 2, 3), 2);
     byte[] head = bytes(directive, 3, dataAt);
     var data = new GenerateTemplate(data(directive, dataAt), dataAt);
-    var line = new Tokens();
+    var line = new ZoneTokenizer();
     for (long round = start; round <= stop; round += step) {
       text.reset();
       owner.expand((int) round, 2, text);
@@ -57,16 +57,16 @@ final class Generator {
     }
   }
 
-  private static int bound(String digits) throws BadText {
+  private static int bound(String digits) throws SyntaxException {
     long value = Long.parseLong(digits);
     if (value > Integer.MAX_VALUE) {
-      throw new BadText(1, "$GENERATE range above 2147483647", "");
+      throw new SyntaxException(1, "$GENERATE range above 2147483647", "");
     }
     return (int) value;
   }
 
   /// The index of the token behind the type.
-  private static int dataAt(Tokens directive) {
+  private static int dataAt(ZoneTokenizer directive) {
     int at = 3;
     while (at < directive.count()
         && RecordTypes.parse(directive.bytes(), directive.start(at), directive.end(at)) < 0) {
@@ -75,7 +75,7 @@ final class Generator {
     return at + 1;
   }
 
-  private static byte[] data(Tokens directive, int from) {
+  private static byte[] data(ZoneTokenizer directive, int from) {
     boolean oneQuoted = from == directive.count() - 1 && directive.quoted(from);
     if (!oneQuoted) {
       return bytes(directive, from, directive.count());
@@ -85,7 +85,7 @@ final class Generator {
 
   /// The text inside the quotes. As in BIND, `\"` is a quote that belongs to the record: that is
   /// how strings with spaces are written there.
-  private static byte[] unquoted(Tokens directive, int token) {
+  private static byte[] unquoted(ZoneTokenizer directive, int token) {
     var out = new ByteArrayOutputStream();
     byte[] bytes = directive.bytes();
     int end = directive.end(token);
@@ -102,7 +102,7 @@ final class Generator {
   }
 
   /// The tokens as they were written, a space behind each.
-  private static byte[] bytes(Tokens directive, int from, int end) {
+  private static byte[] bytes(ZoneTokenizer directive, int from, int end) {
     var out = new ByteArrayOutputStream();
     for (int token = from; token < end; token++) {
       int quote = directive.quoted(token) ? 1 : 0;
@@ -114,23 +114,23 @@ final class Generator {
   }
 
   /// @param line gets the tokens of the text that was made
-  private void countAndParse(Tokens line, int number, int round) throws BadText {
+  private void countAndParse(ZoneTokenizer line, int number, int round) throws SyntaxException {
     textBytes += text.size();
     if (++made > RECORDS_MAX || textBytes > TEXT_BYTES_MAX) {
-      throw new BadText(
+      throw new SyntaxException(
           1,
           "$GENERATE makes more than " + RECORDS_MAX + " records or too much text",
           "write the records out");
     }
     byte[] bytes = text.toByteArray();
     var outcome = line.scan(bytes, 0, bytes.length, true, number);
-    if (outcome != Tokens.Outcome.ENTRY) {
-      throw new BadText(0, line.complaint() + " (round " + round + " of $GENERATE)", "");
+    if (outcome != ZoneTokenizer.Outcome.ENTRY) {
+      throw new SyntaxException(0, line.error() + " (round " + round + " of $GENERATE)", "");
     }
     try {
       records.parse(line);
-    } catch (BadText e) {
-      throw new BadText(0, e.message() + " (round " + round + " of $GENERATE)", e.advice());
+    } catch (SyntaxException e) {
+      throw new SyntaxException(0, e.message() + " (round " + round + " of $GENERATE)", e.advice());
     }
   }
 }

@@ -1,14 +1,14 @@
 package io.swarmdns.zone.text;
 
 /// Times in seconds, with or without units: `3600`, `1h30m`, `2W` (as BIND and NSD read them).
-final class Durations {
+final class DurationParser {
   /// What [#parse] returns for text that is no time.
   static final long NONE = -1;
 
   /// Largest number that fits in the 32 bits of a TTL or SOA field.
   private static final long MAX = 0xffff_ffffL;
 
-  private Durations() {}
+  private DurationParser() {}
 
   /// Seconds, 0 to 2^32-1, or [#NONE].
   static long parse(byte[] text, int from, int end) {

@@ -8,7 +8,7 @@ import java.util.Arrays;
 ///
 /// [#scan] finds them in bytes that stay where they are; the arrays are used again for the next
 /// entry, so that an ordinary record leaves no garbage. Not thread-safe.
-final class Tokens {
+final class ZoneTokenizer {
   /// Tokens in one entry: rdata of 65535 one-byte strings fits.
   static final int COUNT_MAX = 70_000;
 
@@ -24,7 +24,7 @@ final class Tokens {
     ENTRY,
     /// The bytes end inside the entry, and more follow in the file.
     NEEDS_MORE,
-    /// Not an entry; [#complaint] says why, and [#next] is after the line at fault.
+    /// Not an entry; [#error] says why, and [#next] is after the line at fault.
     MALFORMED
   }
 
@@ -75,9 +75,9 @@ final class Tokens {
   private int firstLine;
   private int next;
   private int nextLine;
-  private String complaint = "";
-  private String remedy = "";
-  private int complaintLine;
+  private String error = "";
+  private String errorAdvice = "";
+  private int errorLine;
 
   /// Finds the entry that begins at `from`.
   ///
@@ -175,9 +175,9 @@ final class Tokens {
     if (end == limit && !last) {
       return Outcome.NEEDS_MORE;
     }
-    complaint = message;
-    remedy = advice;
-    complaintLine = line;
+    error = message;
+    errorAdvice = advice;
+    errorLine = line;
     next = Math.min(limit, end + 1);
     nextLine = firstLine;
     for (int i = first; i < next; i++) {
@@ -277,16 +277,16 @@ final class Tokens {
     return nextLine;
   }
 
-  String complaint() {
-    return complaint;
+  String error() {
+    return error;
   }
 
-  String remedy() {
-    return remedy;
+  String errorAdvice() {
+    return errorAdvice;
   }
 
-  int complaintLine() {
-    return complaintLine;
+  int errorLine() {
+    return errorLine;
   }
 
   int start(int token) {

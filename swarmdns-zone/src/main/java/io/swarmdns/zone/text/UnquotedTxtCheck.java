@@ -4,13 +4,13 @@ import io.swarmdns.zone.text.RecordParser.Warnings;
 
 /// Text that is published otherwise than it looks in its file, since it has no quotes: policies of
 /// mail and keys above all, which fail then.
-final class UnquotedText {
+final class UnquotedTxtCheck {
   private static final String ADVICE = "write it in quotes: \"v=... ...\"";
 
-  private UnquotedText() {}
+  private UnquotedTxtCheck() {}
 
   /// @param first the first field of the data
-  static void look(Tokens tokens, int first, Warnings warnings) {
+  static void check(ZoneTokenizer tokens, int first, Warnings warnings) {
     if (tokens.quoted(first) || first >= tokens.count()) {
       return;
     }

@@ -9,7 +9,7 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Tokenizer;
 
 /// The data of rare types, left to dnsjava.
-final class ForeignRdata {
+final class DnsjavaRdata {
   /// Wire format of a record before its data, when the owner is the root: name, type, class, TTL,
   /// length (RFC 1035 §3.2.1).
   private static final int HEADER_BYTES = 11;
@@ -17,10 +17,10 @@ final class ForeignRdata {
   /// Characters of dnsjava's messages shown.
   private static final int REASON_MAX = 120;
 
-  private ForeignRdata() {}
+  private DnsjavaRdata() {}
 
   /// Appends the data of the fields that are left.
-  static void put(int type, Fields in, RdataBuffer out) throws BadText {
+  static void put(int type, FieldParser in, RdataBuffer out) throws SyntaxException {
     int first = in.position();
     var text = new StringBuilder();
     while (in.more()) {
@@ -32,7 +32,7 @@ final class ForeignRdata {
       out.put(data, 0, data.length);
     } catch (IOException | RuntimeException e) {
       // Its parsers throw both for text that they do not like.
-      throw new BadText(
+      throw new SyntaxException(
           first,
           "bad " + RecordTypes.name(type) + " data: " + reason(e),
           "any type can be written as \\# length hexadecimal");
@@ -57,7 +57,7 @@ final class ForeignRdata {
   }
 
   /// The token as it was written, bytes above ASCII escaped: dnsjava would take them for UTF-8.
-  private static void append(Tokens tokens, int token, StringBuilder text) {
+  private static void append(ZoneTokenizer tokens, int token, StringBuilder text) {
     text.append(text.isEmpty() ? "" : " ").append(tokens.quoted(token) ? "\"" : "");
     boolean escaped = false;
     for (int i = tokens.start(token); i < tokens.end(token); i++) {

@@ -1,16 +1,16 @@
 package io.swarmdns.zone.text;
 
-/// The data of LOC from wire format to text: the counterpart of [Location].
-final class LocationText {
+/// The data of LOC from wire format to text: the counterpart of [LocRdata].
+final class LocText {
   private static final int DEGREE = 3_600_000;
   private static final int MINUTE = 60_000;
   private static final int SECOND = 1000;
   private static final long EQUATOR = 1L << 31;
   private static final long ALTITUDE_BASE_CM = 10_000_000;
 
-  private LocationText() {}
+  private LocText() {}
 
-  static void append(WireFields in) {
+  static void append(FieldFormatter in) {
     if (in.takeNumber(1) != 0) {
       // RFC 1876 §2: another version has another form.
       in.fail();
@@ -27,7 +27,7 @@ final class LocationText {
     size(in, vertical);
   }
 
-  private static void angle(WireFields in, int degreesMax, String positive, String negative) {
+  private static void angle(FieldFormatter in, int degreesMax, String positive, String negative) {
     long angle = in.takeNumber(4) - EQUATOR;
     long left = Math.abs(angle);
     if (left > (long) degreesMax * DEGREE) {
@@ -51,7 +51,7 @@ final class LocationText {
   }
 
   /// A digit and a power of ten; not in this form when a parser would choose others.
-  private static void size(WireFields in, int value) {
+  private static void size(FieldFormatter in, int value) {
     int digit = value >> 4;
     int exponent = value & 15;
     if (value < 0 || digit > 9 || exponent > 9 || digit == 0 && exponent > 0) {

@@ -8,20 +8,20 @@ import java.nio.charset.StandardCharsets;
 /// Whatever would begin a second record in a zone file is refused, as is a comment: behind an
 /// unquoted semicolon the rest of a text would be lost in silence. Parentheses mean nothing on one
 /// line, but must match. Used again for every text; not thread-safe.
-final class OneLine {
-  private final Tokens tokens = new Tokens();
+final class SingleLineTokens {
+  private final ZoneTokenizer tokens = new ZoneTokenizer();
 
   /// Splits the text into fields.
   ///
   /// @param what what the text is, for messages
   /// @return its fields, valid until the next call
-  Tokens split(String text, String what) throws TextRefused {
+  ZoneTokenizer split(String text, String what) throws TextRefused {
     // A character is at least one byte: nothing large is copied.
-    if (text.length() > FileText.ENTRY_BYTES_MAX) {
+    if (text.length() > ZoneFileBuffer.ENTRY_BYTES_MAX) {
       throw tooLong(what);
     }
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    if (bytes.length > FileText.ENTRY_BYTES_MAX) {
+    if (bytes.length > ZoneFileBuffer.ENTRY_BYTES_MAX) {
       throw tooLong(what);
     }
     for (byte b : bytes) {
@@ -31,8 +31,8 @@ final class OneLine {
             "it is one line; write " + Escapes.decimal(b) + " for such a byte in a string");
       }
     }
-    if (tokens.scan(bytes, 0, bytes.length, true, 1) != Tokens.Outcome.ENTRY) {
-      throw new TextRefused(tokens.complaint() + " in " + what, tokens.remedy());
+    if (tokens.scan(bytes, 0, bytes.length, true, 1) != ZoneTokenizer.Outcome.ENTRY) {
+      throw new TextRefused(tokens.error() + " in " + what, tokens.errorAdvice());
     }
     // A comment extends to the end of the line, so it is behind the last field or nowhere.
     for (int i = end(); i < bytes.length; i++) {
@@ -50,6 +50,6 @@ final class OneLine {
   }
 
   private static TextRefused tooLong(String what) {
-    return new TextRefused(what + " longer than " + FileText.ENTRY_BYTES_MAX + " bytes", "");
+    return new TextRefused(what + " longer than " + ZoneFileBuffer.ENTRY_BYTES_MAX + " bytes", "");
   }
 }

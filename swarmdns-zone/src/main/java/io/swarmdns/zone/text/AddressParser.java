@@ -1,24 +1,24 @@
 package io.swarmdns.zone.text;
 
 /// IPv4 and IPv6 addresses as text (RFC 4291 §2.2; IPv4 with four parts only).
-final class Addresses {
-  private Addresses() {}
+final class AddressParser {
+  private AddressParser() {}
 
   /// Appends the four bytes of an IPv4 address.
-  static void putIpv4(Fields in, String what, RdataBuffer out) throws BadText {
+  static void putIpv4(FieldParser in, String what, RdataBuffer out) throws SyntaxException {
     int token = in.next(what);
     var tokens = in.tokens();
     if (!putIpv4(tokens.bytes(), tokens.start(token), tokens.end(token), out)) {
-      throw in.not(token, what);
+      throw in.invalid(token, what);
     }
   }
 
   /// Appends the sixteen bytes of an IPv6 address.
-  static void putIpv6(Fields in, String what, RdataBuffer out) throws BadText {
+  static void putIpv6(FieldParser in, String what, RdataBuffer out) throws SyntaxException {
     int token = in.next(what);
     var tokens = in.tokens();
     if (!putIpv6(tokens.bytes(), tokens.start(token), tokens.end(token), out)) {
-      throw in.not(token, what);
+      throw in.invalid(token, what);
     }
   }
 

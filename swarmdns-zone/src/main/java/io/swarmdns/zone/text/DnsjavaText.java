@@ -8,13 +8,13 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.UNKRecord;
 
 /// The data of rare types from wire format to text, left to dnsjava: the counterpart of
-/// [ForeignRdata].
+/// [DnsjavaRdata].
 ///
 /// Its text is used only if it reads as the very bytes that it was made from.
-final class ForeignText {
+final class DnsjavaText {
   private static final byte[] ROOT = {0};
 
-  private ForeignText() {}
+  private DnsjavaText() {}
 
   /// Appends the data as text; false, with nothing appended, when there is no faithful one.
   static boolean append(int type, byte[] data, StringBuilder to) {
@@ -29,22 +29,22 @@ final class ForeignText {
       }
       to.append(text);
       return true;
-    } catch (BadText | RuntimeException e) {
+    } catch (SyntaxException | RuntimeException e) {
       // dnsjava meets bytes that it did not expect, or writes what it does not read.
       return false;
     }
   }
 
-  private static boolean reads(int type, String text, byte[] data) throws BadText {
+  private static boolean reads(int type, String text, byte[] data) throws SyntaxException {
     byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
-    var tokens = new Tokens();
-    if (tokens.scan(bytes, 0, bytes.length, true, 1) != Tokens.Outcome.ENTRY) {
+    var tokens = new ZoneTokenizer();
+    if (tokens.scan(bytes, 0, bytes.length, true, 1) != ZoneTokenizer.Outcome.ENTRY) {
       return false;
     }
-    var fields = new Fields();
+    var fields = new FieldParser();
     fields.begin(tokens, 0, ROOT);
     var out = new RdataBuffer();
-    ForeignRdata.put(type, fields, out);
+    DnsjavaRdata.put(type, fields, out);
     return Arrays.equals(out.bytes(), 0, out.length(), data, 0, data.length);
   }
 }

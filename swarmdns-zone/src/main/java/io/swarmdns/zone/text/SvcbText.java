@@ -3,11 +3,11 @@ package io.swarmdns.zone.text;
 import java.util.Arrays;
 import java.util.BitSet;
 
-/// The parameters of SVCB and HTTPS from wire format to text: the counterpart of [ServiceRdata].
-final class ServiceText {
-  private ServiceText() {}
+/// The parameters of SVCB and HTTPS from wire format to text: the counterpart of [SvcbRdata].
+final class SvcbText {
+  private SvcbText() {}
 
-  static void append(WireFields in) {
+  static void append(FieldFormatter in) {
     var keys = new BitSet();
     byte[] mandatory = {};
     int last = -1;
@@ -16,7 +16,7 @@ final class ServiceText {
       int length = (int) in.takeNumber(2);
       int from = length < 0 ? -1 : in.take(length);
       // RFC 9460 §2.2: keys ascend.
-      if (from < 0 || key <= last || key > ServiceRdata.KEY_MAX) {
+      if (from < 0 || key <= last || key > SvcbRdata.KEY_MAX) {
         in.fail();
         return;
       }
@@ -25,12 +25,12 @@ final class ServiceText {
       for (int i = 0; i < length; i++) {
         value[i] = (byte) in.byteAt(from + i);
       }
-      if (!ServiceParameter.wellFormed(key, value)) {
+      if (!SvcParam.wellFormed(key, value)) {
         in.fail();
         return;
       }
       keys.set(key);
-      mandatory = key == ServiceParameter.MANDATORY ? value : mandatory;
+      mandatory = key == SvcParam.MANDATORY ? value : mandatory;
       parameter(in.field(), key, value);
     }
     if (!consistent(keys, mandatory)) {
@@ -45,7 +45,7 @@ final class ServiceText {
         return false;
       }
     }
-    return !keys.get(ServiceParameter.NO_DEFAULT_ALPN) || keys.get(ServiceParameter.ALPN);
+    return !keys.get(SvcParam.NO_DEFAULT_ALPN) || keys.get(SvcParam.ALPN);
   }
 
   private static void parameter(StringBuilder to, int key, byte[] value) {
@@ -55,27 +55,27 @@ final class ServiceText {
     }
     to.append('=');
     switch (key) {
-      case ServiceParameter.MANDATORY -> mandatory(to, value);
-      case ServiceParameter.ALPN -> alpn(to, value);
-      case ServiceParameter.PORT -> to.append((value[0] & 0xff) << 8 | value[1] & 0xff);
-      case ServiceParameter.IPV4HINT -> {
+      case SvcParam.MANDATORY -> mandatory(to, value);
+      case SvcParam.ALPN -> alpn(to, value);
+      case SvcParam.PORT -> to.append((value[0] & 0xff) << 8 | value[1] & 0xff);
+      case SvcParam.IPV4HINT -> {
         for (int i = 0; i < value.length; i += 4) {
           AddressText.ipv4(to.append(i == 0 ? "" : ","), value, i);
         }
       }
-      case ServiceParameter.IPV6HINT -> {
+      case SvcParam.IPV6HINT -> {
         for (int i = 0; i < value.length; i += 16) {
           AddressText.ipv6(to.append(i == 0 ? "" : ","), value, i);
         }
       }
-      case ServiceParameter.ECH -> EncodedText.base64(to, value, 0, value.length);
+      case SvcParam.ECH -> EncodedText.base64(to, value, 0, value.length);
       default -> EscapedText.quoted(to, value, 0, value.length);
     }
   }
 
   /// The key as every reader takes it: BIND 9.18 and NSD 4.6 do not know `ohttp`.
   private static String name(int key) {
-    return key == ServiceParameter.OHTTP ? "key" + key : ServiceRdata.keyName(key);
+    return key == SvcParam.OHTTP ? "key" + key : SvcbRdata.keyName(key);
   }
 
   private static void mandatory(StringBuilder to, byte[] value) {

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /// Fields of DNSSEC's types and of those that hold keys or their digests, from text.
-final class SecurityRdata {
+final class DnssecRdata {
   private static final Map<String, Integer> ALGORITHMS =
       Map.ofEntries(
           Map.entry("RSAMD5", 1),
@@ -35,16 +35,16 @@ final class SecurityRdata {
   private static final int LONGEST_ALGORITHM = 18;
   private static final long DAY_SECONDS = 86_400;
 
-  private SecurityRdata() {}
+  private DnssecRdata() {}
 
   /// A DS digest (RFC 4034 §5.3), which has the length that the byte before it says.
-  static void putDigest(Fields in, String what, RdataBuffer out) throws BadText {
+  static void putDigest(FieldParser in, String what, RdataBuffer out) throws SyntaxException {
     int type = lastByte(out);
     putSized(in, what, type, digestBytes(type), out);
   }
 
   /// The same of SSHFP (RFC 4255 §3.2).
-  static void putFingerprint(Fields in, String what, RdataBuffer out) throws BadText {
+  static void putFingerprint(FieldParser in, String what, RdataBuffer out) throws SyntaxException {
     int type = lastByte(out);
     putSized(in, what, type, fingerprintBytes(type), out);
   }
@@ -53,13 +53,13 @@ final class SecurityRdata {
     return out.bytes()[out.length() - 1] & 0xff;
   }
 
-  private static void putSized(Fields in, String what, int type, int expected, RdataBuffer out)
-      throws BadText {
+  private static void putSized(FieldParser in, String what, int type, int expected, RdataBuffer out)
+      throws SyntaxException {
     int first = in.position();
     int before = out.length();
-    Encodings.putHexRest(in, what, out);
+    EncodingParser.putHexRest(in, what, out);
     if (expected > 0 && out.length() - before != expected) {
-      throw new BadText(first, what + " of type " + type + " must have " + expected + " bytes", "");
+      throw new SyntaxException(first, what + " of type " + type + " must have " + expected + " bytes", "");
     }
   }
 
@@ -84,7 +84,7 @@ final class SecurityRdata {
   }
 
   /// RFC 4398 §2.1.
-  static void putCertificateType(Fields in, String what, RdataBuffer out) throws BadText {
+  static void putCertificateType(FieldParser in, String what, RdataBuffer out) throws SyntaxException {
     int token = in.position();
     var tokens = in.tokens();
     var number =
@@ -100,14 +100,14 @@ final class SecurityRdata {
   }
 
   /// An algorithm of DNSSEC by number or mnemonic.
-  static void putAlgorithm(Fields in, String what, RdataBuffer out) throws BadText {
+  static void putAlgorithm(FieldParser in, String what, RdataBuffer out) throws SyntaxException {
     int token = in.position();
     var tokens = in.tokens();
     if (in.more() && Character.isLetter(tokens.bytes()[tokens.start(token)])) {
       var name = tokens.length(token) > LONGEST_ALGORITHM ? "" : tokens.text(token);
       var number = ALGORITHMS.get(name.toUpperCase(Locale.ROOT));
       if (number == null) {
-        throw in.not(token, what);
+        throw in.invalid(token, what);
       }
       out.putByte(number);
       in.next(what);
@@ -117,7 +117,7 @@ final class SecurityRdata {
   }
 
   /// Seconds since 1970 modulo 2^32, or YYYYMMDDHHmmSS in UTC (RFC 4034 §3.2).
-  static void putTime(Fields in, String what, RdataBuffer out) throws BadText {
+  static void putTime(FieldParser in, String what, RdataBuffer out) throws SyntaxException {
     var tokens = in.tokens();
     int token = in.position();
     if (!in.more() || tokens.length(token) != 14) {
@@ -142,7 +142,7 @@ final class SecurityRdata {
             && minute < 60
             && second < 61;
     if (!valid) {
-      throw in.not(token, what + " as YYYYMMDDHHmmSS");
+      throw in.invalid(token, what + " as YYYYMMDDHHmmSS");
     }
     out.putInt(epochDay(year, month, day) * DAY_SECONDS + hour * 3600L + minute * 60L + second);
   }

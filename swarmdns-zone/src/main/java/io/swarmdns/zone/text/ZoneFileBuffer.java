@@ -12,7 +12,7 @@ import java.util.Arrays;
 ///
 /// Read, not mapped: a mapped file that is cut short while it is read kills the reader. Not
 /// thread-safe.
-final class FileText implements Closeable {
+final class ZoneFileBuffer implements Closeable {
   /// Bytes read at once.
   static final int CHUNK_BYTES = 1 << 18;
 
@@ -21,7 +21,7 @@ final class FileText implements Closeable {
   /// Longest entry: 65535 bytes of data, each written `\DDD`, fit four times.
   static final int ENTRY_BYTES_MAX = 1 << 20;
 
-  private static final byte[] UTF8_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
+  private static final byte[] UTF8_BOM = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
 
   private final ReadableByteChannel channel;
   private byte[] buffer;
@@ -30,11 +30,11 @@ final class FileText implements Closeable {
   private boolean last;
 
   /// As some editors and old systems write them.
-  private boolean endsLinesByReturn;
+  private boolean hasCrLineEnds;
 
   /// @param sizeBytes how many bytes there are, as far as anybody knows: what is small is not read
   ///   into a large buffer
-  FileText(ReadableByteChannel channel, long sizeBytes) {
+  ZoneFileBuffer(ReadableByteChannel channel, long sizeBytes) {
     this.channel = channel;
     this.buffer = new byte[Math.clamp(sizeBytes + 1, BUFFER_MIN_BYTES, CHUNK_BYTES)];
   }
@@ -95,7 +95,7 @@ final class FileText implements Closeable {
     if (first) {
       begin();
     }
-    if (endsLinesByReturn) {
+    if (hasCrLineEnds) {
       for (int i = before; i < limit; i++) {
         buffer[i] = buffer[i] == '\r' ? (byte) '\n' : buffer[i];
       }
@@ -105,7 +105,7 @@ final class FileText implements Closeable {
 
   /// Finds out how the text is written.
   private void begin() throws IOException {
-    if (limit >= 3 && Arrays.equals(buffer, 0, 3, UTF8_MARK, 0, 3)) {
+    if (limit >= 3 && Arrays.equals(buffer, 0, 3, UTF8_BOM, 0, 3)) {
       from = 3;
     }
     if (isUtf16()) {
@@ -118,7 +118,7 @@ final class FileText implements Closeable {
       }
       hasReturn |= buffer[i] == '\r';
     }
-    endsLinesByReturn = hasReturn;
+    hasCrLineEnds = hasReturn;
   }
 
   /// By its mark, or by every other byte that is zero.

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.TreeMap;
 
 /// The parameters of SVCB and HTTPS (RFC 9460 §2.1, appendix A). Used again for every record.
-final class ServiceRdata {
+final class SvcbRdata {
   private static final List<String> KEYS =
       List.of(
           "mandatory",
@@ -25,19 +25,19 @@ final class ServiceRdata {
 
   private final RdataBuffer scratch = new RdataBuffer();
 
-  private String doubt = "";
+  private String warning = "";
 
   /// Why resolvers may refuse the text taken last; empty: nothing is known.
-  String doubt() {
-    return doubt;
+  String warning() {
+    return warning;
   }
 
-  void clearDoubt() {
-    doubt = "";
+  void clearWarning() {
+    warning = "";
   }
 
   /// Appends all parameters that are left, behind priority and target.
-  void put(Fields in, RdataBuffer out) throws BadText {
+  void put(FieldParser in, RdataBuffer out) throws SyntaxException {
     int first = in.position() - 2;
     parameters.clear();
     while (in.more()) {
@@ -51,7 +51,7 @@ final class ServiceRdata {
     });
   }
 
-  private void parameter(Fields in) throws BadText {
+  private void parameter(FieldParser in) throws SyntaxException {
     int token = in.next("parameter");
     var tokens = in.tokens();
     int equals = tokens.start(token);
@@ -62,7 +62,7 @@ final class ServiceRdata {
     var name = name(tokens, token, equals);
     int key = key(name);
     if (key < 0 || key > KEY_MAX || tokens.quoted(token)) {
-      throw in.not(token, "service parameter");
+      throw in.invalid(token, "service parameter");
     }
     int value = token;
     int from = hasValue ? equals + 1 : equals;
@@ -71,44 +71,44 @@ final class ServiceRdata {
       value = in.next("value");
       from = tokens.start(value);
     }
-    var coder = new ServiceParameter(in, value, from, scratch);
+    var coder = new SvcParam(in, value, from, scratch);
     byte[] wire = name.startsWith("key") ? coder.raw() : coder.encode(key);
-    if (!ServiceParameter.wellFormed(key, wire)) {
-      throw in.not(value, "value of " + name);
+    if (!SvcParam.wellFormed(key, wire)) {
+      throw in.invalid(value, "value of " + name);
     }
     if (coder.hasOddEscape()) {
-      doubt = "a backslash before what needs none in a list (RFC 9460 appendix A.1)";
+      warning = "a backslash before what needs none in a list (RFC 9460 appendix A.1)";
     }
     if (parameters.put(key, wire) != null) {
-      throw new BadText(token, "service parameter " + name + " given twice", "");
+      throw new SyntaxException(token, "service parameter " + name + " given twice", "");
     }
   }
 
-  private static String name(Tokens tokens, int token, int end) {
+  private static String name(ZoneTokenizer tokens, int token, int end) {
     int length = end - tokens.start(token);
     return length > KEY_NAME_MAX
         ? ""
         : tokens.text(token).substring(0, length).toLowerCase(Locale.ROOT);
   }
 
-  private static boolean quotedFollows(Fields in, Tokens tokens, int token) {
+  private static boolean quotedFollows(FieldParser in, ZoneTokenizer tokens, int token) {
     return in.more()
         && tokens.quoted(token + 1)
         && tokens.start(token + 1) == tokens.end(token) + 1;
   }
 
   /// RFC 9460 §7.1.1 and §8: what is mandatory must be there, and `no-default-alpn` needs `alpn`.
-  private void checkTogether(int token) throws BadText {
-    byte[] mandatory = parameters.getOrDefault(ServiceParameter.MANDATORY, new byte[0]);
+  private void checkTogether(int token) throws SyntaxException {
+    byte[] mandatory = parameters.getOrDefault(SvcParam.MANDATORY, new byte[0]);
     for (int i = 0; i < mandatory.length; i += 2) {
       int key = (mandatory[i] & 0xff) << 8 | mandatory[i + 1] & 0xff;
       if (!parameters.containsKey(key)) {
-        throw new BadText(token, "mandatory parameter " + keyName(key) + " is missing", "");
+        throw new SyntaxException(token, "mandatory parameter " + keyName(key) + " is missing", "");
       }
     }
-    if (parameters.containsKey(ServiceParameter.NO_DEFAULT_ALPN)
-        && !parameters.containsKey(ServiceParameter.ALPN)) {
-      throw new BadText(token, "no-default-alpn without alpn", "");
+    if (parameters.containsKey(SvcParam.NO_DEFAULT_ALPN)
+        && !parameters.containsKey(SvcParam.ALPN)) {
+      throw new SyntaxException(token, "no-default-alpn without alpn", "");
     }
   }
 
