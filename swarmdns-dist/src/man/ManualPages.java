@@ -3,8 +3,8 @@ import java.util.List;
 import picocli.CommandLine;
 import picocli.codegen.docgen.manpage.ManPageGenerator;
 
-/// Writes a page for each command of swarmctl and swarmdnsd into a directory, in AsciiDoc. Run from this
-/// source, with both programs and picocli-codegen on the class path:
+/// Writes a page for each command of swarmctl and swarmdnsd into a directory, in AsciiDoc. Run from
+/// this source, with both programs and picocli-codegen on the class path:
 ///
 ///     java -cp ... ManualPages.java DIRECTORY
 final class ManualPages {

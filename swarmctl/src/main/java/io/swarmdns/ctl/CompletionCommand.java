@@ -43,8 +43,7 @@ final class CompletionCommand implements Callable<Integer> {
       out.println("autoload -Uz bashcompinit && bashcompinit");
     }
     out.print(
-        AutoComplete.bash(
-            "swarmctl", Main.commandLine(RootCommand.of(spec).context(), List.of())));
+        AutoComplete.bash("swarmctl", Main.commandLine(RootCommand.of(spec).context(), List.of())));
     return 0;
   }
 }

@@ -6,8 +6,8 @@ import io.swarmdns.ctl.catalog.CatalogCommand;
 import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.ConnectionOptions;
 import io.swarmdns.ctl.command.OutputOptions;
-import io.swarmdns.ctl.command.RootCommand;
 import io.swarmdns.ctl.command.ProcessContext;
+import io.swarmdns.ctl.command.RootCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.config.plan.ImportConfigCommand;
 import io.swarmdns.ctl.dnssec.DnssecCommand;
@@ -19,8 +19,8 @@ import io.swarmdns.ctl.group.GroupCommand;
 import io.swarmdns.ctl.issuer.IssuerCommand;
 import io.swarmdns.ctl.key.TsigKeyCommand;
 import io.swarmdns.ctl.node.NodeCommand;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.record.RecordCommand;
 import io.swarmdns.ctl.secondary.SecondaryCommand;
@@ -208,7 +208,8 @@ public final class Main extends CommandGroup implements RootCommand {
   private static int handleFailure(Exception e, CommandLine command) {
     command.getOut().flush();
     PrintWriter err = command.getErr();
-    CommandFailure failure = e instanceof CommandFailure known ? known : CommandFailure.failed(text(e));
+    CommandFailure failure =
+        e instanceof CommandFailure known ? known : CommandFailure.failed(text(e));
     failure.lines().forEach(line -> err.println("swarmctl: " + Printable.of(line)));
     return failure.exitCode().number();
   }

@@ -90,7 +90,8 @@ final class SwarmctlPrepareCommand implements Callable<Integer> {
     var terminal = new Terminal(nowhere, nowhere, nothing, 0, false, false);
     int code = Main.run(new ProcessContext(terminal, environment, home, home, home), command);
     if (code != 0) {
-      throw CommandFailure.failed("swarmctl " + String.join(" ", command) + " ended with code " + code);
+      throw CommandFailure.failed(
+          "swarmctl " + String.join(" ", command) + " ended with code " + code);
     }
   }
 }

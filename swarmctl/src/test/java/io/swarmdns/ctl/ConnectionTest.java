@@ -79,7 +79,8 @@ class ConnectionTest {
     var other = new TestCertificateAuthority();
     var forged =
         other.issue(
-            "swarmdns:" + authority.clusterId() + "/node/ns1/" + "0".repeat(32), Duration.ofDays(1));
+            "swarmdns:" + authority.clusterId() + "/node/ns1/" + "0".repeat(32),
+            Duration.ofDays(1));
     try (var node = FakeNode.overTls(other, forged, cluster)) {
       var run = status(node);
       assertTrue(run.err().contains("a certificate that cannot be trusted"), run.err());
@@ -109,7 +110,8 @@ class ConnectionTest {
   void anExpiredNodeIsNotTrusted() throws Exception {
     var expired =
         authority.issue(
-            "swarmdns:" + authority.clusterId() + "/node/ns1/" + "0".repeat(32), Duration.ofDays(-1));
+            "swarmdns:" + authority.clusterId() + "/node/ns1/" + "0".repeat(32),
+            Duration.ofDays(-1));
     try (var node = FakeNode.overTls(authority, expired, cluster)) {
       var run = status(node);
       assertTrue(run.err().contains("cannot be trusted"), run.err());

@@ -236,7 +236,8 @@ class EditCommandsTest {
       assertTrue(run.out().contains("it had been done already"), run.out());
       assertEquals(1, cluster.edits.get());
       assertEquals(2, cluster.changesets.size());
-      assertEquals(cluster.changesets.get(0).getRequestId(), cluster.changesets.get(1).getRequestId());
+      assertEquals(
+          cluster.changesets.get(0).getRequestId(), cluster.changesets.get(1).getRequestId());
     }
   }
 
@@ -373,7 +374,8 @@ class EditCommandsTest {
     @Override
     public void edit(EditRequest request, StreamObserver<EditProgress> to) {
       editCalls++;
-      FakeAdminService.respond(to, EditProgress.newBuilder().setUnknown("leadership was lost").build());
+      FakeAdminService.respond(
+          to, EditProgress.newBuilder().setUnknown("leadership was lost").build());
     }
   }
 

@@ -42,7 +42,9 @@ final class FakeNode implements AutoCloseable {
   }
 
   static FakeNode overTls(
-      TestCertificateAuthority authority, TestCertificateAuthority.Credentials node, BindableService service)
+      TestCertificateAuthority authority,
+      TestCertificateAuthority.Credentials node,
+      BindableService service)
       throws Exception {
     var tls =
         GrpcSslContexts.configure(

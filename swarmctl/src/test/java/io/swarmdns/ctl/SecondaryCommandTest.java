@@ -110,7 +110,8 @@ class SecondaryCommandTest {
       assertEquals(0, add.code(), add.err());
       assertEquals("192.0.2.53", cluster.added.getFirst().getAddress());
       assertEquals("transfer", cluster.added.getFirst().getKey());
-      assertEquals(List.of("example.org.", "example.net."), cluster.added.getFirst().getZonesList());
+      assertEquals(
+          List.of("example.org.", "example.net."), cluster.added.getFirst().getZonesList());
       assertEquals(0, cli.run("secondary", "add", "--to-ns").code());
       assertEquals("ns", cluster.added.getLast().getAddress());
       assertEquals(2, cli.run("secondary", "add").code(), "one of the two is needed");

@@ -56,7 +56,8 @@ final class TestCertificateAuthority {
 
   /// As `swarmdnsd init` writes it.
   Path rootKey(Path file) throws Exception {
-    return Files.writeString(file, PemBlocks.write("PRIVATE KEY", rootKeys.getPrivate().getEncoded()));
+    return Files.writeString(
+        file, PemBlocks.write("PRIVATE KEY", rootKeys.getPrivate().getEncoded()));
   }
 
   Credentials node(String name) throws Exception {

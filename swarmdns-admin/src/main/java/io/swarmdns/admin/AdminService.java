@@ -1,20 +1,24 @@
 package io.swarmdns.admin;
 
+import io.grpc.BindableService;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.StreamObserver;
 import io.swarmdns.admin.access.AdministratorHandler;
 import io.swarmdns.admin.access.ApiKeyHandler;
 import io.swarmdns.admin.access.AuditHandler;
-import io.swarmdns.admin.access.GrantHandler;
-import io.swarmdns.admin.access.TsigKeyHandler;
 import io.swarmdns.admin.access.ClusterPolicyHandler;
+import io.swarmdns.admin.access.GrantHandler;
 import io.swarmdns.admin.access.JoinTokenHandler;
 import io.swarmdns.admin.access.TokenEnrolment;
+import io.swarmdns.admin.access.TsigKeyHandler;
 import io.swarmdns.admin.backup.BackupHandler;
 import io.swarmdns.admin.backup.BackupHistoryHandler;
 import io.swarmdns.admin.backup.BackupRestoreHandler;
-import io.swarmdns.admin.dnssec.ImportedKeyDsCheck;
-import io.swarmdns.admin.dnssec.HsmReport;
-import io.swarmdns.admin.dnssec.ExternalKeyHandler;
 import io.swarmdns.admin.dnssec.DnssecHandler;
+import io.swarmdns.admin.dnssec.ExternalKeyHandler;
+import io.swarmdns.admin.dnssec.HsmReport;
+import io.swarmdns.admin.dnssec.ImportedKeyDsCheck;
 import io.swarmdns.admin.node.GroupRecoveryHandler;
 import io.swarmdns.admin.node.IssuerHandler;
 import io.swarmdns.admin.node.NodeHandler;
@@ -29,40 +33,39 @@ import io.swarmdns.admin.rpc.ApiKeys;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.rpc.FeatureLevelWait;
-import io.swarmdns.admin.rpc.NodeTable;
 import io.swarmdns.admin.rpc.NodeRoleInterceptor;
+import io.swarmdns.admin.rpc.NodeTable;
+import io.swarmdns.admin.rpc.RemoteGroupClient;
+import io.swarmdns.admin.rpc.ZoneRouting;
 import io.swarmdns.admin.xfr.CatalogHandler;
 import io.swarmdns.admin.xfr.FollowFileHandler;
 import io.swarmdns.admin.xfr.PrimaryServerHandler;
-import io.swarmdns.admin.xfr.SecondaryServerHandler;
 import io.swarmdns.admin.xfr.SecondaryListHandler;
+import io.swarmdns.admin.xfr.SecondaryServerHandler;
 import io.swarmdns.admin.xfr.SendNotifyHandler;
-import io.swarmdns.admin.zone.PendingSecondaryZones;
 import io.swarmdns.admin.zone.BatchHandler;
 import io.swarmdns.admin.zone.BatchItemHandler;
 import io.swarmdns.admin.zone.DeletedZoneListHandler;
-import io.swarmdns.admin.zone.GroupMaintenance;
-import io.swarmdns.admin.zone.GroupHandlers;
-import io.swarmdns.admin.zone.GroupHandlerRegistry;
-import io.swarmdns.admin.zone.ImportHandler;
-import io.swarmdns.admin.zone.ImportFile;
-import io.swarmdns.admin.zone.MetadataHandler;
-import io.swarmdns.admin.zone.ZoneMoveHandler;
-import io.swarmdns.admin.zone.ReadZoneHandler;
 import io.swarmdns.admin.zone.EditReplies;
+import io.swarmdns.admin.zone.GroupHandlerRegistry;
+import io.swarmdns.admin.zone.GroupHandlers;
+import io.swarmdns.admin.zone.GroupMaintenance;
+import io.swarmdns.admin.zone.ImportFile;
+import io.swarmdns.admin.zone.ImportHandler;
+import io.swarmdns.admin.zone.MetadataHandler;
+import io.swarmdns.admin.zone.PendingSecondaryZones;
+import io.swarmdns.admin.zone.ReadZoneHandler;
 import io.swarmdns.admin.zone.SearchHandler;
 import io.swarmdns.admin.zone.UndeleteHandler;
 import io.swarmdns.admin.zone.ZoneListHandler;
-import io.swarmdns.gossip.channel.ResponseStream;
-import io.grpc.BindableService;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
-import io.grpc.stub.StreamObserver;
+import io.swarmdns.admin.zone.ZoneMoveHandler;
+import io.swarmdns.authority.dnssec.DnssecOperations;
+import io.swarmdns.authority.dnssec.ExternalKeyOperations;
+import io.swarmdns.authority.notify.NotifyAction;
 import io.swarmdns.authority.submit.ZoneAdoption;
 import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.authority.notify.NotifyAction;
-import io.swarmdns.authority.dnssec.ExternalKeyOperations;
-import io.swarmdns.authority.dnssec.DnssecOperations;
+import io.swarmdns.cluster.audit.AuditReader;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.gossip.identity.EnrolmentHandler;
 import io.swarmdns.proto.AddRecipientRequest;
 import io.swarmdns.proto.AdminGrpc;
@@ -175,16 +178,13 @@ import io.swarmdns.proto.ZoneKeyPairs;
 import io.swarmdns.proto.ZonePiece;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.proto.ZoneSigning;
-import io.swarmdns.cluster.audit.AuditReader;
-import io.swarmdns.admin.rpc.RemoteGroupClient;
-import io.swarmdns.admin.rpc.ZoneRouting;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// What people and programs ask of a node: who may ask what, and where it is answered. Any primary
-/// takes any request, and other nodes those that [NodeRoleInterceptor] lets through; edits and settings go to
-/// whoever leads. Thread-safe.
+/// takes any request, and other nodes those that [NodeRoleInterceptor] lets through; edits and
+/// settings go to whoever leads. Thread-safe.
 public final class AdminService extends AdminGrpc.AdminImplBase {
   private static final String IMPORT_DIRECTORY = "imports";
 
@@ -236,16 +236,27 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     this.context = context;
     var settings = context.settings();
     var table = new NodeTable(context.gossip());
-    calls = new CallExecutor(context.workers(), CallExecutor.CONCURRENT_MAX, CallExecutor.WAITING_MAX);
+    calls =
+        new CallExecutor(context.workers(), CallExecutor.CONCURRENT_MAX, CallExecutor.WAITING_MAX);
     streamingCalls = new CallExecutor(context.workers(), CallExecutor.CONCURRENT_MAX, 0);
     access = new AccessControl(context.state()::settings);
-    roleInterceptor = new NodeRoleInterceptor(context.node(), context.state()::settings, context.log()::status, table);
+    roleInterceptor =
+        new NodeRoleInterceptor(
+            context.node(), context.state()::settings, context.log()::status, table);
     places = new ZoneLocator(context.state()::settings, context.store());
     remoteGroups = new RemoteGroupClient(context.holderChannels());
     groupHandlers = new GroupHandlerRegistry(context, table, places, calls);
     pendingZones = new PendingSecondaryZones(context.state()::settings, places);
-    zoneList = new ZoneListHandler(groupHandlers, remoteGroups, pendingZones, context.state()::settings, context.workers());
-    deletedZoneList = new DeletedZoneListHandler(groupHandlers, remoteGroups, places, context.state()::settings, context.workers());
+    zoneList =
+        new ZoneListHandler(
+            groupHandlers,
+            remoteGroups,
+            pendingZones,
+            context.state()::settings,
+            context.workers());
+    deletedZoneList =
+        new DeletedZoneListHandler(
+            groupHandlers, remoteGroups, places, context.state()::settings, context.workers());
     followFiles =
         new FollowFileHandler(
             places, settings, table, new ZoneAdoption(context.rootGroup(), context.random()));
@@ -273,13 +284,15 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
             groupHandlers,
             context.loader(),
             new ImportFile.Spool(
-                context.dataDirectory().resolve(IMPORT_DIRECTORY), context.nodeInfo().diskReserveBytes()),
+                context.dataDirectory().resolve(IMPORT_DIRECTORY),
+                context.nodeInfo().diskReserveBytes()),
             context.timer());
     nodes =
         new NodeHandler(
             settings,
             table,
-            new NodeRemovalCheck(() -> groupHandlers.all().stream().map(GroupHandlers::group).toList(), table),
+            new NodeRemovalCheck(
+                () -> groupHandlers.all().stream().map(GroupHandlers::group).toList(), table),
             context.state()::settings,
             context.clock());
     placement = new PlacementHandler(context.store(), context.state(), settings, table);
@@ -294,7 +307,8 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     backups = new BackupHandler(context, settings);
     restore = new BackupRestoreHandler(context, settings);
     audit = new AuditHandler(AuditReader.of(context.dataDirectory()), remoteGroups);
-    enrolment = new TokenEnrolment(context.state(), settings, table::gossipAddresses, context.clock());
+    enrolment =
+        new TokenEnrolment(context.state(), settings, table::gossipAddresses, context.clock());
     var signed = new DnssecOperations(settings, context.zoneKeys());
     signing =
         new DnssecHandler(
@@ -306,8 +320,11 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
             context.nameServers(),
             context.groups());
     externalKeys = new ExternalKeyHandler(settings, signing, new ExternalKeyOperations(signed));
-    tsigKeys = new TsigKeyHandler(context.state()::settings, settings, context.random(), context.clock());
-    apiKeys = new ApiKeyHandler(new ApiKeys(settings, context.random(), context.clock()), context.nodeInfo());
+    tsigKeys =
+        new TsigKeyHandler(context.state()::settings, settings, context.random(), context.clock());
+    apiKeys =
+        new ApiKeyHandler(
+            new ApiKeys(settings, context.random(), context.clock()), context.nodeInfo());
     metadata = new MetadataHandler(settings, places);
     grants = new GrantHandler(context.state()::settings, settings, places, context.clock());
   }
@@ -315,7 +332,12 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   /// This, for callers whom this node's role lets ask, and with calls about zones that it does not
   /// hold brought to one that does.
   public BindableService withRouting() {
-    return ZoneRouting.of(this, roleInterceptor, places, group -> groupHandlers.find(group).isPresent(), remoteGroups);
+    return ZoneRouting.of(
+        this,
+        roleInterceptor,
+        places,
+        group -> groupHandlers.find(group).isPresent(),
+        remoteGroups);
   }
 
   /// Looks after the placement groups that this node leads.
@@ -381,7 +403,9 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
         Level.READER,
         _ -> {
           var origin = Arguments.origin(request.getOrigin());
-          return pendingZones.get(origin).orElseGet(() -> groupHandlers.current().zones().get(origin));
+          return pendingZones
+              .get(origin)
+              .orElseGet(() -> groupHandlers.current().zones().get(origin));
         });
   }
 
@@ -439,7 +463,8 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   @Override
   public StreamObserver<ImportRequest> import_(StreamObserver<EditProgress> observer) {
     var responses = new ResponseStream<>(observer);
-    return openRequestStream(() -> imports.importZone(responses), status -> EditReplies.fail(responses, status));
+    return openRequestStream(
+        () -> imports.importZone(responses), status -> EditReplies.fail(responses, status));
   }
 
   @Override
@@ -611,12 +636,14 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public void listObjects(ObjectName request, StreamObserver<ObjectNames> observer) {
-    respondStreaming(observer, Level.READER, responses -> restore.listObjects(request.getName(), responses));
+    respondStreaming(
+        observer, Level.READER, responses -> restore.listObjects(request.getName(), responses));
   }
 
   @Override
   public void getObject(ObjectName request, StreamObserver<ObjectPiece> observer) {
-    respondStreaming(observer, Level.READER, responses -> restore.getObject(request.getName(), responses));
+    respondStreaming(
+        observer, Level.READER, responses -> restore.getObject(request.getName(), responses));
   }
 
   @Override
@@ -636,7 +663,8 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   }
 
   /// Sends answers that do not end before the client has read them all.
-  private <T> void respondStreaming(StreamObserver<T> observer, Level least, StreamingAction<T> sending) {
+  private <T> void respondStreaming(
+      StreamObserver<T> observer, Level least, StreamingAction<T> sending) {
     var responses = new ResponseStream<>(observer);
     var _ =
         streamingCalls.run(
@@ -688,7 +716,9 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
         Level.READER,
         _ ->
             sendNotify.send(
-                NotifyAction.ASK, groupHandlers.current().group(), Arguments.origin(request.getOrigin())));
+                NotifyAction.ASK,
+                groupHandlers.current().group(),
+                Arguments.origin(request.getOrigin())));
   }
 
   @Override
@@ -896,7 +926,8 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     respondStreaming(
         observer,
         Level.READER,
-        responses -> new ReadZoneHandler(request, responses).run(groupHandlers.current(), pendingZones));
+        responses ->
+            new ReadZoneHandler(request, responses).run(groupHandlers.current(), pendingZones));
   }
 
   @Override
@@ -905,7 +936,9 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
         observer,
         Level.READER,
         responses ->
-            responses.complete(new SearchHandler(request).run(groupHandlers, remoteGroups, context.state().settings())));
+            responses.complete(
+                new SearchHandler(request)
+                    .run(groupHandlers, remoteGroups, context.state().settings())));
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.swarmdns.admin;
 
-import io.swarmdns.admin.access.TokenEnrolment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -10,14 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.access.TokenEnrolment;
 import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.gossip.identity.CertificateRequest;
 import io.swarmdns.gossip.identity.CertifiedSubject;
+import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.gossip.identity.ClusterId;
 import io.swarmdns.gossip.identity.EnrolmentHandler;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.JoinToken;
-import io.swarmdns.gossip.identity.CertificateRequest;
-import io.swarmdns.gossip.identity.ClusterCa;
-import io.swarmdns.gossip.identity.ClusterId;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.AuditEntry;
@@ -82,7 +82,8 @@ class AccessAndMembershipTest {
                 .setName(name)
                 .setLevel(level)
                 .addAllZones(List.of(zones))
-                .setSigningRequest(ByteString.copyFrom(CertificateRequest.of(CertificateRequest.newKey())))
+                .setSigningRequest(
+                    ByteString.copyFrom(CertificateRequest.of(CertificateRequest.newKey())))
                 .build());
   }
 
@@ -250,7 +251,8 @@ class AccessAndMembershipTest {
                         .setSigningRequest(ByteString.copyFromUtf8("rubbish"))
                         .build()));
     createAdmin("a", Level.READER);
-    assertFails(Status.Code.ALREADY_EXISTS, "revoke that one", () -> createAdmin("a", Level.READER));
+    assertFails(
+        Status.Code.ALREADY_EXISTS, "revoke that one", () -> createAdmin("a", Level.READER));
     node.hasIssuerKey = false;
     node.setGossipState("n1", Role.PRIMARY, true);
     assertFails(
@@ -295,7 +297,10 @@ class AccessAndMembershipTest {
     node.admin().removeNode(NodeRequest.newBuilder().setNode("n2").build());
     assertJoinRefused(EnrolmentHandler.Refusal.USED_TOKEN, token, "n2", enrolment);
     assertJoinRefused(
-        EnrolmentHandler.Refusal.REVOKED_KEY, token(CreateTokenRequest.newBuilder()), "n2", enrolment);
+        EnrolmentHandler.Refusal.REVOKED_KEY,
+        token(CreateTokenRequest.newBuilder()),
+        "n2",
+        enrolment);
 
     // Another machine may have the name, and is told that it is not the first.
     var again = token(CreateTokenRequest.newBuilder().setRole(Role.BACKUP));
@@ -414,7 +419,8 @@ class AccessAndMembershipTest {
     node.enrol("n3", Role.PRIMARY, false);
     node.enrol("n4", Role.BACKUP, false);
     node.log.members(voter("n1"), voter("n2"), voter("n3"));
-    assertFails(Status.Code.FAILED_PRECONDITION, "is alive", () -> node.admin().removeNode(of("n2")));
+    assertFails(
+        Status.Code.FAILED_PRECONDITION, "is alive", () -> node.admin().removeNode(of("n2")));
     // Of n1 and n3, which would be left, one is alive.
     node.setGossipState("n2", Role.PRIMARY, false);
     assertFails(

@@ -25,7 +25,8 @@ record BindXotServer(int port) implements ServerKind {
   }
 
   @Override
-  public List<String> prepare(Path directory, int plain, List<TestZoneFile> zones) throws IOException {
+  public List<String> prepare(Path directory, int plain, List<TestZoneFile> zones)
+      throws IOException {
     var command = PrimaryServer.BIND.prepare(directory, plain, zones);
     var pem = directory.resolve("own.pem");
     Files.writeString(pem, identity(directory.resolve("own.p12")));

@@ -14,7 +14,8 @@ enum CatalogServer implements ServerKind {
   /// Its catalogs are zones as any other, and take updates.
   BIND {
     @Override
-    public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
+    public List<String> prepare(Path directory, int port, List<TestZoneFile> zones)
+        throws IOException {
       var text = new StringBuilder();
       text.append(
           """
@@ -41,7 +42,8 @@ enum CatalogServer implements ServerKind {
   /// Makes the catalog itself, of all its zones.
   KNOT {
     @Override
-    public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
+    public List<String> prepare(Path directory, int port, List<TestZoneFile> zones)
+        throws IOException {
       var text = new StringBuilder();
       text.append(
           """

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.authority.catalog.CatalogScheduler;
 import io.swarmdns.authority.catalog.CatalogContext;
+import io.swarmdns.authority.catalog.CatalogScheduler;
 import io.swarmdns.proto.CatalogInfo;
 import io.swarmdns.proto.FollowCatalogRequest;
 import io.swarmdns.proto.FollowPrimariesRequest;
@@ -322,7 +322,8 @@ class CatalogsTest {
 
   @Test
   void aCatalogDoesNotTakeOverALocalZone() throws Exception {
-    AdminRequests.assertCommitted(AdminRequests.edit(node, AdminRequests.createZone("one.example.")));
+    AdminRequests.assertCommitted(
+        AdminRequests.edit(node, AdminRequests.createZone("one.example.")));
     var catalog = zone(CATALOG, catalog(entry("a", "one.example.")).toArray(String[]::new));
     try (var bind =
         RunningServer.start(

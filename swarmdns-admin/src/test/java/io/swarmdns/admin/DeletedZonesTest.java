@@ -1,15 +1,15 @@
 package io.swarmdns.admin;
 
 import static io.swarmdns.admin.AdminRequests.ZONE;
-import static io.swarmdns.admin.AdminRequests.setAddress;
+import static io.swarmdns.admin.AdminRequests.assertCommitted;
+import static io.swarmdns.admin.AdminRequests.assertFails;
+import static io.swarmdns.admin.AdminRequests.assertRefused;
 import static io.swarmdns.admin.AdminRequests.createZone;
 import static io.swarmdns.admin.AdminRequests.edit;
-import static io.swarmdns.admin.AdminRequests.assertFails;
-import static io.swarmdns.admin.AdminRequests.assertCommitted;
-import static io.swarmdns.admin.AdminRequests.placed;
-import static io.swarmdns.admin.AdminRequests.assertRefused;
-import static io.swarmdns.admin.AdminRequests.remove;
 import static io.swarmdns.admin.AdminRequests.exportText;
+import static io.swarmdns.admin.AdminRequests.placed;
+import static io.swarmdns.admin.AdminRequests.remove;
+import static io.swarmdns.admin.AdminRequests.setAddress;
 import static io.swarmdns.admin.AdminRequests.zone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

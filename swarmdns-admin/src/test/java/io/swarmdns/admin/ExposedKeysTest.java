@@ -1,8 +1,8 @@
 package io.swarmdns.admin;
 
+import static io.swarmdns.admin.AdminRequests.assertCommitted;
 import static io.swarmdns.admin.AdminRequests.createZone;
 import static io.swarmdns.admin.AdminRequests.edit;
-import static io.swarmdns.admin.AdminRequests.assertCommitted;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

@@ -1,6 +1,5 @@
 package io.swarmdns.admin;
 
-import io.swarmdns.admin.zone.DiffLines;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.zone.DiffLines;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.state.SpoolFile;
 import io.swarmdns.proto.Changeset;

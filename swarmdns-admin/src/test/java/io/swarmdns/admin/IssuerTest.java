@@ -28,7 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 class IssuerTest {
   private final ClusterCa.Founding founding = ClusterCa.found(InstantSource.system());
   private final ClusterCa next =
-      ClusterCa.withNewIssuer(founding.rootKey(), founding.authority().root(), InstantSource.system());
+      ClusterCa.withNewIssuer(
+          founding.rootKey(), founding.authority().root(), InstantSource.system());
   private TestNode node;
 
   @BeforeEach

@@ -1,9 +1,9 @@
 package io.swarmdns.admin;
 
-import static io.swarmdns.admin.AdminRequests.createZone;
-import static io.swarmdns.admin.AdminRequests.edit;
 import static io.swarmdns.admin.AdminRequests.assertCommitted;
 import static io.swarmdns.admin.AdminRequests.assertRefused;
+import static io.swarmdns.admin.AdminRequests.createZone;
+import static io.swarmdns.admin.AdminRequests.edit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -31,7 +31,8 @@ class LeaderFailuresTest {
       assertRefused(Refused.Kind.INTERNAL, created);
       assertTrue(created.toString().contains("injected"), created::toString);
       for (var text : new String[] {AdminRequests.ZONE, large.toString()}) {
-        assertRefused(Refused.Kind.INTERNAL, node.importText(node.header("example"), text).getLast());
+        assertRefused(
+            Refused.Kind.INTERNAL, node.importText(node.header("example"), text).getLast());
       }
       assertEquals(0, node.store.proposalCount());
       node.state.setTextSigner(_ -> Optional.empty());

@@ -1,8 +1,8 @@
 package io.swarmdns.admin;
 
-import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.authority.tsig.TsigSession;
 import io.swarmdns.authority.tsig.TsigSession.Received;
+import io.swarmdns.authority.tsig.TsigSharedKey;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;

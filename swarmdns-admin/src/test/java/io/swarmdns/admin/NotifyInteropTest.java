@@ -1,9 +1,9 @@
 package io.swarmdns.admin;
 
-import static io.swarmdns.admin.AdminRequests.setAddress;
+import static io.swarmdns.admin.AdminRequests.assertCommitted;
 import static io.swarmdns.admin.AdminRequests.createZone;
 import static io.swarmdns.admin.AdminRequests.edit;
-import static io.swarmdns.admin.AdminRequests.assertCommitted;
+import static io.swarmdns.admin.AdminRequests.setAddress;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
@@ -50,8 +50,8 @@ class NotifyInteropTest {
     }
   }
 
-  private static void assertAcceptsNotify(TestNode node, RunningServer secondary, NotifyInteropServer peer)
-      throws Exception {
+  private static void assertAcceptsNotify(
+      TestNode node, RunningServer secondary, NotifyInteropServer peer) throws Exception {
     node.set(
         Setting.newBuilder()
             .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))

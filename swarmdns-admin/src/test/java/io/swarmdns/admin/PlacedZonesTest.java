@@ -1,15 +1,15 @@
 package io.swarmdns.admin;
 
 import static io.swarmdns.admin.AdminRequests.ZONE;
-import static io.swarmdns.admin.AdminRequests.setAddress;
+import static io.swarmdns.admin.AdminRequests.assertCommitted;
+import static io.swarmdns.admin.AdminRequests.assertFails;
+import static io.swarmdns.admin.AdminRequests.assertRefused;
 import static io.swarmdns.admin.AdminRequests.createZone;
 import static io.swarmdns.admin.AdminRequests.edit;
-import static io.swarmdns.admin.AdminRequests.assertFails;
-import static io.swarmdns.admin.AdminRequests.assertCommitted;
-import static io.swarmdns.admin.AdminRequests.placed;
-import static io.swarmdns.admin.AdminRequests.assertRefused;
-import static io.swarmdns.admin.AdminRequests.remove;
 import static io.swarmdns.admin.AdminRequests.exportText;
+import static io.swarmdns.admin.AdminRequests.placed;
+import static io.swarmdns.admin.AdminRequests.remove;
+import static io.swarmdns.admin.AdminRequests.setAddress;
 import static io.swarmdns.admin.AdminRequests.zone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -230,7 +230,8 @@ class PlacedZonesTest {
     assertCommitted(edit(n1, createZone("a.", 1)));
     assertCommitted(edit(n1, createZone("b.", 2)));
     assertRefused(
-        Refused.Kind.OTHER_GROUP, edit(n1, setAddress("a.", "192.0.2.7"), setAddress("b.", "192.0.2.7")));
+        Refused.Kind.OTHER_GROUP,
+        edit(n1, setAddress("a.", "192.0.2.7"), setAddress("b.", "192.0.2.7")));
     var condition = Precondition.newBuilder().setOrigin("a.").setZoneExists(false);
     assertRefused(
         Refused.Kind.OTHER_GROUP,
@@ -341,9 +342,7 @@ class PlacedZonesTest {
         Status.Code.PERMISSION_DENIED,
         "administrators of their swarm",
         () ->
-            claiming(
-                    asNode,
-                    "swarmdns:" + unknown + "/admin/alice/" + ClusterCa.newEnrolment())
+            claiming(asNode, "swarmdns:" + unknown + "/admin/alice/" + ClusterCa.newEnrolment())
                 .listZones(request));
   }
 }

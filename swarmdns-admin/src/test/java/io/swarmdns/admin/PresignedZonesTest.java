@@ -1,10 +1,10 @@
 package io.swarmdns.admin;
 
-import static io.swarmdns.admin.AdminRequests.setAddress;
-import static io.swarmdns.admin.AdminRequests.edit;
 import static io.swarmdns.admin.AdminRequests.assertCommitted;
 import static io.swarmdns.admin.AdminRequests.assertRefused;
+import static io.swarmdns.admin.AdminRequests.edit;
 import static io.swarmdns.admin.AdminRequests.exportText;
+import static io.swarmdns.admin.AdminRequests.setAddress;
 import static io.swarmdns.admin.AdminRequests.zone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -104,7 +104,8 @@ class PresignedZonesTest {
   void anEditWithoutSignaturesIsRejectedWithAdvice() {
     var done = edit(node, setAddress(ZONE, "192.0.2.9"));
     assertRefused(Refused.Kind.INVALID, done);
-    assertTrue(problems(done).contains("swarmctl zone export example. --file FILE"), problems(done));
+    assertTrue(
+        problems(done).contains("swarmctl zone export example. --file FILE"), problems(done));
     assertSignedAt(5);
   }
 
@@ -119,7 +120,8 @@ class PresignedZonesTest {
     var old = set("www", "RRSIG", signature("A", "AAAA"));
     assertRefused(Refused.Kind.INVALID, edit(node, steps(soa, ofApex, www, old)));
     assertSignedAt(5);
-    assertCommitted(edit(node, steps(soa, ofApex, www, set("www", "RRSIG", signature("A", NEW_SIGNATURE)))));
+    assertCommitted(
+        edit(node, steps(soa, ofApex, www, set("www", "RRSIG", signature("A", NEW_SIGNATURE)))));
     assertSignedAt(6);
   }
 

@@ -15,7 +15,8 @@ import java.util.List;
 enum PrimaryServer implements ServerKind {
   BIND {
     @Override
-    public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
+    public List<String> prepare(Path directory, int port, List<TestZoneFile> zones)
+        throws IOException {
       var file = directory.resolve("named.conf");
       Files.writeString(
           file,
@@ -42,7 +43,8 @@ enum PrimaryServer implements ServerKind {
   },
   KNOT {
     @Override
-    public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
+    public List<String> prepare(Path directory, int port, List<TestZoneFile> zones)
+        throws IOException {
       var file = directory.resolve("knot.conf");
       Files.writeString(
           file,
@@ -88,7 +90,8 @@ enum PrimaryServer implements ServerKind {
   },
   NSD {
     @Override
-    public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
+    public List<String> prepare(Path directory, int port, List<TestZoneFile> zones)
+        throws IOException {
       var file = directory.resolve("nsd.conf");
       Files.writeString(
           file,

@@ -75,10 +75,12 @@ class RenewedSignaturesTest {
   }
 
   private static void refresh(TestNode node) throws InterruptedException {
-    assertRefreshed(node, node.admin().refreshZone(ZoneRequest.newBuilder().setOrigin(ZONE).build()));
+    assertRefreshed(
+        node, node.admin().refreshZone(ZoneRequest.newBuilder().setOrigin(ZONE).build()));
   }
 
-  private static void assertRefreshed(TestNode node, PrimaryStatus asked) throws InterruptedException {
+  private static void assertRefreshed(TestNode node, PrimaryStatus asked)
+      throws InterruptedException {
     var status = SecondaryTestNodes.awaitRefresh(node, asked);
     assertEquals("", status.getContact().getFailure());
     assertEquals(5, status.getSerial());

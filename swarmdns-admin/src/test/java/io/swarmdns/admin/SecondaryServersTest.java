@@ -1,20 +1,20 @@
 package io.swarmdns.admin;
 
-import static io.swarmdns.admin.AdminRequests.setAddress;
+import static io.swarmdns.admin.AdminRequests.assertCommitted;
+import static io.swarmdns.admin.AdminRequests.assertFails;
 import static io.swarmdns.admin.AdminRequests.createZone;
 import static io.swarmdns.admin.AdminRequests.edit;
-import static io.swarmdns.admin.AdminRequests.assertFails;
-import static io.swarmdns.admin.AdminRequests.assertCommitted;
+import static io.swarmdns.admin.AdminRequests.setAddress;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
-import io.swarmdns.authority.tsig.TsigAlgorithm;
-import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.tsig.TsigAlgorithm;
+import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.proto.ListSecondariesRequest;
 import io.swarmdns.proto.RemoveSecondaryRequest;
 import io.swarmdns.proto.SecondarySetting;
@@ -111,7 +111,8 @@ class SecondaryServersTest {
       }
       Poll.until("it has all of it", () -> secondary.notifies.getLast().serial() == serial + 100);
       for (int i = 1; i < secondary.notifies.size(); i++) {
-        long pause = secondary.notifies.get(i).atMillis() - secondary.notifies.get(i - 1).atMillis();
+        long pause =
+            secondary.notifies.get(i).atMillis() - secondary.notifies.get(i - 1).atMillis();
         assertTrue(i == 1 || pause > 900, "two NOTIFYs within " + pause + " ms");
       }
     }

@@ -1,13 +1,13 @@
 package io.swarmdns.admin;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.jobs.ZoneLocks;
+import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.SystemSockets;
+import io.swarmdns.authority.client.TransferLimits;
+import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
-import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.proto.PrimaryStatus;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -58,7 +58,10 @@ final class SecondaryTestNodes {
             context.timer()),
         context.settings(),
         new DnsClient(
-            TransferLimits.DEFAULT, new SystemSockets(List.of()), context.clock(), context.random()),
+            TransferLimits.DEFAULT,
+            new SystemSockets(List.of()),
+            context.clock(),
+            context.random()),
         new ZoneLocks());
   }
 

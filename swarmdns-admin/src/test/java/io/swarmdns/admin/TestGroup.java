@@ -1,6 +1,5 @@
 package io.swarmdns.admin;
 
-import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditPreview;
 import io.swarmdns.authority.edit.Editor;
@@ -13,6 +12,7 @@ import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.zone.check.ZoneChecks;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.NameHash;

@@ -1,9 +1,5 @@
 package io.swarmdns.admin;
 
-import io.swarmdns.admin.rpc.AdminContext;
-import io.swarmdns.admin.rpc.IssuerStore;
-import io.swarmdns.admin.rpc.LocalNodeInfo;
-import io.swarmdns.admin.rpc.GossipNodeState;
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -19,27 +15,36 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
-import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.tsig.TsigSharedKey;
-import io.swarmdns.authority.leader.LeaderClient;
-import io.swarmdns.authority.live.ProgressTracker;
-import io.swarmdns.authority.notify.NotifyService;
-import io.swarmdns.authority.notify.NotifyClient;
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.GossipNodeState;
+import io.swarmdns.admin.rpc.IssuerStore;
+import io.swarmdns.admin.rpc.LocalNodeInfo;
+import io.swarmdns.authority.client.DnsClient;
+import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.SystemSockets;
+import io.swarmdns.authority.client.TransferLimits;
+import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
 import io.swarmdns.authority.dnssec.ZoneKeySealer;
-import io.swarmdns.authority.dnssec.DnskeyCheck;
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.leader.LeaderClient;
+import io.swarmdns.authority.live.ProgressTracker;
+import io.swarmdns.authority.notify.NotifyClient;
+import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.client.RRsetClient;
-import io.swarmdns.authority.client.DnsClient;
-import io.swarmdns.authority.client.TransferLimits;
+import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.cluster.audit.AuditFiles;
+import io.swarmdns.cluster.audit.AuditLogger;
+import io.swarmdns.cluster.audit.AuditRecorder;
+import io.swarmdns.cluster.backup.BackupSigners;
+import io.swarmdns.cluster.backup.ReachableVaults;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.identity.CertifiedSubject;
-import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.gossip.identity.ClockSkew;
 import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EnrolledNode;
@@ -53,11 +58,6 @@ import io.swarmdns.proto.Role;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
-import io.swarmdns.cluster.audit.AuditFiles;
-import io.swarmdns.cluster.audit.AuditLogger;
-import io.swarmdns.cluster.audit.AuditRecorder;
-import io.swarmdns.cluster.backup.ReachableVaults;
-import io.swarmdns.cluster.backup.BackupSigners;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.NameHash;
@@ -237,7 +237,10 @@ public final class TestNode implements AutoCloseable {
             new LocalNodeInfo(
                 Optional.empty(),
                 () -> 0,
-                () -> hasIssuerKey ? Optional.of(BackupSigners.of(authority).keys()) : Optional.empty(),
+                () ->
+                    hasIssuerKey
+                        ? Optional.of(BackupSigners.of(authority).keys())
+                        : Optional.empty(),
                 () -> 0),
             new ZoneTextLoader(hasher, clock),
             directory,
@@ -379,8 +382,7 @@ public final class TestNode implements AutoCloseable {
                     .setRole(role)
                     .setEnrolledMillis(System.currentTimeMillis())
                     .setEnrolment(
-                        ByteString.copyFrom(
-                            HexFormat.of().parseHex(ClusterCa.newEnrolment()))))
+                        ByteString.copyFrom(HexFormat.of().parseHex(ClusterCa.newEnrolment()))))
             .build());
     setGossipState(name, role, alive);
   }

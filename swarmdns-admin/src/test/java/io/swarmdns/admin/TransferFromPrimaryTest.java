@@ -85,7 +85,10 @@ class TransferFromPrimaryTest {
   private RunningServer primary(PrimaryServer kind) throws Exception {
     kind.program().assumeInstalled();
     return RunningServer.start(
-        kind, directory.resolve("primary"), FreePort.choose(), List.of(new TestZoneFile(ZONE, file())));
+        kind,
+        directory.resolve("primary"),
+        FreePort.choose(),
+        List.of(new TestZoneFile(ZONE, file())));
   }
 
   private Path file() throws IOException {
@@ -287,7 +290,8 @@ class TransferFromPrimaryTest {
   @Test
   void aNewLeaderRefreshesWithoutNotify() throws Exception {
     try (var primary = primary(PrimaryServer.BIND)) {
-      awaitRefresh(node.admin().followPrimaries(from(primary.address()).setMustBeNew(true).build()));
+      awaitRefresh(
+          node.admin().followPrimaries(from(primary.address()).setMustBeNew(true).build()));
       var resolver = new SimpleResolver(primary.address());
       resolver.setTSIGKey(KEY);
       resolver.setTCP(true);
@@ -303,7 +307,8 @@ class TransferFromPrimaryTest {
   @Test
   void aFailedTransferReportsTheReason() throws Exception {
     var nobody = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePort.choose());
-    var status = awaitRefresh(node.admin().followPrimaries(from(nobody).setMustBeNew(true).build()));
+    var status =
+        awaitRefresh(node.admin().followPrimaries(from(nobody).setMustBeNew(true).build()));
     assertTrue(
         status.getContact().getFailure().contains("takes no TCP connections"), status::toString);
     assertFalse(status.hasSerial());
@@ -316,7 +321,8 @@ class TransferFromPrimaryTest {
     int port;
     try (var primary = primary(PrimaryServer.KNOT)) {
       port = primary.address().getPort();
-      awaitRefresh(node.admin().followPrimaries(from(primary.address()).setMustBeNew(true).build()));
+      awaitRefresh(
+          node.admin().followPrimaries(from(primary.address()).setMustBeNew(true).build()));
     }
     setLastContactAgo(EXPIRE_SECONDS - 600);
     // The expiry check runs once a second.
@@ -357,7 +363,8 @@ class TransferFromPrimaryTest {
     int port = FreePort.choose();
     write(5, List.of("new A 192.0.2.5"));
     try (var primary = nsd(port)) {
-      awaitRefresh(node.admin().followPrimaries(from(primary.address()).setMustBeNew(true).build()));
+      awaitRefresh(
+          node.admin().followPrimaries(from(primary.address()).setMustBeNew(true).build()));
     }
     write(4, List.of("old A 192.0.2.4"));
     try (var primary = nsd(port)) {
@@ -376,7 +383,8 @@ class TransferFromPrimaryTest {
     int port = FreePort.choose();
     write(5, List.of("new A 192.0.2.5"));
     try (var primary = nsd(port)) {
-      awaitRefresh(node.admin().followPrimaries(from(primary.address()).setMustBeNew(true).build()));
+      awaitRefresh(
+          node.admin().followPrimaries(from(primary.address()).setMustBeNew(true).build()));
       int steps = historySize();
       transfer();
       assertEquals(steps, historySize(), "nothing has changed");

@@ -178,7 +178,8 @@ class TsigKeysAndGrantsTest {
             .build());
 
     var uses = "a. is used by grant 1, secondary 192.0.2.53:53, zone example.org.";
-    assertFails(Status.Code.FAILED_PRECONDITION, uses, () -> node.admin().deleteKey(named("a").build()));
+    assertFails(
+        Status.Code.FAILED_PRECONDITION, uses, () -> node.admin().deleteKey(named("a").build()));
     node.admin().deleteKey(named("a").setForce(true).build());
     assertFails(Status.Code.NOT_FOUND, "no key a.", () -> decide("example.org", "192.0.2.7", "a"));
   }
@@ -246,7 +247,8 @@ class TsigKeysAndGrantsTest {
 
   @Test
   void anAclTestExplainsItsDecision() {
-    AdminRequests.assertCommitted(AdminRequests.edit(node, AdminRequests.createZone("example.org")));
+    AdminRequests.assertCommitted(
+        AdminRequests.edit(node, AdminRequests.createZone("example.org")));
     put(key("k"));
     var nothing = decide("example.org", "192.0.2.7", "k");
     assertEquals(

@@ -111,13 +111,15 @@ class UnreachablePrimariesTest {
     try (var node = SecondaryTestNodes.start(Files.createDirectory(directory.resolve("node")))) {
       for (var zone : zones) {
         var text = "$ORIGIN " + zone + "\n@ 60 SOA ns m 1 3600 600 86400 60\n@ 60 NS ns.example.\n";
-        files.add(new TestZoneFile(zone, Files.writeString(directory.resolve(zone + "zone"), text)));
+        files.add(
+            new TestZoneFile(zone, Files.writeString(directory.resolve(zone + "zone"), text)));
         var request =
             FollowPrimariesRequest.newBuilder()
                 .setOrigin(zone)
                 .addAddresses("127.0.0.1:" + port)
                 .setMustBeNew(true);
-        var status = SecondaryTestNodes.awaitRefresh(node, node.admin().followPrimaries(request.build()));
+        var status =
+            SecondaryTestNodes.awaitRefresh(node, node.admin().followPrimaries(request.build()));
         assertTrue(status.getContact().getFailure().contains("takes no TCP connections"));
       }
       try (var _ =

@@ -92,7 +92,8 @@ class UpdateGrantsTest {
     assertFails(invalid, "is no type of records", () -> grant(update().addTypes("NONESUCH")));
     assertFails(invalid, "records of the type AXFR", () -> grant(update().addTypes("AXFR")));
     assertFails(invalid, "is no name", () -> grant(update().addNames("a..b")));
-    assertFails(invalid, "is in none of the zones", () -> grant(update().addNames("www.example.net")));
+    assertFails(
+        invalid, "is in none of the zones", () -> grant(update().addNames("www.example.net")));
     assertFails(
         invalid,
         "the key's own name, acme.,",
@@ -108,7 +109,8 @@ class UpdateGrantsTest {
   void updateGrantsRequireTheirFeatureLevel() throws Exception {
     setLevel(FeatureLevel.TRANSFERS);
     assertFails(Status.Code.FAILED_PRECONDITION, "upgrade those", () -> grant(update()));
-    assertFails(Status.Code.FAILED_PRECONDITION, "upgrade those", () -> grant(update().addTypes("A")));
+    assertFails(
+        Status.Code.FAILED_PRECONDITION, "upgrade those", () -> grant(update().addTypes("A")));
     assertEquals(1, grant(Grant.newBuilder().addVerbs(Verb.TRANSFER)).getNumber());
   }
 
@@ -126,7 +128,8 @@ class UpdateGrantsTest {
 
   @Test
   void anAclTestExplainsDecisionsPerRecord() {
-    AdminRequests.assertCommitted(AdminRequests.edit(node, AdminRequests.createZone("example.org")));
+    AdminRequests.assertCommitted(
+        AdminRequests.edit(node, AdminRequests.createZone("example.org")));
     grant(update().addKeys("acme").addNames("_acme.www.example.org").addTypes("TXT"));
     grant(update().addKeys("acme").addTrees("dyn.example.org"));
 
@@ -143,12 +146,14 @@ class UpdateGrantsTest {
         "no grant lets 192.0.2.9 with key acme. update NS of a.dyn.example.org.",
         testAcl("a.dyn.example.org", "NS").getWhy());
     assertEquals("no zone here has www.example.net.", testAcl("www.example.net", "A").getWhy());
-    assertFails(Status.Code.INVALID_ARGUMENT, "is no type", () -> testAcl("example.org", "NONESUCH"));
+    assertFails(
+        Status.Code.INVALID_ARGUMENT, "is no type", () -> testAcl("example.org", "NONESUCH"));
   }
 
   @Test
   void aGrantForANonZoneNameSuggestsItsZone() {
-    AdminRequests.assertCommitted(AdminRequests.edit(node, AdminRequests.createZone("example.org")));
+    AdminRequests.assertCommitted(
+        AdminRequests.edit(node, AdminRequests.createZone("example.org")));
     var taken =
         Grant.newBuilder().addVerbs(Verb.UPDATE).addKeys("acme").addZones("dyn.example.org");
     assertTrue(

@@ -1,14 +1,14 @@
 package io.swarmdns.admin;
 
-import static io.swarmdns.admin.AdminRequests.setAddress;
+import static io.swarmdns.admin.AdminRequests.assertCommitted;
+import static io.swarmdns.admin.AdminRequests.assertFails;
+import static io.swarmdns.admin.AdminRequests.assertRefused;
 import static io.swarmdns.admin.AdminRequests.createZone;
 import static io.swarmdns.admin.AdminRequests.edit;
-import static io.swarmdns.admin.AdminRequests.assertFails;
-import static io.swarmdns.admin.AdminRequests.assertCommitted;
-import static io.swarmdns.admin.AdminRequests.placed;
-import static io.swarmdns.admin.AdminRequests.assertRefused;
-import static io.swarmdns.admin.AdminRequests.remove;
 import static io.swarmdns.admin.AdminRequests.exportText;
+import static io.swarmdns.admin.AdminRequests.placed;
+import static io.swarmdns.admin.AdminRequests.remove;
+import static io.swarmdns.admin.AdminRequests.setAddress;
 import static io.swarmdns.admin.AdminRequests.zone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -20,11 +20,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.submit.ZoneMove;
-import io.swarmdns.authority.submit.ZoneMove.Coverage;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.ZoneHistory;
+import io.swarmdns.authority.submit.ZoneMove;
+import io.swarmdns.authority.submit.ZoneMove.Coverage;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.FollowRequest;
 import io.swarmdns.proto.MoveZoneRequest;
@@ -141,7 +141,9 @@ class ZoneMovesTest {
           int last = 0;
           for (int i = 1; moving.get(); i++) {
             var done =
-                edit(i % 2 == 0 ? n1 : n2, setAddress("example.", "10.0." + i / 250 + "." + i % 250));
+                edit(
+                    i % 2 == 0 ? n1 : n2,
+                    setAddress("example.", "10.0." + i / 250 + "." + i % 250));
             if (done.hasCommitted()) {
               last = i;
               assertEquals(
@@ -244,9 +246,11 @@ class ZoneMovesTest {
   void anInvalidMoveReportsTheReason() {
     assertCommitted(edit(n1, createZone("example.", 0)));
     assertFails(Status.Code.NOT_FOUND, "no zone other.", () -> move(n1, "other", 1));
-    assertFails(Status.Code.FAILED_PRECONDITION, "no placement group 7", () -> move(n1, "example", 7));
+    assertFails(
+        Status.Code.FAILED_PRECONDITION, "no placement group 7", () -> move(n1, "example", 7));
     n1.admin().followZone(FollowRequest.newBuilder().setOrigin("example").build());
-    assertFails(Status.Code.FAILED_PRECONDITION, "swarmctl zone release", () -> move(n1, "example", 1));
+    assertFails(
+        Status.Code.FAILED_PRECONDITION, "swarmctl zone release", () -> move(n1, "example", 1));
     n1.admin().releaseZone(ZoneRequest.newBuilder().setOrigin("example").build());
     move(n1, "example", 1);
     assertThrows(StatusRuntimeException.class, () -> move(n1, "example", -1));

@@ -1,8 +1,8 @@
 package io.swarmdns.admin;
 
+import static io.swarmdns.admin.AdminRequests.assertCommitted;
 import static io.swarmdns.admin.AdminRequests.createZone;
 import static io.swarmdns.admin.AdminRequests.edit;
-import static io.swarmdns.admin.AdminRequests.assertCommitted;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -80,8 +80,7 @@ class ZoneRoutingTest {
       TestNode node, MethodDescriptor<Q, R> method, FieldDescriptor field, String origin) {
     var empty = (Message) method.parseRequest(InputStream.nullInputStream());
     var bytes = empty.toBuilder().setField(field, origin).build().toByteString();
-    var options =
-        CallOptions.DEFAULT.withDeadlineAfter(TestNode.TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    var options = CallOptions.DEFAULT.withDeadlineAfter(TestNode.TIMEOUT_SECONDS, TimeUnit.SECONDS);
     try {
       ClientCalls.blockingServerStreamingCall(
               node.channel(), method, options, method.parseRequest(bytes.newInput()))

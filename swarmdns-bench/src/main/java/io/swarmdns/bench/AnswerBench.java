@@ -186,7 +186,8 @@ final class AnswerBench implements Callable<Integer> {
     }
   }
 
-  private void measureLatency(BenchZone zone, QueryMix mix, List<BenchServerProcess> running, double rate)
+  private void measureLatency(
+      BenchZone zone, QueryMix mix, List<BenchServerProcess> running, double rate)
       throws IOException, InterruptedException {
     Map<BenchServer, Latency> measured = new EnumMap<>(BenchServer.class);
     for (int round = 0; round < rounds; round++) {

@@ -1,7 +1,7 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.swarm.HostedZones;
 import io.swarmdns.bench.swarm.ExternalCommand;
+import io.swarmdns.bench.swarm.HostedZones;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -45,8 +45,7 @@ final class ArchiveBench implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     if (here != null) {
-      measure(
-          stages.getFirst(), new ArchiveFixture(here), bench.freshDirectory("archive-scratch"));
+      measure(stages.getFirst(), new ArchiveFixture(here), bench.freshDirectory("archive-scratch"));
       return 0;
     }
     IdleMachineCheck.warnIfBusy();

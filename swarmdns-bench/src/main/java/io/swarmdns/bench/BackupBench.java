@@ -5,10 +5,10 @@ import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.bench.swarm.Await;
 import io.swarmdns.bench.swarm.BenchBackupRecipient;
-import io.swarmdns.bench.swarm.HostedZones;
-import io.swarmdns.bench.swarm.BenchNode;
-import io.swarmdns.bench.swarm.PlacedZones;
 import io.swarmdns.bench.swarm.BenchCluster;
+import io.swarmdns.bench.swarm.BenchNode;
+import io.swarmdns.bench.swarm.HostedZones;
+import io.swarmdns.bench.swarm.PlacedZones;
 import io.swarmdns.proto.SavedGroup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -110,7 +110,8 @@ final class BackupBench implements Callable<Integer> {
   /// Edits, and waits until the journal has it all.
   ///
   /// @return the time from the last edit on
-  private static FileBackupBaseline.Cost journal(BenchNode node, HostedZones zones, List<Integer> edited)
+  private static FileBackupBaseline.Cost journal(
+      BenchNode node, HostedZones zones, List<Integer> edited)
       throws IOException, StatusException, InterruptedException {
     Path journal = node.home().vault().resolve("journal");
     long before = FileBackupBaseline.bytes(journal);
@@ -158,10 +159,12 @@ final class BackupBench implements Callable<Integer> {
     var saved = BenchBackupRecipient.saveNow(node);
     // It begins when the leader looks after it, every other second.
     double seconds = (System.currentTimeMillis() - saved.getFirst().getTimeMillis()) / 1e3;
-    return new FileBackupBaseline.Cost(seconds, saved.stream().mapToLong(SavedGroup::getBytes).sum());
+    return new FileBackupBaseline.Cost(
+        seconds, saved.stream().mapToLong(SavedGroup::getBytes).sum());
   }
 
-  private static void print(String name, FileBackupBaseline.Cost ours, FileBackupBaseline.Cost... others) {
+  private static void print(
+      String name, FileBackupBaseline.Cost ours, FileBackupBaseline.Cost... others) {
     var line = new StringBuilder("RESULT backup case=" + name + cost("ours", ours));
     for (int i = 0; i < others.length; i++) {
       line.append(cost(PEERS.get(i), others[i]));

@@ -3,12 +3,12 @@ package io.swarmdns.bench;
 import io.grpc.StatusException;
 import io.swarmdns.bench.swarm.Await;
 import io.swarmdns.bench.swarm.BenchBackupRecipient;
-import io.swarmdns.bench.swarm.BenchNodeConfig;
+import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.bench.swarm.BenchNode;
-import io.swarmdns.bench.swarm.RecordEdits;
+import io.swarmdns.bench.swarm.BenchNodeConfig;
 import io.swarmdns.bench.swarm.EditChainCheck;
 import io.swarmdns.bench.swarm.EditChainWriter;
-import io.swarmdns.bench.swarm.BenchCluster;
+import io.swarmdns.bench.swarm.RecordEdits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -89,7 +89,11 @@ final class BackupSoak implements Callable<Integer> {
   }
 
   private boolean runRound(
-      BenchCluster cluster, BenchNodeConfig spare, BenchBackupRecipient recipient, int round, Random random)
+      BenchCluster cluster,
+      BenchNodeConfig spare,
+      BenchBackupRecipient recipient,
+      int round,
+      Random random)
       throws IOException, StatusException, InterruptedException {
     String origin = PLAINTEXT_MARKER + round + ".test.";
     cluster.edit(RecordEdits.create(origin));
@@ -110,8 +114,10 @@ final class BackupSoak implements Callable<Integer> {
     var vaults = cluster.nodes().stream().map(node -> node.home().vault()).toList();
     boolean silent = !leaksPlaintext(vaults);
     boolean fromAll = round % 2 == 1;
-    var restored = restoreCluster(spare, recipient, fromAll ? vaults : List.of(any(vaults, random)), origin);
-    boolean right = silent && restored.isComplete && (!fromAll || restored.steps >= Math.max(saved, old));
+    var restored =
+        restoreCluster(spare, recipient, fromAll ? vaults : List.of(any(vaults, random)), origin);
+    boolean right =
+        silent && restored.isComplete && (!fromAll || restored.steps >= Math.max(saved, old));
     System.out.printf(
         Locale.ROOT,
         "RESULT backup-kills round=%d right=%b vaults=%d edits=%d called_saved=%d older_edits=%d"
@@ -162,7 +168,8 @@ final class BackupSoak implements Callable<Integer> {
     for (Path vault : vaults) {
       try (var files = Files.walk(vault)) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
-          if (new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).contains(PLAINTEXT_MARKER)) {
+          if (new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1)
+              .contains(PLAINTEXT_MARKER)) {
             System.out.println("  WRONG: " + file + " tells of a zone");
             return true;
           }
@@ -173,7 +180,8 @@ final class BackupSoak implements Callable<Integer> {
   }
 
   /// Lets a swarm of one rise from some vaults.
-  private RestoredChain restoreCluster(BenchNodeConfig home, BenchBackupRecipient recipient, List<Path> vaults, String origin)
+  private RestoredChain restoreCluster(
+      BenchNodeConfig home, BenchBackupRecipient recipient, List<Path> vaults, String origin)
       throws IOException, InterruptedException {
     BenchCluster.clearDirectory(home.directory());
     var program = BenchBackupRecipient.withPassphrase(testbed.program(bench));

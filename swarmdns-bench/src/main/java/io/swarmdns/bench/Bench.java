@@ -215,7 +215,8 @@ public final class Bench implements Runnable {
     var _ =
         ExternalCommand.run(
             directory, "tar", "-xzf", archive.toAbsolutePath().toString(), "--strip-components=1");
-    var _ = ExternalCommand.run(directory, directory.resolve("bin/swarmdnsd").toString(), "prepare");
+    var _ =
+        ExternalCommand.run(directory, directory.resolve("bin/swarmdnsd").toString(), "prepare");
     return directory;
   }
 

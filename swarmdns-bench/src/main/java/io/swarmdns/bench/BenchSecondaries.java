@@ -69,7 +69,8 @@ record BenchSecondaries(Bench bench, BenchZone zone, int port) {
   private Path configurePeer(BenchServer kind, Path configuration) throws IOException {
     Path zones = configuration.resolveSibling("zones.conf");
     String named = Files.readString(zones);
-    Files.writeString(zones, (kind == BenchServer.KNOT ? KNOT : NSD).formatted(named, LOOPBACK, port));
+    Files.writeString(
+        zones, (kind == BenchServer.KNOT ? KNOT : NSD).formatted(named, LOOPBACK, port));
     return configuration;
   }
 }

@@ -1,11 +1,11 @@
 package io.swarmdns.bench;
 
 import io.swarmdns.bench.swarm.Await;
-import io.swarmdns.bench.swarm.BenchNodeConfig;
+import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.bench.swarm.BenchNode;
+import io.swarmdns.bench.swarm.BenchNodeConfig;
 import io.swarmdns.bench.swarm.RecordEdits;
 import io.swarmdns.bench.swarm.SteadyEdits;
-import io.swarmdns.bench.swarm.BenchCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,10 +65,10 @@ final class BusyBench implements Callable<Integer> {
     Files.copy(zoneFile, zones.resolve(zoneFile.getFileName()));
     var node =
         BenchNode.standalone(
-            testbed.program(bench), home.withExtraConfig("zones:\n  directory: \"" + zones + "\"\n"));
+            testbed.program(bench),
+            home.withExtraConfig("zones:\n  directory: \"" + zones + "\"\n"));
     node.start();
-    Await.until(
-        "the node alone answers", BenchCluster.TIMEOUT, () -> node.answers(zone.origin()));
+    Await.until("the node alone answers", BenchCluster.TIMEOUT, () -> node.answers(zone.origin()));
     return node;
   }
 

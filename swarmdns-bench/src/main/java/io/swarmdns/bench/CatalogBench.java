@@ -64,7 +64,8 @@ final class CatalogBench implements Callable<Integer> {
     int port = FreePort.choose();
     try (var _ = RunningServer.start(primary, home, port, List.of(catalog));
         var cluster =
-            BenchCluster.create(testbed.program(bench, "-Xmx" + heap), testbed.homes(bench, home, 3))) {
+            BenchCluster.create(
+                testbed.program(bench, "-Xmx" + heap), testbed.homes(bench, home, 3))) {
       measure(cluster, "127.0.0.1:" + port);
     }
     return 0;

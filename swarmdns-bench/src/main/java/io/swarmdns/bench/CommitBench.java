@@ -1,10 +1,10 @@
 package io.swarmdns.bench;
 
+import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.bench.swarm.ClosedLoop;
 import io.swarmdns.bench.swarm.DiskSync;
 import io.swarmdns.bench.swarm.NodeEditWriters;
 import io.swarmdns.bench.swarm.RecordEdits;
-import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.proto.Wait;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -69,7 +69,8 @@ final class CommitBench implements Callable<Integer> {
     double sync = DiskSync.p50Millis(home, SYNCS);
     System.out.printf(
         Locale.ROOT, "the disk: 4 KiB appended and synced in %.2f ms (median)%n", sync);
-    var powerDns = noPeers ? PeerEditRates.NONE : PeerEditRates.powerDns(home, bench, writers, seconds);
+    var powerDns =
+        noPeers ? PeerEditRates.NONE : PeerEditRates.powerDns(home, bench, writers, seconds);
     var knot = noPeers ? PeerEditRates.NONE : PeerEditRates.knot(home, bench, writers, seconds);
     try (var cluster = testbed.createCluster(bench, home, nodes)) {
       cluster.edit(RecordEdits.create(ORIGIN));

@@ -3,13 +3,13 @@ package io.swarmdns.bench;
 import io.grpc.StatusException;
 import io.swarmdns.bench.swarm.Await;
 import io.swarmdns.bench.swarm.BenchBackupRecipient;
-import io.swarmdns.bench.swarm.BenchNodeConfig;
+import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.bench.swarm.BenchNode;
-import io.swarmdns.bench.swarm.PlacedZones;
-import io.swarmdns.bench.swarm.RecordEdits;
+import io.swarmdns.bench.swarm.BenchNodeConfig;
 import io.swarmdns.bench.swarm.EditChainCheck;
 import io.swarmdns.bench.swarm.EditChainWriter;
-import io.swarmdns.bench.swarm.BenchCluster;
+import io.swarmdns.bench.swarm.PlacedZones;
+import io.swarmdns.bench.swarm.RecordEdits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +85,8 @@ final class DisasterRecoverySoak implements Callable<Integer> {
     var homes = testbed.oversubscribedHomes(bench, home, NODES);
     var saving =
         homes.stream()
-            .map(each -> each.withExtraConfig("backup:\n  vaults:\n    - \"%s\"\n".formatted(shared)))
+            .map(each ->
+                each.withExtraConfig("backup:\n  vaults:\n    - \"%s\"\n".formatted(shared)))
             .toList();
     var spare = testbed.homes(bench, home, NODES + 1).getLast();
     try (var cluster = BenchCluster.create(testbed.lightweightProgram(bench), saving)) {
@@ -106,9 +107,16 @@ final class DisasterRecoverySoak implements Callable<Integer> {
       restoreCluster("vault", lost, List.of(shared), spare);
       restoreCluster("vault_and_one_of_two_keys", lost.withOtherKey(), List.of(shared), spare);
       wrongPassphrase(lost, spare);
-      restoreCluster("vault_without_the_last_seconds", lost, List.of(staleCopy(lost, home.resolve("cut"))), spare);
       restoreCluster(
-          "vault_without_the_newest_files", lost, List.of(copyWithoutNewestSegments(lost, home.resolve("torn"))), spare);
+          "vault_without_the_last_seconds",
+          lost,
+          List.of(staleCopy(lost, home.resolve("cut"))),
+          spare);
+      restoreCluster(
+          "vault_without_the_newest_files",
+          lost,
+          List.of(copyWithoutNewestSegments(lost, home.resolve("torn"))),
+          spare);
       oldNodeComesBack(lost, spare, cluster.node(1));
     }
     System.out.printf("RESULT disasters wrong=%d%n", wrong);
@@ -171,7 +179,8 @@ final class DisasterRecoverySoak implements Callable<Integer> {
   }
 
   /// Lets a swarm of one rise, and compares what it has with what was said before.
-  private void restoreCluster(String disaster, LostCluster lost, List<Path> vaults, BenchNodeConfig spare)
+  private void restoreCluster(
+      String disaster, LostCluster lost, List<Path> vaults, BenchNodeConfig spare)
       throws IOException, InterruptedException {
     BenchCluster.clearDirectory(spare.directory());
     var program = BenchBackupRecipient.withPassphrase(testbed.program(bench));
@@ -193,7 +202,8 @@ final class DisasterRecoverySoak implements Callable<Integer> {
       for (var zone : lost.groupOf.entrySet()) {
         if (!node.answers(zone.getKey())) {
           zones++;
-          boolean isReported = output.contains(zone.getKey()) || reportsMissingEdits(output, zone.getValue());
+          boolean isReported =
+              output.contains(zone.getKey()) || reportsMissingEdits(output, zone.getValue());
           unreported += isReported ? 0 : 1;
         } else {
           int missing = STEPS - EditChainCheck.stepsAt(node, zone.getKey());
@@ -209,7 +219,8 @@ final class DisasterRecoverySoak implements Callable<Integer> {
   }
 
   /// Nothing is founded, and it says why.
-  private void wrongPassphrase(LostCluster lost, BenchNodeConfig spare) throws IOException, InterruptedException {
+  private void wrongPassphrase(LostCluster lost, BenchNodeConfig spare)
+      throws IOException, InterruptedException {
     BenchCluster.clearDirectory(spare.directory());
     var program = testbed.program(bench).wrappedIn(List.of("env", "SWARMDNS_PASSPHRASE=another"));
     try (var node = BenchNode.standalone(program, spare)) {
@@ -225,7 +236,8 @@ final class DisasterRecoverySoak implements Callable<Integer> {
   /// Up to when edits are there, or that later ones are missing. A group of which nothing is there
   /// has no such line.
   private static boolean reportsMissingEdits(String output, int group) {
-    return output.lines()
+    return output
+        .lines()
         .anyMatch(line ->
             line.strip().startsWith("group " + group + ":")
                 && (line.contains("changed after") || line.contains("every edit up to")));

@@ -117,7 +117,8 @@ final class EditBench implements Callable<Integer> {
     double seconds = quick ? 4 : 25;
     figures.addBaseline(load.during(rate, seconds, () -> ""));
     figures.addEditRound(
-        load.during(rate, seconds, () -> server.sendCommand("edit " + editsPerSecond + " " + seconds)));
+        load.during(
+            rate, seconds, () -> server.sendCommand("edit " + editsPerSecond + " " + seconds)));
   }
 
   /// Folding a large zone takes longer than anybody knows before.

@@ -1,7 +1,7 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.server.daemon.Node;
 import io.swarmdns.server.config.Configuration;
+import io.swarmdns.server.daemon.Node;
 import io.swarmdns.server.log.Logging;
 import io.swarmdns.testkit.wire.UdpClient;
 import java.io.BufferedReader;

@@ -1,10 +1,10 @@
 package io.swarmdns.bench;
 
+import io.swarmdns.bench.swarm.BenchCluster;
+import io.swarmdns.bench.swarm.BenchNodeConfig;
 import io.swarmdns.bench.swarm.ClusterFault;
 import io.swarmdns.bench.swarm.ClusterFaultRound;
-import io.swarmdns.bench.swarm.BenchNodeConfig;
 import io.swarmdns.bench.swarm.PowerCut;
-import io.swarmdns.bench.swarm.BenchCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.swarmdns.bench;
 
+import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.bench.swarm.FailureDetectionProbe;
-import io.swarmdns.bench.swarm.BenchCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -78,7 +78,8 @@ final class FailureDetectionBench implements Callable<Integer> {
       throws IOException, InterruptedException {
     long begun = System.nanoTime();
     victim.kill();
-    var times = FailureDetectionProbe.awaitDead(cluster, victim.name(), begun, DETECTION_SECONDS_MAX);
+    var times =
+        FailureDetectionProbe.awaitDead(cluster, victim.name(), begun, DETECTION_SECONDS_MAX);
     System.out.printf("%s killed, noticed after milliseconds: %s%n", victim.name(), times);
     times.values().forEach(noticed::add);
     missed += nodes - 1 - times.size();

@@ -1,7 +1,7 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.faults.NodeFault;
 import io.swarmdns.bench.faults.FaultRun;
+import io.swarmdns.bench.faults.NodeFault;
 import io.swarmdns.bench.swarm.NetworkNamespaces;
 import io.swarmdns.bench.swarm.NodeLauncher;
 import io.swarmdns.bench.swarm.SmallDisk;

@@ -66,7 +66,8 @@ record FileBackupBaseline(Path files, Path home) {
   Cost rsync() throws IOException, InterruptedException {
     long begun = System.nanoTime();
     String said =
-        ExternalCommand.run(home, "rsync", "-az", "--no-whole-file", "--stats", files + "/", home + "/rsync/");
+        ExternalCommand.run(
+            home, "rsync", "-az", "--no-whole-file", "--stats", files + "/", home + "/rsync/");
     double seconds = (System.nanoTime() - begun) / 1e9;
     String sent = said.lines().filter(line -> line.startsWith(SENT)).findFirst().orElse("");
     return new Cost(seconds, Long.parseLong(sent.replaceAll("[^0-9]", "")));

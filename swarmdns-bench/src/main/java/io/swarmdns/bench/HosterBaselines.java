@@ -2,9 +2,9 @@ package io.swarmdns.bench;
 
 import io.swarmdns.bench.HosterWorkload.Step;
 import io.swarmdns.bench.swarm.Await;
-import io.swarmdns.bench.swarm.HostedZones;
 import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.bench.swarm.ExternalCommand;
+import io.swarmdns.bench.swarm.HostedZones;
 import io.swarmdns.testkit.peer.Knot;
 import io.swarmdns.testkit.peer.Program;
 import java.io.IOException;
@@ -156,7 +156,8 @@ record HosterBaselines(HostedZones zones, Path home, int port) {
 
   private void run(List<String> program, String... words) throws IOException, InterruptedException {
     var _ =
-        ExternalCommand.run(home, Stream.concat(program.stream(), Stream.of(words)).toArray(String[]::new));
+        ExternalCommand.run(
+            home, Stream.concat(program.stream(), Stream.of(words)).toArray(String[]::new));
   }
 
   private static List<Figure> time(String peer, double factor, Step apply, Step mx, Step export)

@@ -1,15 +1,15 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.swarm.EditAttempt;
-import io.swarmdns.bench.swarm.Await;
-import io.swarmdns.bench.swarm.HostedZones;
-import io.swarmdns.bench.swarm.BenchAdminClient;
-import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.bench.swarm.AttemptResult;
+import io.swarmdns.bench.swarm.Await;
+import io.swarmdns.bench.swarm.BenchAdminClient;
+import io.swarmdns.bench.swarm.BenchCluster;
+import io.swarmdns.bench.swarm.BenchNode;
+import io.swarmdns.bench.swarm.EditAttempt;
+import io.swarmdns.bench.swarm.ExternalCommand;
+import io.swarmdns.bench.swarm.HostedZones;
 import io.swarmdns.bench.swarm.RecordEdits;
 import io.swarmdns.bench.swarm.SteadyEdits;
-import io.swarmdns.bench.swarm.BenchCluster;
-import io.swarmdns.bench.swarm.ExternalCommand;
 import io.swarmdns.proto.EditRequest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -180,7 +180,8 @@ record HosterWorkload(
 
   private void submitOnce(EditRequest edit) {
     try {
-      if (!(EditAttempt.send(entryNode().admin(), edit, TIMEOUT_MILLIS) instanceof AttemptResult.Done)) {
+      if (!(EditAttempt.send(entryNode().admin(), edit, TIMEOUT_MILLIS)
+          instanceof AttemptResult.Done)) {
         refused.incrementAndGet();
       }
     } catch (InterruptedException e) {

@@ -1,16 +1,16 @@
 package io.swarmdns.bench;
 
 import io.grpc.StatusException;
-import io.swarmdns.bench.swarm.EditAttempt;
+import io.swarmdns.bench.swarm.AttemptResult;
 import io.swarmdns.bench.swarm.Await;
+import io.swarmdns.bench.swarm.BenchCluster;
+import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.bench.swarm.ClusterFaultRound;
 import io.swarmdns.bench.swarm.DiskCorruption;
+import io.swarmdns.bench.swarm.EditAttempt;
 import io.swarmdns.bench.swarm.FullDisk;
-import io.swarmdns.bench.swarm.BenchNode;
-import io.swarmdns.bench.swarm.AttemptResult;
 import io.swarmdns.bench.swarm.RecordEdits;
 import io.swarmdns.bench.swarm.UnauthorizedClient;
-import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.Wait;
 import java.io.IOException;
@@ -117,7 +117,9 @@ final class HostileClusterSoak implements Callable<Integer> {
         var fault = new DiskCorruption(DiskCorruption.Damage.FLIPPED_SNAPSHOT_BIT);
         for (BenchNode node : cluster.nodes()) {
           Await.until(
-              node.name() + " has a snapshot", BenchCluster.TIMEOUT, () -> fault.isApplicable(node));
+              node.name() + " has a snapshot",
+              BenchCluster.TIMEOUT,
+              () -> fault.isApplicable(node));
         }
         repeat("flipped_snapshot_bit", cluster, fault, rounds);
         cluster.awaitEqual("large1.test.");
@@ -147,7 +149,8 @@ final class HostileClusterSoak implements Callable<Integer> {
   }
 
   /// With the identity of another swarm, and with none.
-  private void foreignCertificates(BenchCluster cluster, Path home) throws IOException, InterruptedException {
+  private void foreignCertificates(BenchCluster cluster, Path home)
+      throws IOException, InterruptedException {
     var foreign = testbed.homes(bench, home.resolve("foreign"), 1).getFirst();
     try (var founder = BenchNode.standalone(testbed.program(bench), foreign)) {
       founder.initCluster();
@@ -204,7 +207,8 @@ final class HostileClusterSoak implements Callable<Integer> {
   private void invalidEdits(BenchCluster cluster) throws IOException, InterruptedException {
     expectRejection(cluster, "edit-of-100-MiB", hugeEdit());
     expectRejection(cluster, "cname-and-other-data", RecordEdits.cnameAndAddress(ORIGIN));
-    expectRejection(cluster, "not-a-record", RecordEdits.address(ORIGIN, "a..b", 1, Wait.COMMITTED));
+    expectRejection(
+        cluster, "not-a-record", RecordEdits.address(ORIGIN, "a..b", 1, Wait.COMMITTED));
     assertHealthy(cluster, "impossible-edits");
   }
 

@@ -1,10 +1,10 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.swarm.ClosedLoop;
-import io.swarmdns.bench.swarm.HostedZones;
-import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.bench.swarm.BenchCluster;
+import io.swarmdns.bench.swarm.BenchNode;
+import io.swarmdns.bench.swarm.ClosedLoop;
 import io.swarmdns.bench.swarm.ExternalCommand;
+import io.swarmdns.bench.swarm.HostedZones;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.ApiKey;
 import java.io.IOException;
@@ -135,8 +135,7 @@ final class HttpBench implements Callable<Integer> {
   /// Eight connections with eight queries at once on each, from the second core.
   private static double queries(int port, String origin, int seconds)
       throws IOException, InterruptedException {
-    var query =
-        Base64.getUrlEncoder().withoutPadding().encodeToString(BenchNode.soaQuery(origin));
+    var query = Base64.getUrlEncoder().withoutPadding().encodeToString(BenchNode.soaQuery(origin));
     var printed =
         ExternalCommand.run(
             Path.of("."),

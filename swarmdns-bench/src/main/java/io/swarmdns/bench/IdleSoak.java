@@ -2,10 +2,10 @@ package io.swarmdns.bench;
 
 import io.grpc.StatusException;
 import io.swarmdns.bench.swarm.Await;
-import io.swarmdns.bench.swarm.CpuTime;
-import io.swarmdns.bench.swarm.BenchNode;
-import io.swarmdns.bench.swarm.PlacedZones;
 import io.swarmdns.bench.swarm.BenchCluster;
+import io.swarmdns.bench.swarm.BenchNode;
+import io.swarmdns.bench.swarm.CpuTime;
+import io.swarmdns.bench.swarm.PlacedZones;
 import io.swarmdns.bench.swarm.ThreadUsage;
 import java.io.IOException;
 import java.util.ArrayList;

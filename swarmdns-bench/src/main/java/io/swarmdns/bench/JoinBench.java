@@ -1,11 +1,11 @@
 package io.swarmdns.bench;
 
 import io.swarmdns.bench.swarm.Await;
+import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.bench.swarm.PacedQueries;
 import io.swarmdns.bench.swarm.RecordEdits;
 import io.swarmdns.bench.swarm.SteadyEdits;
-import io.swarmdns.bench.swarm.BenchCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -76,7 +76,8 @@ final class JoinBench implements Callable<Integer> {
     return (System.nanoTime() - begun) / 1e9;
   }
 
-  private static void print(int count, double readySeconds, LoadResult before, LoadResult meanwhile) {
+  private static void print(
+      int count, double readySeconds, LoadResult before, LoadResult meanwhile) {
     System.out.printf(
         Locale.ROOT,
         "%d records: READY after %.1f s. Meanwhile at the others 99 %% of queries within %.0f µs"
@@ -115,7 +116,8 @@ final class JoinBench implements Callable<Integer> {
       void run() throws IOException, InterruptedException;
     }
 
-    static LoadResult of(List<BenchNode> nodes, Work work) throws IOException, InterruptedException {
+    static LoadResult of(List<BenchNode> nodes, Work work)
+        throws IOException, InterruptedException {
       var streams = new ArrayList<PacedQueries>();
       for (BenchNode node : nodes) {
         streams.add(PacedQueries.start(node.home().dns(), List.of(LARGE), QUERIES_PER_SECOND));

@@ -21,7 +21,8 @@ final class KnotPrimary implements AutoCloseable {
   private static final int TTL_SECONDS = 3600;
 
   /// What the load generator leaves of its core.
-  private static final List<String> LOW_PRIORITY_PREFIX = List.of("taskset", "-c", "1", "nice", "-n", "19");
+  private static final List<String> LOW_PRIORITY_PREFIX =
+      List.of("taskset", "-c", "1", "nice", "-n", "19");
 
   private final BenchZone zone;
   private final int port;

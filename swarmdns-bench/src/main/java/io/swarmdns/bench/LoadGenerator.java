@@ -51,7 +51,8 @@ record LoadGenerator(Path program, int sockets) {
       double p999) {}
 
   /// Asks as fast as the server answers.
-  Outcome saturate(int port, Path queries, double seconds) throws IOException, InterruptedException {
+  Outcome saturate(int port, Path queries, double seconds)
+      throws IOException, InterruptedException {
     return run(port, queries, seconds, 0);
   }
 
@@ -63,7 +64,8 @@ record LoadGenerator(Path program, int sockets) {
   Outcome unchecked(int port, Path queries, double seconds)
       throws IOException, InterruptedException {
     var server = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-    return parse(ExternalCommand.run(Path.of("."), command(server, queries, seconds, 0, UNCHECKED)));
+    return parse(
+        ExternalCommand.run(Path.of("."), command(server, queries, seconds, 0, UNCHECKED)));
   }
 
   /// Asks at a steady rate.
@@ -116,7 +118,8 @@ record LoadGenerator(Path program, int sockets) {
   /// @param rate queries a second; 0: as fast as the server answers
   Outcome run(InetSocketAddress server, Path queries, double seconds, double rate)
       throws IOException, InterruptedException {
-    return parse(ExternalCommand.run(Path.of("."), command(server, queries, seconds, rate, CHECKED)));
+    return parse(
+        ExternalCommand.run(Path.of("."), command(server, queries, seconds, rate, CHECKED)));
   }
 
   /// Asks at a steady rate as long as something else goes on.
@@ -149,7 +152,8 @@ record LoadGenerator(Path program, int sockets) {
       throws IOException, InterruptedException {
     // A query without an answer is given up after a second.
     return parse(
-        ExternalCommand.run(Path.of("."), command(server, queries, seconds, (int) rate, rate, UNCHECKED)));
+        ExternalCommand.run(
+            Path.of("."), command(server, queries, seconds, (int) rate, rate, UNCHECKED)));
   }
 
   private String[] command(

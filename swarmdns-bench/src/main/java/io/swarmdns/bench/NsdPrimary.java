@@ -22,7 +22,8 @@ record NsdPrimary(String moreConfiguration) implements ServerKind {
   }
 
   @Override
-  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
+  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones)
+      throws IOException {
     var command = new Nsd().prepare(directory, port, zones);
     Files.writeString(
         directory.resolve("nsd.conf"),

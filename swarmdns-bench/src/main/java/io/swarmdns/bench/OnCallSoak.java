@@ -1,8 +1,8 @@
 package io.swarmdns.bench;
 
 import io.swarmdns.bench.oncall.AlertScenarioRunner;
-import io.swarmdns.bench.oncall.RoutineOperations;
 import io.swarmdns.bench.oncall.MonitoredCluster;
+import io.swarmdns.bench.oncall.RoutineOperations;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -48,14 +48,17 @@ final class OnCallSoak implements Callable<Integer> {
     Path install = bench.home().install();
     try (var _ = GracefulShutdown.install();
         var cluster =
-            new MonitoredCluster(home, from == null ? install : bench.unpack(from, "oncall-from"))) {
+            new MonitoredCluster(
+                home, from == null ? install : bench.unpack(from, "oncall-from"))) {
       System.out.println("the nodes' files are in " + home);
       if (minutes == 0) {
         return new AlertScenarioRunner(cluster, until).run(faults) ? 0 : 1;
       }
       Path large = home.resolve("large.zone");
       CommitBench.writeLarge(large, LARGE_RECORDS);
-      return new RoutineOperations(cluster, install, large).run(Duration.ofMinutes(minutes)) ? 0 : 1;
+      return new RoutineOperations(cluster, install, large).run(Duration.ofMinutes(minutes))
+          ? 0
+          : 1;
     }
   }
 }

@@ -1,19 +1,19 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.swarm.EditAttempt;
+import io.swarmdns.bench.swarm.AttemptResult;
 import io.swarmdns.bench.swarm.Await;
+import io.swarmdns.bench.swarm.BenchCluster;
+import io.swarmdns.bench.swarm.BenchNode;
+import io.swarmdns.bench.swarm.BenchNodeConfig;
 import io.swarmdns.bench.swarm.ClusterFault;
 import io.swarmdns.bench.swarm.ClusterFaultRound;
-import io.swarmdns.bench.swarm.NetworkPartition;
+import io.swarmdns.bench.swarm.EditAttempt;
+import io.swarmdns.bench.swarm.FailureDetectionProbe;
 import io.swarmdns.bench.swarm.LeaderFreeze;
 import io.swarmdns.bench.swarm.NetworkNamespaces;
-import io.swarmdns.bench.swarm.BenchNodeConfig;
-import io.swarmdns.bench.swarm.BenchNode;
-import io.swarmdns.bench.swarm.AttemptResult;
+import io.swarmdns.bench.swarm.NetworkPartition;
 import io.swarmdns.bench.swarm.RecordEdits;
-import io.swarmdns.bench.swarm.FailureDetectionProbe;
 import io.swarmdns.bench.swarm.SteadyEdits;
-import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Wait;
 import java.io.IOException;
@@ -110,14 +110,18 @@ final class PartitionsSoak implements Callable<Integer> {
     return passed ? 0 : 1;
   }
 
-  private BenchCluster createCluster(NetworkNamespaces network) throws IOException, InterruptedException {
+  private BenchCluster createCluster(NetworkNamespaces network)
+      throws IOException, InterruptedException {
     Path home = bench.freshDirectory("partitions");
     var homes = new ArrayList<BenchNodeConfig>();
     for (int i = 1; i <= NODES; i++) {
-      homes.add(BenchNodeConfig.of("n" + i, network.address(i), testbed.ports(bench), home.resolve("n" + i)));
+      homes.add(
+          BenchNodeConfig.of(
+              "n" + i, network.address(i), testbed.ports(bench), home.resolve("n" + i)));
     }
     return BenchCluster.create(
-        homes, each -> testbed.program(bench).wrappedIn(network.execPrefix(homes.indexOf(each) + 1)));
+        homes,
+        each -> testbed.program(bench).wrappedIn(network.execPrefix(homes.indexOf(each) + 1)));
   }
 
   private void attack(BenchCluster cluster, NetworkNamespaces network)
@@ -146,7 +150,10 @@ final class PartitionsSoak implements Callable<Integer> {
     for (var target : NetworkPartition.Target.values()) {
       checkMinorityRejectsEdits(cluster, network, target);
       for (var direction : NetworkNamespaces.Direction.values()) {
-        repeat("cut-" + target + "-" + direction, cluster, new NetworkPartition(network, target, direction));
+        repeat(
+            "cut-" + target + "-" + direction,
+            cluster,
+            new NetworkPartition(network, target, direction));
       }
     }
   }
@@ -173,7 +180,8 @@ final class PartitionsSoak implements Callable<Integer> {
   }
 
   /// A node that is cut off answers, and says clearly and soon that it takes no edits.
-  private void checkMinorityRejectsEdits(BenchCluster cluster, NetworkNamespaces network, NetworkPartition.Target target)
+  private void checkMinorityRejectsEdits(
+      BenchCluster cluster, NetworkNamespaces network, NetworkPartition.Target target)
       throws IOException, InterruptedException {
     var cut = new NetworkPartition(network, target, NetworkNamespaces.Direction.BOTH);
     var leaderBefore = cluster.leader();
@@ -205,7 +213,8 @@ final class PartitionsSoak implements Callable<Integer> {
   }
 
   /// As [NetworkPartition.Target] has chosen it.
-  private static BenchNode isolatedNode(BenchCluster cluster, NetworkPartition.Target target, BenchNode leaderBefore) {
+  private static BenchNode isolatedNode(
+      BenchCluster cluster, NetworkPartition.Target target, BenchNode leaderBefore) {
     return target == NetworkPartition.Target.LEADER
         ? leaderBefore
         : cluster.nodes().stream()
@@ -220,7 +229,8 @@ final class PartitionsSoak implements Callable<Integer> {
       network.dropPackets(node, LOSS_PERCENT);
     }
     try (var edits = SteadyEdits.start(cluster.node(1), ORIGIN, EDITS_PER_SECOND)) {
-      int falsePositives = FailureDetectionProbe.countFalsePositives(cluster, Math.min(minutes, 1) * 60);
+      int falsePositives =
+          FailureDetectionProbe.countFalsePositives(cluster, Math.min(minutes, 1) * 60);
       var figures = edits.end();
       System.out.printf(
           Locale.ROOT,

@@ -1,14 +1,14 @@
 package io.swarmdns.bench;
 
 import io.grpc.StatusException;
-import io.swarmdns.bench.swarm.GroupMoveTracker;
+import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.bench.swarm.BenchNode;
+import io.swarmdns.bench.swarm.EditChainCheck;
+import io.swarmdns.bench.swarm.EditChainWriter;
+import io.swarmdns.bench.swarm.GroupMoveTracker;
 import io.swarmdns.bench.swarm.PacedQueries;
 import io.swarmdns.bench.swarm.PlacedZones;
 import io.swarmdns.bench.swarm.RecordEdits;
-import io.swarmdns.bench.swarm.EditChainCheck;
-import io.swarmdns.bench.swarm.EditChainWriter;
-import io.swarmdns.bench.swarm.BenchCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,7 +28,8 @@ record RebalanceUnderLoad(Bench bench, ClusterTestbed testbed, int queriesPerSec
   void measure(boolean quick) throws IOException, StatusException, InterruptedException {
     Path home = bench.freshDirectory("relay-moves");
     var homes = testbed.oversubscribedHomes(bench, home, NODES + 1);
-    try (var cluster = BenchCluster.create(testbed.lightweightProgram(bench), homes.subList(0, NODES))) {
+    try (var cluster =
+        BenchCluster.create(testbed.lightweightProgram(bench), homes.subList(0, NODES))) {
       var zones = PlacedZones.create(cluster, GROUPS, COPIES, ZONES, home);
       importLarge(cluster, home, quick ? 5_000 : 50_000);
       cluster.awaitIdle();
@@ -36,7 +37,8 @@ record RebalanceUnderLoad(Bench bench, ClusterTestbed testbed, int queriesPerSec
       for (int i = 0; i < WRITERS; i++) {
         String origin = "edited" + i + ".test.";
         cluster.edit(RecordEdits.create(origin));
-        writers.add(EditChainWriter.start(origin, cluster.admins().subList(0, 3), WRITER_PACE_MILLIS));
+        writers.add(
+            EditChainWriter.start(origin, cluster.admins().subList(0, 3), WRITER_PACE_MILLIS));
       }
       var moves = new GroupMoveTracker(cluster, GROUPS, COPIES);
 
@@ -66,7 +68,8 @@ record RebalanceUnderLoad(Bench bench, ClusterTestbed testbed, int queriesPerSec
     }
   }
 
-  private List<PacedQueries> startQueries(List<BenchNode> nodes, PlacedZones zones) throws IOException {
+  private List<PacedQueries> startQueries(List<BenchNode> nodes, PlacedZones zones)
+      throws IOException {
     var streams = new ArrayList<PacedQueries>();
     for (BenchNode node : nodes) {
       streams.add(PacedQueries.start(node.home().dns(), zones.origins(), queriesPerSecond));

@@ -1,11 +1,11 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.swarm.NetworkNamespaces;
-import io.swarmdns.bench.swarm.BenchNodeConfig;
-import io.swarmdns.bench.swarm.RecordEdits;
-import io.swarmdns.bench.swarm.FailureDetectionProbe;
-import io.swarmdns.bench.swarm.SteadyEdits;
 import io.swarmdns.bench.swarm.BenchCluster;
+import io.swarmdns.bench.swarm.BenchNodeConfig;
+import io.swarmdns.bench.swarm.FailureDetectionProbe;
+import io.swarmdns.bench.swarm.NetworkNamespaces;
+import io.swarmdns.bench.swarm.RecordEdits;
+import io.swarmdns.bench.swarm.SteadyEdits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,7 +53,9 @@ final class RegionsSoak {
       }
       try (var cluster =
           BenchCluster.create(
-              homes, each -> testbed.program(bench).wrappedIn(network.execPrefix(homes.indexOf(each) + 1)))) {
+              homes,
+              each ->
+                  testbed.program(bench).wrappedIn(network.execPrefix(homes.indexOf(each) + 1)))) {
         return measure(cluster);
       }
     } finally {

@@ -1,9 +1,9 @@
 package io.swarmdns.bench;
 
 import io.grpc.StatusException;
+import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.bench.swarm.BenchNodeConfig;
 import io.swarmdns.bench.swarm.PlacedZones;
-import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.bench.swarm.RelayPeerFault;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -73,7 +73,9 @@ final class RelayBench implements Callable<Integer> {
     if (withFaults || parts.contains(Part.FLOOD)) {
       var pheromone = measure("trails", "", parts, seconds);
       var random =
-          withFaults ? measure("random", RANDOM_ROUTING, EnumSet.of(Part.TROUBLE), seconds) : pheromone;
+          withFaults
+              ? measure("random", RANDOM_ROUTING, EnumSet.of(Part.TROUBLE), seconds)
+              : pheromone;
       for (int i = 0; i < pheromone.size(); i++) {
         compare(FAULTS.get(i), pheromone.get(i), random.get(i));
       }
@@ -88,16 +90,20 @@ final class RelayBench implements Callable<Integer> {
   }
 
   /// What became of each trouble, in their order, if they are wanted.
-  private List<RelayPeerFault.Outcome> measure(String name, String more, Set<Part> wanted, double seconds)
+  private List<RelayPeerFault.Outcome> measure(
+      String name, String more, Set<Part> wanted, double seconds)
       throws IOException, StatusException, InterruptedException {
     Path home = bench.freshDirectory("relay-" + name);
     List<BenchNodeConfig> homes =
-        testbed.oversubscribedHomes(bench, home, NODES).stream().map(each -> each.withExtraConfig(more)).toList();
+        testbed.oversubscribedHomes(bench, home, NODES).stream()
+            .map(each -> each.withExtraConfig(more))
+            .toList();
     try (var cluster = BenchCluster.create(testbed.lightweightProgram(bench), homes)) {
       var zones = PlacedZones.create(cluster, GROUPS, COPIES, ZONES, home);
       cluster.awaitIdle();
       var outcomes = new ArrayList<RelayPeerFault.Outcome>();
-      for (RelayPeerFault fault : wanted.contains(Part.TROUBLE) ? FAULTS : List.<RelayPeerFault>of()) {
+      for (RelayPeerFault fault :
+          wanted.contains(Part.TROUBLE) ? FAULTS : List.<RelayPeerFault>of()) {
         outcomes.add(fault.measure(cluster, cluster.node(NODES - 1), zones, perSecond, seconds));
         cluster.awaitHealthy();
         zones.awaitAnswers(cluster);
@@ -109,7 +115,8 @@ final class RelayBench implements Callable<Integer> {
     }
   }
 
-  private static void compare(RelayPeerFault fault, RelayPeerFault.Outcome ours, RelayPeerFault.Outcome random) {
+  private static void compare(
+      RelayPeerFault fault, RelayPeerFault.Outcome ours, RelayPeerFault.Outcome random) {
     String name = fault.name().toLowerCase(Locale.ROOT);
     System.out.printf(
         Locale.ROOT,

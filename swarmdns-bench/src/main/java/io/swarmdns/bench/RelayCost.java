@@ -1,10 +1,10 @@
 package io.swarmdns.bench;
 
 import io.grpc.StatusException;
+import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.bench.swarm.PacedQueries;
 import io.swarmdns.bench.swarm.PlacedZones;
-import io.swarmdns.bench.swarm.BenchCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,7 +39,10 @@ record RelayCost(Bench bench, ClusterTestbed testbed) {
 
   void measure(double seconds) throws IOException, StatusException, InterruptedException {
     Path home = bench.freshDirectory("relay-cost");
-    var homes = testbed.homes(bench, home, 2).stream().map(each -> each.withExtraConfig(UNLIMITED_RELAY)).toList();
+    var homes =
+        testbed.homes(bench, home, 2).stream()
+            .map(each -> each.withExtraConfig(UNLIMITED_RELAY))
+            .toList();
     try (var cluster = BenchCluster.create(testbed.program(bench), homes)) {
       var zones = PlacedZones.create(cluster, GROUPS, 1, ZONES, home);
       var entry = cluster.node(0);

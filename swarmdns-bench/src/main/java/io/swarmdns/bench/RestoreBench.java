@@ -3,13 +3,13 @@ package io.swarmdns.bench;
 import io.grpc.StatusException;
 import io.swarmdns.bench.swarm.Await;
 import io.swarmdns.bench.swarm.BenchBackupRecipient;
-import io.swarmdns.bench.swarm.HostedZones;
-import io.swarmdns.bench.swarm.BenchNodeConfig;
+import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.bench.swarm.BenchNode;
-import io.swarmdns.bench.swarm.RecordEdits;
+import io.swarmdns.bench.swarm.BenchNodeConfig;
 import io.swarmdns.bench.swarm.EditChainCheck;
 import io.swarmdns.bench.swarm.EditChainWriter;
-import io.swarmdns.bench.swarm.BenchCluster;
+import io.swarmdns.bench.swarm.HostedZones;
+import io.swarmdns.bench.swarm.RecordEdits;
 import io.swarmdns.bench.swarm.ZoneContentHashes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +59,11 @@ final class RestoreBench implements Callable<Integer> {
   /// @param edits acknowledged more than a second before the end
   /// @param lastEdits acknowledged after that
   private record SurvivingBackup(
-      Path vault, BenchBackupRecipient recipient, ZoneContentHashes texts, int edits, int lastEdits) {}
+      Path vault,
+      BenchBackupRecipient recipient,
+      ZoneContentHashes texts,
+      int edits,
+      int lastEdits) {}
 
   @Override
   public Integer call() throws Exception {
@@ -72,7 +76,8 @@ final class RestoreBench implements Callable<Integer> {
     return restoreCluster(zones, left, homes.getLast()) ? 0 : 1;
   }
 
-  private SurvivingBackup destroyCluster(HostedZones zones, List<BenchNodeConfig> homes, Path directory)
+  private SurvivingBackup destroyCluster(
+      HostedZones zones, List<BenchNodeConfig> homes, Path directory)
       throws IOException, StatusException, InterruptedException {
     Path vault = directory.resolve("vault");
     try (var cluster = BenchCluster.create(testbed.program(bench), homes)) {
@@ -117,7 +122,9 @@ final class RestoreBench implements Callable<Integer> {
       long started = System.nanoTime();
       node.start();
       Await.until(
-          "a zone is answered", TIMEOUT, () -> zones.answered(home.dns(), zones.sample(PROBES)) > 0);
+          "a zone is answered",
+          TIMEOUT,
+          () -> zones.answered(home.dns(), zones.sample(PROBES)) > 0);
       double first = secondsSince(started);
       var all = IntStream.range(0, zones.count()).boxed().toList();
       Await.until(

@@ -44,7 +44,8 @@ final class SignBench implements Callable<Integer> {
     IdleMachineCheck.warnIfBusy();
     var zone = quick ? BenchZone.HOSTER : BenchZone.TOP_LEVEL;
     Path file = zone.file(bench.home().data(), SigningMode.UNSIGNED).toAbsolutePath();
-    var others = List.of(ThirdPartySigner.values()).stream().filter(ThirdPartySigner::isInstalled).toList();
+    var others =
+        List.of(ThirdPartySigner.values()).stream().filter(ThirdPartySigner::isInstalled).toList();
     for (var algorithm : algorithms) {
       Map<String, SigningTime> times = new LinkedHashMap<>();
       for (var other : others) {

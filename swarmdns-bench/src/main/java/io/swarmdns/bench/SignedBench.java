@@ -2,11 +2,11 @@ package io.swarmdns.bench;
 
 import io.grpc.StatusException;
 import io.swarmdns.bench.swarm.Await;
+import io.swarmdns.bench.swarm.BenchCluster;
+import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.bench.swarm.ClosedLoop;
 import io.swarmdns.bench.swarm.NodeEditWriters;
-import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.bench.swarm.RecordEdits;
-import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.proto.RollKeysRequest;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.SigningPolicy;
@@ -74,7 +74,8 @@ final class SignedBench implements Callable<Integer> {
   private static void sign(BenchNode node, String origin, Path text) throws Exception {
     node.admin().importZone(origin, text);
     node.admin()
-        .callWhenSupported(admin -> admin.signZone(SignZoneRequest.newBuilder().setOrigin(origin).build()));
+        .callWhenSupported(
+            admin -> admin.signZone(SignZoneRequest.newBuilder().setOrigin(origin).build()));
     Await.until(
         origin + " is signed", BenchCluster.TIMEOUT, () -> info(node, origin).getIsSigned());
   }
@@ -87,8 +88,7 @@ final class SignedBench implements Callable<Integer> {
     }
   }
 
-  private static void edits(BenchNode node, int writers)
-      throws IOException, InterruptedException {
+  private static void edits(BenchNode node, int writers) throws IOException, InterruptedException {
     var signed = new Measurements();
     var unsigned = new Measurements();
     for (int round = 0; round < ROUNDS; round++) {
@@ -139,7 +139,8 @@ final class SignedBench implements Callable<Integer> {
         generator.during(server, queries, rate, () -> signByNewKey(node, zone.origin())));
   }
 
-  private static void print(String name, LoadGenerator.Outcome baseline, LoadGenerator.Outcome during) {
+  private static void print(
+      String name, LoadGenerator.Outcome baseline, LoadGenerator.Outcome during) {
     System.out.printf(
         Locale.ROOT,
         "RESULT signed case=%s qps=%.0f calm_p99_us=%.0f p99_us=%.0f p99_change=%.2f lost=%d wrong=%d%n",

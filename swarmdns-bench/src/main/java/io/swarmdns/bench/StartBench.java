@@ -2,9 +2,9 @@ package io.swarmdns.bench;
 
 import io.grpc.StatusException;
 import io.swarmdns.bench.swarm.Await;
+import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.bench.swarm.ClosedLoop;
 import io.swarmdns.bench.swarm.NodeEditWriters;
-import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.proto.Wait;
 import io.swarmdns.testkit.wire.UdpClient;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.swarmdns.bench;
 
 import io.swarmdns.bench.swarm.BenchBackupRecipient;
+import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.bench.swarm.BenchNode;
+import io.swarmdns.bench.swarm.ExternalCommand;
 import io.swarmdns.bench.swarm.RecordEdits;
 import io.swarmdns.bench.swarm.SteadyEdits;
-import io.swarmdns.bench.swarm.BenchCluster;
-import io.swarmdns.bench.swarm.ExternalCommand;
 import io.swarmdns.testkit.wire.TcpClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -76,7 +76,9 @@ final class SteadySoak implements Callable<Integer> {
     Path pauses = home.resolve("gc.log");
     // From its start: the JVM is to know how many cores it has.
     var program =
-        testbed.program(bench, "-Xlog:gc:file=" + pauses).wrappedIn(List.of("taskset", "-c", NODE_CORE));
+        testbed
+            .program(bench, "-Xlog:gc:file=" + pauses)
+            .wrappedIn(List.of("taskset", "-c", NODE_CORE));
     var homes = List.of(testbed.homes(bench, home, 1).getFirst().withExtraConfig(BACKUP));
     try (var cluster = BenchCluster.create(program, homes)) {
       var node = cluster.node(0);
@@ -104,7 +106,8 @@ final class SteadySoak implements Callable<Integer> {
       long cpuBefore = node.cpuMicros();
       for (int minute = 1; minute <= minutes; minute++) {
         node.admin()
-            .importZone(reloaded.origin(), reloaded.file(bench.home().data(), SigningMode.UNSIGNED));
+            .importZone(
+                reloaded.origin(), reloaded.file(bench.home().data(), SigningMode.UNSIGNED));
         var outcome = generator.run(server, queries, MINUTE, rate);
         lost += outcome.lost();
         mebibytes.add(ProcessMemory.kibibytes(node.pid(), "status", "RssAnon:") / 1024);

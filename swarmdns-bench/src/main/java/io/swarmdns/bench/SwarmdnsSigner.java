@@ -77,7 +77,8 @@ final class SwarmdnsSigner {
       BenchZone zone, Path file, SigningAlgorithm algorithm, double editSeconds) {
     var pair = algorithm.generate();
     int flags = KeyData.ZONE_KEY | KeyData.ENTRY_POINT;
-    byte[] dnskey = KeyData.of(flags, algorithm.number(), algorithm.publicKeyData(pair.getPublic()));
+    byte[] dnskey =
+        KeyData.of(flags, algorithm.number(), algorithm.publicKeyData(pair.getPublic()));
     return NodeJvm.command(
         SwarmdnsSigner.class,
         zone.name(),

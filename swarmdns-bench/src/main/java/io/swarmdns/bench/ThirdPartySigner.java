@@ -20,9 +20,11 @@ enum ThirdPartySigner {
         throws IOException, InterruptedException {
       String name = algorithm.name();
       String entry =
-          ExternalCommand.run(home, "ldns-keygen", "-a", name, "-b", RSA_BITS, "-k", zone.origin()).strip();
+          ExternalCommand.run(home, "ldns-keygen", "-a", name, "-b", RSA_BITS, "-k", zone.origin())
+              .strip();
       String other =
-          ExternalCommand.run(home, "ldns-keygen", "-a", name, "-b", RSA_BITS, zone.origin()).strip();
+          ExternalCommand.run(home, "ldns-keygen", "-a", name, "-b", RSA_BITS, zone.origin())
+              .strip();
       return List.of("-f", SIGNED, file.toString(), entry, other);
     }
   },

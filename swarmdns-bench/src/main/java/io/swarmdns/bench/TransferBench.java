@@ -61,7 +61,8 @@ final class TransferBench implements Callable<Integer> {
       var servers = new ArrayList<TransferBenchTarget>();
       for (var process : processes) {
         servers.add(
-            TransferBenchTarget.of(process, zone, bench.home().loadGenerator(), queries, loadShare));
+            TransferBenchTarget.of(
+                process, zone, bench.home().loadGenerator(), queries, loadShare));
       }
       boolean allRight = true;
       for (var transfer : cases) {

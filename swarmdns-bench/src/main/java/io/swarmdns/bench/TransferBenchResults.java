@@ -19,7 +19,8 @@ final class TransferBenchResults {
   /// @param cpu of these, the processor's
   /// @param underLoad seconds that it takes beside queries
   /// @param p99Change how many times as long the slowest hundredth of queries takes meanwhile
-  private record ServerResults(Measurements idle, Measurements cpu, Measurements underLoad, Measurements p99Change) {
+  private record ServerResults(
+      Measurements idle, Measurements cpu, Measurements underLoad, Measurements p99Change) {
     ServerResults() {
       this(new Measurements(), new Measurements(), new Measurements(), new Measurements());
     }

@@ -10,7 +10,11 @@ import java.nio.file.Path;
 ///
 /// @param rate queries a second that take a share of its core
 record TransferBenchTarget(
-    BenchServerProcess process, BenchZone zone, LoadGenerator generator, Path queries, double rate) {
+    BenchServerProcess process,
+    BenchZone zone,
+    LoadGenerator generator,
+    Path queries,
+    double rate) {
   private static final double WARM_UP_SECONDS = 3;
   private static final int WARM_UP_TRANSFERS = 5;
   private static final double BASELINE_SECONDS = 2;

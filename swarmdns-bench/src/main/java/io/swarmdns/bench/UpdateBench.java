@@ -70,7 +70,8 @@ final class UpdateBench implements Callable<Integer> {
       var node = cluster.node(0);
       node.admin().grant(Grant.Verb.UPDATE, "127.0.0.0/8");
       try (var clients = new UpdateClients(node.home().dns())) {
-        PeerEditRates.measure("SwarmDNS", clients::writer, List.of(8), seconds); // compiles the code
+        PeerEditRates.measure(
+            "SwarmDNS", clients::writer, List.of(8), seconds); // compiles the code
         return PeerEditRates.measure("SwarmDNS", clients::writer, writers, seconds);
       }
     }

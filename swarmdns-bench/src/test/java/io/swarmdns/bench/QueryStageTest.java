@@ -13,7 +13,8 @@ class QueryStageTest {
         QueryStage.of(List.of("Memory.getInt", "NameHash.mix", "Query.parse", "Responder.locate")));
     assertEquals(
         QueryStage.LIMIT,
-        QueryStage.of(List.of("RateTable.take", "Responder.isWithinRateLimit", "Responder.respond")));
+        QueryStage.of(
+            List.of("RateTable.take", "Responder.isWithinRateLimit", "Responder.respond")));
   }
 
   @Test

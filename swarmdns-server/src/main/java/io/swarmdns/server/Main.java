@@ -1,5 +1,7 @@
 package io.swarmdns.server;
 
+import io.swarmdns.cluster.node.DuplicateNodeException;
+import io.swarmdns.cluster.node.RemovedNodeException;
 import io.swarmdns.server.cli.CheckConfigCommand;
 import io.swarmdns.server.cli.CheckZoneCommand;
 import io.swarmdns.server.cli.DrillCommand;
@@ -13,8 +15,6 @@ import io.swarmdns.server.cli.SampleConfigCommand;
 import io.swarmdns.server.daemon.FailureText;
 import io.swarmdns.server.daemon.Node;
 import io.swarmdns.server.daemon.ServerVersion;
-import io.swarmdns.cluster.node.DuplicateNodeException;
-import io.swarmdns.cluster.node.RemovedNodeException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -101,7 +101,8 @@ final class Main implements Callable<Integer> {
         .setUsageHelpWidth(100)
         .setExpandAtFiles(false) // arguments are what they are, not names of files with others
         .setParameterExceptionHandler((e, args) -> handleUsageError(e))
-        .setExecutionExceptionHandler((e, commandLine, result) -> handleFailure(e, commandLine.getErr()));
+        .setExecutionExceptionHandler(
+            (e, commandLine, result) -> handleFailure(e, commandLine.getErr()));
   }
 
   private static int handleUsageError(ParameterException e) {

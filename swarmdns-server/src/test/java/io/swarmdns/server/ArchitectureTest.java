@@ -1,8 +1,5 @@
 package io.swarmdns.server;
 
-import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
@@ -11,13 +8,17 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Which way dependencies point. The benchmarks, which nothing depends on, are not looked at.
 class ArchitectureTest {
   private static final JavaClasses WITH_COMMAND_LINE =
       new ClassFileImporter()
-          .withImportOption(location -> !location.contains("/test-classes/") && !location.contains("-tests.jar"))
+          .withImportOption(
+              location -> !location.contains("/test-classes/") && !location.contains("-tests.jar"))
           .importPackages("io.swarmdns");
 
   /// Without the command line, which tests start as a program: it depends on proto, zone and
@@ -26,20 +27,31 @@ class ArchitectureTest {
       WITH_COMMAND_LINE.that(not(resideInAPackage("io.swarmdns.ctl..")));
 
   private static final String SERVER = "io.swarmdns.server";
-  
+
   private static final String GOSSIP = "io.swarmdns.gossip";
 
-/// The modules that each module may use, by the package below `io.swarmdns`.
-private static final Map<String, List<String>> LAYERS = Map.of(
-"system", List.of(),
-"zone", List.of("system"),
-"backup", List.of("proto", "system"),
-"gossip", List.of("proto", "system"),
-"authority", List.of("gossip", "zone", "proto", "system"),
-"transport", List.of("gossip", "zone", "system"),
-"cluster", List.of("transport", "authority", "backup", "gossip", "zone", "proto", "system"),
-"admin", List.of("cluster", "transport", "authority", "backup", "gossip", "zone", "proto", "system"),
-"ctl", List.of("backup", "zone", "proto", "system"));
+  /// The modules that each module may use, by the package below `io.swarmdns`.
+  private static final Map<String, List<String>> LAYERS =
+      Map.of(
+          "system", List.of(),
+          "zone", List.of("system"),
+          "backup", List.of("proto", "system"),
+          "gossip", List.of("proto", "system"),
+          "authority", List.of("gossip", "zone", "proto", "system"),
+          "transport", List.of("gossip", "zone", "system"),
+          "cluster",
+              List.of("transport", "authority", "backup", "gossip", "zone", "proto", "system"),
+          "admin",
+              List.of(
+                  "cluster",
+                  "transport",
+                  "authority",
+                  "backup",
+                  "gossip",
+                  "zone",
+                  "proto",
+                  "system"),
+          "ctl", List.of("backup", "zone", "proto", "system"));
 
   @Test
   void packagesHaveNoCycles() {
@@ -52,17 +64,25 @@ private static final Map<String, List<String>> LAYERS = Map.of(
   }
 
   @Test
-void eachModuleUsesOnlyTheModulesBelowIt() {
-LAYERS.forEach((module, below) -> {
-var allowed = Stream.concat(Stream.of(module), below.stream()).map(name -> "io.swarmdns." + name + "..").toArray(String[]::new);
-noClasses().that().resideInAPackage("io.swarmdns." + module + "..").should()
-.dependOnClassesThat(resideInAPackage("io.swarmdns..").and(resideOutsideOfPackages(allowed))).check(WITH_COMMAND_LINE);
-});
-}
+  void eachModuleUsesOnlyTheModulesBelowIt() {
+    LAYERS.forEach((module, below) -> {
+      var allowed =
+          Stream.concat(Stream.of(module), below.stream())
+              .map(name -> "io.swarmdns." + name + "..")
+              .toArray(String[]::new);
+      noClasses()
+          .that()
+          .resideInAPackage("io.swarmdns." + module + "..")
+          .should()
+          .dependOnClassesThat(
+              resideInAPackage("io.swarmdns..").and(resideOutsideOfPackages(allowed)))
+          .check(WITH_COMMAND_LINE);
+    });
+  }
 
-@Test
-void theLibrariesOfQuantumbackupStayInTheirPackages() {
-confine("org.bouncycastle.pqc..", "io.swarmdns.backup.keys");
+  @Test
+  void theLibrariesOfQuantumbackupStayInTheirPackages() {
+    confine("org.bouncycastle.pqc..", "io.swarmdns.backup.keys");
     confine("org.bouncycastle.crypto..", "io.swarmdns.backup.keys");
     confine("software.amazon..", "io.swarmdns.backup.vault");
   }
@@ -87,11 +107,19 @@ confine("org.bouncycastle.pqc..", "io.swarmdns.backup.keys");
   }
 
   /// Admin calls work with placement groups, whatever runs them, so that tests need no whole node.
-@Test
-void theAdminServiceKnowsNeitherTheNodeNorItsSockets() {
-noClasses().that().resideInAPackage("io.swarmdns.admin..").and().resideOutsideOfPackage("io.swarmdns.admin.http..").should().dependOnClassesThat()
-.resideInAnyPackage("io.swarmdns.cluster.node", "io.swarmdns.cluster.status", "io.swarmdns.transport..").check(CLASSES);
-}
+  @Test
+  void theAdminServiceKnowsNeitherTheNodeNorItsSockets() {
+    noClasses()
+        .that()
+        .resideInAPackage("io.swarmdns.admin..")
+        .and()
+        .resideOutsideOfPackage("io.swarmdns.admin.http..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "io.swarmdns.cluster.node", "io.swarmdns.cluster.status", "io.swarmdns.transport..")
+        .check(CLASSES);
+  }
 
   @Test
   void zoneOpensNoSocketsAndStartsNoThreads() {
@@ -145,7 +173,10 @@ noClasses().that().resideInAPackage("io.swarmdns.admin..").and().resideOutsideOf
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(
-            SERVER + ".cli", SERVER + ".daemon", "io.swarmdns.transport..", SERVER + ".log",
+            SERVER + ".cli",
+            SERVER + ".daemon",
+            "io.swarmdns.transport..",
+            SERVER + ".log",
             SERVER + ".observe",
             SERVER + ".zones",
             "io.netty..")
@@ -167,7 +198,8 @@ noClasses().that().resideInAPackage("io.swarmdns.admin..").and().resideOutsideOf
   void onlyFrontendsAndChannelsUseNetty() {
     noClasses()
         .that()
-        .resideOutsideOfPackages("io.swarmdns.transport..", GOSSIP + ".channel", GOSSIP + ".identity")
+        .resideOutsideOfPackages(
+            "io.swarmdns.transport..", GOSSIP + ".channel", GOSSIP + ".identity")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.netty..")
@@ -178,7 +210,8 @@ noClasses().that().resideInAPackage("io.swarmdns.admin..").and().resideOutsideOf
   void onlyTheCommandLineUsesPicocli() {
     noClasses()
         .that()
-        .resideOutsideOfPackages(SERVER, SERVER + ".cli", SERVER + ".daemon", "io.swarmdns.testkit..")
+        .resideOutsideOfPackages(
+            SERVER, SERVER + ".cli", SERVER + ".daemon", "io.swarmdns.testkit..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("picocli..")

@@ -25,7 +25,8 @@ public record SystemCall(MethodHandle handle) {
 
   /// The same of another library.
   static SystemCall in(SymbolLookup library, String name) {
-    return new SystemCall(Linker.nativeLinker().downcallHandle(library.findOrThrow(name), DESCRIPTOR));
+    return new SystemCall(
+        Linker.nativeLinker().downcallHandle(library.findOrThrow(name), DESCRIPTOR));
   }
 
   /// Where a function of the C library is, for others of its functions that take one.

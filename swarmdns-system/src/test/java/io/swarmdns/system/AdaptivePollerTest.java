@@ -23,7 +23,9 @@ class AdaptivePollerTest {
   }
 
   private AdaptivePoller poller(Duration quiet, Duration calming) {
-    var poller = new AdaptivePoller(timer, new AdaptivePoller.Intervals(Duration.ofMillis(5), quiet, calming));
+    var poller =
+        new AdaptivePoller(
+            timer, new AdaptivePoller.Intervals(Duration.ofMillis(5), quiet, calming));
     poller.start(polls::release);
     return poller;
   }
@@ -60,7 +62,8 @@ class AdaptivePollerTest {
 
   @Test
   void pollingContinuesAfterAFailure() throws Exception {
-    var poller = new AdaptivePoller(timer, new AdaptivePoller.Intervals(Duration.ofMillis(5), NEVER, NEVER));
+    var poller =
+        new AdaptivePoller(timer, new AdaptivePoller.Intervals(Duration.ofMillis(5), NEVER, NEVER));
     poller.start(() -> {
       polls.release();
       throw new IllegalStateException("as a test wants it");

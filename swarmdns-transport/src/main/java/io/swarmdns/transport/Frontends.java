@@ -1,7 +1,12 @@
 package io.swarmdns.transport;
 
-import io.swarmdns.transport.core.SocketAddressText;
+import io.netty.channel.Channel;
+import io.netty.channel.IoEventLoop;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.EventExecutor;
 import io.swarmdns.transport.core.ConnectionLimits;
+import io.swarmdns.transport.core.DnsEventLoop;
 import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.transport.core.FrontendOptions;
 import io.swarmdns.transport.core.HttpOptions;
@@ -12,7 +17,7 @@ import io.swarmdns.transport.core.LocalAddresses;
 import io.swarmdns.transport.core.NettyChannels;
 import io.swarmdns.transport.core.OpenFileLimit;
 import io.swarmdns.transport.core.Relay;
-import io.swarmdns.transport.core.DnsEventLoop;
+import io.swarmdns.transport.core.SocketAddressText;
 import io.swarmdns.transport.core.TlsOptions;
 import io.swarmdns.transport.http.HttpVersionDetector;
 import io.swarmdns.transport.tcp.ConnectionTable;
@@ -26,11 +31,6 @@ import io.swarmdns.transport.tls.TlsIdentity;
 import io.swarmdns.transport.udp.DatagramRing;
 import io.swarmdns.transport.udp.NativeUdpListener;
 import io.swarmdns.transport.udp.NettyUdpHandler;
-import io.netty.channel.Channel;
-import io.netty.channel.IoEventLoop;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.util.concurrent.DefaultThreadFactory;
-import io.netty.util.concurrent.EventExecutor;
 import io.swarmdns.zone.answer.Responder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -92,7 +92,8 @@ public final class Frontends implements AutoCloseable {
             options.eventLoops(), new DefaultThreadFactory(LOOP_NAME), channels.ioHandlers());
     // Half of the processors at most: a flood of handshakes must leave room for UDP.
     int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-    handshakeExecutor = Executors.newFixedThreadPool(threads, new DefaultThreadFactory("tls", true));
+    handshakeExecutor =
+        Executors.newFixedThreadPool(threads, new DefaultThreadFactory("tls", true));
   }
 
   /// Opens all sockets and starts to answer.
@@ -211,7 +212,8 @@ public final class Frontends implements AutoCloseable {
       }
     }
     if (bound.isEmpty()) {
-      throw new IOException("this machine has none of the addresses " + SocketAddressText.of(addresses));
+      throw new IOException(
+          "this machine has none of the addresses " + SocketAddressText.of(addresses));
     }
     return bound;
   }
@@ -264,7 +266,9 @@ public final class Frontends implements AutoCloseable {
 
   private void openHttps(HttpOptions http) throws IOException {
     Consumer<Channel> secure =
-        http.tls().isPresent() ? identity(http.tls().get(), TlsIdentity.Profile.DOH)::secure : _ -> {};
+        http.tls().isPresent()
+            ? identity(http.tls().get(), TlsIdentity.Profile.DOH)::secure
+            : _ -> {};
     openStreams(
         nettyOpener(
             StreamProtocol.HTTPS,

@@ -1,12 +1,12 @@
 package io.swarmdns.transport;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.swarmdns.system.SystemCall;
 import io.swarmdns.transport.core.IoTransport;
 import io.swarmdns.transport.core.LinuxAddress;
 import io.swarmdns.transport.core.LinuxSyscalls;
 import io.swarmdns.transport.core.LocalAddresses;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
-import io.swarmdns.system.SystemCall;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.ValueLayout;

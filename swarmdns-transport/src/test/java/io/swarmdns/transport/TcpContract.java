@@ -1,9 +1,5 @@
 package io.swarmdns.transport;
 
-import io.swarmdns.transport.core.FrontendOptions;
-import io.swarmdns.transport.core.IoTransport;
-import io.swarmdns.transport.core.Relay;
-import io.swarmdns.transport.core.StreamOptions;
 import static io.swarmdns.transport.UdpContract.address;
 import static io.swarmdns.transport.UdpContract.total;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -11,8 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.testkit.time.Poll;
+import io.swarmdns.transport.core.FrontendCounters.Counter;
+import io.swarmdns.transport.core.FrontendOptions;
+import io.swarmdns.transport.core.IoTransport;
+import io.swarmdns.transport.core.Relay;
+import io.swarmdns.transport.core.StreamOptions;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.name.Rcode;
 import java.io.IOException;
@@ -91,7 +91,8 @@ public abstract class TcpContract {
     FrontendOptions options =
         FrontendOptions.on(address("::1", 0)).withTransport(transport()).withEventLoops(2);
     try (Frontends frontends =
-            Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
+            Frontends.start(
+                options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
         StreamClient client = connect(frontends)) {
       assertAnswered(client, 1);
     }
@@ -283,7 +284,8 @@ public abstract class TcpContract {
     half[0] = (byte) 0xff;
     List<StreamClient> large = new ArrayList<>();
     try (Frontends frontends =
-            Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
+            Frontends.start(
+                options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
         StreamClient small = connect(frontends)) {
       byte[] query = Queries.framed(7);
       small.send(Arrays.copyOf(query, 9));

@@ -1,13 +1,5 @@
 package io.swarmdns.transport;
 
-import io.swarmdns.transport.core.FrontendOptions;
-import io.swarmdns.transport.core.IoTransport;
-import io.swarmdns.transport.core.Relay;
-import io.swarmdns.transport.core.StreamOptions;
-import io.swarmdns.transport.core.TlsOptions;
-import io.swarmdns.transport.tls.SelfSignedCertificate;
-import io.swarmdns.transport.tls.ServerKey;
-import io.swarmdns.transport.tls.TlsIdentity;
 import static io.swarmdns.transport.UdpContract.address;
 import static io.swarmdns.transport.UdpContract.total;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -16,8 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.testkit.time.Poll;
+import io.swarmdns.transport.core.FrontendCounters.Counter;
+import io.swarmdns.transport.core.FrontendOptions;
+import io.swarmdns.transport.core.IoTransport;
+import io.swarmdns.transport.core.Relay;
+import io.swarmdns.transport.core.StreamOptions;
+import io.swarmdns.transport.core.TlsOptions;
+import io.swarmdns.transport.tls.SelfSignedCertificate;
+import io.swarmdns.transport.tls.ServerKey;
+import io.swarmdns.transport.tls.TlsIdentity;
 import io.swarmdns.zone.answer.Batch;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -319,7 +319,8 @@ public abstract class TlsContract {
   @Test
   void anIdleConnectionIsClosedGracefully() throws Exception {
     StreamOptions streams = StreamOptions.DEFAULTS.withIdleTimeout(Duration.ofMillis(300));
-    try (Frontends frontends = start(SELF_SIGNED, IoTransport.AUTO, streams, Duration.ofSeconds(5));
+    try (Frontends frontends =
+            start(SELF_SIGNED, IoTransport.AUTO, streams, Duration.ofSeconds(5));
         StreamClient client = new StreamClient(connect(frontends, trusting()))) {
       client.send(Queries.framed(1));
       assertEquals(1, Queries.id(client.receive()));

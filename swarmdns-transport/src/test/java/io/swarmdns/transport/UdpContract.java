@@ -1,22 +1,22 @@
 package io.swarmdns.transport;
 
-import io.swarmdns.transport.core.ClientAddress;
-import io.swarmdns.transport.core.ClientPrefix;
-import io.swarmdns.transport.core.DeferredQuery;
-import io.swarmdns.transport.core.FrontendCounters;
-import io.swarmdns.transport.core.FrontendOptions;
-import io.swarmdns.transport.core.IoTransport;
-import io.swarmdns.transport.core.Relay;
-import io.swarmdns.transport.core.DnsEventLoop;
-import io.swarmdns.transport.udp.DatagramRing;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.testkit.time.Poll;
+import io.swarmdns.transport.core.ClientAddress;
+import io.swarmdns.transport.core.ClientPrefix;
+import io.swarmdns.transport.core.DeferredQuery;
+import io.swarmdns.transport.core.DnsEventLoop;
+import io.swarmdns.transport.core.FrontendCounters;
+import io.swarmdns.transport.core.FrontendCounters.Counter;
+import io.swarmdns.transport.core.FrontendOptions;
+import io.swarmdns.transport.core.IoTransport;
+import io.swarmdns.transport.core.Relay;
+import io.swarmdns.transport.udp.DatagramRing;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.answer.Responder;
 import io.swarmdns.zone.name.Rcode;
@@ -194,7 +194,8 @@ public abstract class UdpContract {
           assertThrows(
               BindException.class,
               () ->
-                  Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure));
+                  Frontends.start(
+                      options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure));
       assertTrue(refused.toString().contains("127.0.0.1"), refused.toString());
     }
   }
@@ -216,7 +217,9 @@ public abstract class UdpContract {
       FrontendOptions options = FrontendOptions.on(taken).withTransport(transport());
       return assertThrows(
           BindException.class,
-          () -> Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure));
+          () ->
+              Frontends.start(
+                  options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure));
     }
   }
 
@@ -227,7 +230,8 @@ public abstract class UdpContract {
     first.close();
     FrontendOptions options = FrontendOptions.on(address).withTransport(transport());
     try (Frontends second =
-            Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
+            Frontends.start(
+                options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
         DatagramSocket client = new DatagramSocket()) {
       assertAnswered(client, "127.0.0.1", port(second), 1);
     }
@@ -262,7 +266,8 @@ public abstract class UdpContract {
         assertArrayEquals(Queries.query(5), asked.exchange().query());
         ClientPrefix address = ClientPrefix.of(InetAddress.ofLiteral(host));
         assertEquals(
-            new ClientAddress(Batch.Transport.UDP, address.high(), address.low(), client.getLocalPort()),
+            new ClientAddress(
+                Batch.Transport.UDP, address.high(), address.low(), client.getLocalPort()),
             asked.exchange().client());
         asked.answer();
         assertArrayEquals(Queries.answer(Queries.query(5)), receive(client));
@@ -343,7 +348,8 @@ public abstract class UdpContract {
         List.of(
             Relay.NONE,
             synchronousRelay(DeferredQuery::failed),
-            synchronousRelay(exchange -> exchange.answered(new byte[DatagramRing.ANSWER_BYTES + 1])),
+            synchronousRelay(
+                exchange -> exchange.answered(new byte[DatagramRing.ANSWER_BYTES + 1])),
             synchronousRelay(_ -> {
               throw new IllegalStateException("no relay");
             }));

@@ -17,7 +17,8 @@ public final class ArchiveReader implements AutoCloseable {
 
   /// @param point whose signatures were checked
   ArchiveReader(Vault vault, BackupPoint point, Epoch epoch) throws IOException {
-    contents = ArchiveContents.parseFrom(FrameReader.fetch(vault, epoch, point.getContents()).readAll());
+    contents =
+        ArchiveContents.parseFrom(FrameReader.fetch(vault, epoch, point.getContents()).readAll());
     frames = new FrameReader(vault, epoch, point.getPacksList(), contents);
   }
 

@@ -101,7 +101,8 @@ public final class Heirs {
 
   /// @return the identity that believes the heir, too; empty when the former swarm is another, or
   ///   nothing is proved
-  private static Optional<BackupIdentity> followSuccession(Succession succession, BackupIdentity former) {
+  private static Optional<BackupIdentity> followSuccession(
+      Succession succession, BackupIdentity former) {
     try {
       var key = EpochKey.parseFrom(succession.getFormer().getPoint());
       var name = ObjectName.ofKey(key.getEpoch());

@@ -149,7 +149,8 @@ public final class Journal {
     return reached;
   }
 
-  private static void deliver(List<JournalEntry> entries, long reached, Sink sink) throws IOException {
+  private static void deliver(List<JournalEntry> entries, long reached, Sink sink)
+      throws IOException {
     for (var entry : entries) {
       if (entry.getIndex() > reached) {
         sink.take(entry);

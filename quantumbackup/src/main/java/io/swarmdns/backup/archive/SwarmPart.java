@@ -31,7 +31,8 @@ public final class SwarmPart {
     String name = HexFormat.of().formatHex(cluster.toByteArray());
     var points = vault.list(ObjectName.POINTS);
     boolean isApart =
-        vault.parts().contains(name) || (!points.isEmpty() && isOfOtherCluster(vault, points, cluster));
+        vault.parts().contains(name)
+            || (!points.isEmpty() && isOfOtherCluster(vault, points, cluster));
     return isApart ? (V) vault.part(name) : vault;
   }
 

@@ -48,7 +48,8 @@ final class S3Versions {
 
   /// @param isDeleteMarker whether it says that the object was deleted
   /// @param isLatest whether it is what others see of the object
-  record Version(String key, String id, boolean isDeleteMarker, boolean isLatest, Instant modified) {
+  record Version(
+      String key, String id, boolean isDeleteMarker, boolean isLatest, Instant modified) {
     /// Of what came while the bucket kept no versions.
     private static final String NULL_ID = "null"; // so they write it
 
@@ -256,7 +257,8 @@ final class S3Versions {
         if (isLocked(version, e)) {
           return true;
         }
-        listingSupport = ListingSupport.NONE; // or what is hidden would be to delete again and again
+        listingSupport =
+            ListingSupport.NONE; // or what is hidden would be to delete again and again
         return false;
       }
     }

@@ -187,7 +187,9 @@ class AttackTest {
             .setSwarm(CLUSTER)
             .setEpoch(point.getEpoch())
             .addKeys(
-                alice.recipient().wrap(new byte[32], CLUSTER.concat(point.getEpoch()).toByteArray()))
+                alice
+                    .recipient()
+                    .wrap(new byte[32], CLUSTER.concat(point.getEpoch()).toByteArray()))
             .build();
     Path file = directory.resolve(ObjectName.ofKey(point.getEpoch()).text());
     var signed = mallory.sign(PointSigner.Kind.KEY, key.toByteArray());

@@ -31,8 +31,8 @@ class SealedBytesTest {
     "java_lastSegAligned, 40, 1048576",
     "java_lastSegEmpty, 40, 1048576"
   })
-  void ciphertextsOfOtherImplementationsAreDecrypted(String vector, int segmentBytes, long segmentsPerKey)
-      throws IOException {
+  void ciphertextsOfOtherImplementationsAreDecrypted(
+      String vector, int segmentBytes, long segmentsPerKey) throws IOException {
     var format = new SegmentFormat(segmentBytes, segmentsPerKey);
     assertArrayEquals(
         hex(vector + "_pt"), new SealedBytes(hex(vector + "_ct"), format, KEY, CONTEXT).readAll());

@@ -138,7 +138,9 @@ class RoleCredentialsTest {
     set("aws.webIdentityTokenFile", token.toString());
     set("aws.roleArn", ROLE);
     callStore("");
-    assertTrue(tokenRequests.getFirst().contains("Action=AssumeRoleWithWebIdentity&"), tokenRequests::toString);
+    assertTrue(
+        tokenRequests.getFirst().contains("Action=AssumeRoleWithWebIdentity&"),
+        tokenRequests::toString);
     assertTrue(tokenRequests.getFirst().contains("signed-by-the-cluster"), tokenRequests::toString);
   }
 }

@@ -78,7 +78,8 @@ class S3CompatibilityTest {
     "501, x-amz-checksum, if-none-match",
     "400, x-amz-checksum, if-none-match"
   })
-  void unsupportedFeaturesAreDetectedOnce(int status, String first, String second) throws IOException {
+  void unsupportedFeaturesAreDetectedOnce(int status, String first, String second)
+      throws IOException {
     var starts = first.equals(second) ? Set.of(first) : Set.of(first, second);
     try (var gateway = new RejectingProxy(store.url(), RejectingProxy.headers(status, starts))) {
       var vault = vault(gateway, status + first + second);
@@ -115,7 +116,8 @@ class S3CompatibilityTest {
   @Test
   void otherRejectionsAreFailures() throws IOException {
     try (var gateway =
-        new RejectingProxy(store.url(), exchange -> exchange.getRequestMethod().equals("PUT") ? 400 : 0)) {
+        new RejectingProxy(
+            store.url(), exchange -> exchange.getRequestMethod().equals("PUT") ? 400 : 0)) {
       var vault = vault(gateway, "refused");
       assertThrows(IOException.class, () -> vault.put(POINT, new byte[] {1}));
       assertFalse(vault.has(POINT));

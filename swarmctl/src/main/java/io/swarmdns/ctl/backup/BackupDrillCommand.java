@@ -5,8 +5,8 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Cells;
+import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.proto.BackupDrill;
 import io.swarmdns.proto.DrillRequest;
 import io.swarmdns.proto.SavedZoneRequest;
@@ -60,7 +60,9 @@ final class BackupDrillCommand extends SwarmCommand {
         session
             .cluster()
             .call(admin ->
-                admin.withDeadlineAfter(TIMEOUT_HOURS, TimeUnit.HOURS).drillBackups(request.build()));
+                admin
+                    .withDeadlineAfter(TIMEOUT_HOURS, TimeUnit.HOURS)
+                    .drillBackups(request.build()));
     session.show(COLUMNS, drill);
     return succeeded(drill) ? ExitCode.DONE : ExitCode.FAILED;
   }

@@ -5,8 +5,8 @@ import io.swarmdns.backup.keys.IdentityFile;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.BackupsRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +63,8 @@ final class BackupKeygenCommand extends SwarmCommand {
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
-    var reply = session.cluster().call(admin -> admin.getBackups(BackupsRequest.getDefaultInstance()));
+    var reply =
+        session.cluster().call(admin -> admin.getBackups(BackupsRequest.getDefaultInstance()));
     if (!reply.hasSigner()) {
       throw CommandFailure.failed("the asked node makes no backups: ask a primary, with --server");
     }

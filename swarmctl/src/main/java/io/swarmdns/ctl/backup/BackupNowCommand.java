@@ -1,12 +1,12 @@
 package io.swarmdns.ctl.backup;
 
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.DurationConverter;
 import io.swarmdns.ctl.command.RootCommand;
-import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.BackupsReply;
 import io.swarmdns.proto.BackupsRequest;
 import io.swarmdns.proto.SavedGroupInfo;
@@ -48,7 +48,9 @@ final class BackupNowCommand extends SwarmCommand {
   private @Nullable Duration wait;
 
   private Duration timeout() {
-    return wait != null ? wait : RootCommand.of(spec).connection().givenTimeout().orElse(DEFAULT_TIMEOUT);
+    return wait != null
+        ? wait
+        : RootCommand.of(spec).connection().givenTimeout().orElse(DEFAULT_TIMEOUT);
   }
 
   @Override
@@ -66,7 +68,8 @@ final class BackupNowCommand extends SwarmCommand {
       }
       Thread.sleep(POLL_MILLIS);
       // A node that has fallen silent must not make it much longer.
-      long nanos = Math.min(session.cluster().timeout().toNanos(), Math.max(left, CALL_TIMEOUT_MIN_NANOS));
+      long nanos =
+          Math.min(session.cluster().timeout().toNanos(), Math.max(left, CALL_TIMEOUT_MIN_NANOS));
       reply =
           session
               .cluster()
@@ -85,7 +88,8 @@ final class BackupNowCommand extends SwarmCommand {
     return group.hasSaved() && group.getSaved().getAsked() >= requestNumber;
   }
 
-  private static List<String> describeUnsaved(BackupsReply reply, int requestNumber, Duration timeout) {
+  private static List<String> describeUnsaved(
+      BackupsReply reply, int requestNumber, Duration timeout) {
     var lines = new ArrayList<String>();
     lines.add("not all is saved after " + timeout.toSeconds() + " s, and it is still tried:");
     reply.getGroupsList().stream()

@@ -2,18 +2,18 @@ package io.swarmdns.ctl.backup;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.backup.archive.EpochKeys;
-import io.swarmdns.ctl.command.YesOption;
-import io.swarmdns.ctl.command.InstantConverter;
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.InstantConverter;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
+import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.edit.PlacementOption;
 import io.swarmdns.ctl.edit.ZoneFilePlan;
 import io.swarmdns.ctl.edit.ZoneFileUpload;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.ctl.zone.DeletedZoneLookup;
 import io.swarmdns.proto.OpenedKey;
@@ -91,10 +91,12 @@ final class BackupRestoreCommand extends SwarmCommand {
     return OpenedKey.newBuilder().setEpoch(epoch).setKey(keys.open(epoch).key()).build();
   }
 
-  private ExitCode restore(CommandSession session, ZoneFileUpload text) throws InterruptedException {
+  private ExitCode restore(CommandSession session, ZoneFileUpload text)
+      throws InterruptedException {
     var header = edit.header(restoredName(), text.name());
     // Where its history is: another group would begin a new one.
-    DeletedZoneLookup.find(session, restoredName()).ifPresent(left -> header.setGroup(left.getGroup()));
+    DeletedZoneLookup.find(session, restoredName())
+        .ifPresent(left -> header.setGroup(left.getGroup()));
     placement.applyTo(header);
     if (header.getComment().isEmpty()) {
       header.setComment(

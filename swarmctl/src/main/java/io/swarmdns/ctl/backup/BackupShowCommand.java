@@ -2,14 +2,14 @@ package io.swarmdns.ctl.backup;
 
 import io.swarmdns.backup.archive.EpochKeys;
 import io.swarmdns.backup.archive.Points;
-import io.swarmdns.ctl.command.InstantConverter;
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.InstantConverter;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.output.Columns;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
+import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.proto.ArchivedStream;
 import io.swarmdns.proto.BackupPoint;
 import java.io.IOException;

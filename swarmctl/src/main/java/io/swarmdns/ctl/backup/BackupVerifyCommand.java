@@ -9,11 +9,11 @@ import io.swarmdns.backup.vault.VaultPlace;
 import io.swarmdns.ctl.command.RootCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.connect.ClientDefaults;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Listing;
-import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.BackupPoint;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -80,7 +80,8 @@ final class BackupVerifyCommand implements Callable<Integer> {
     }
 
     PointResult with(JournalResult edits) {
-      return new PointResult(point, zones, bytes, isValid() ? edits.state() : state, edits.lastMillis());
+      return new PointResult(
+          point, zones, bytes, isValid() ? edits.state() : state, edits.lastMillis());
     }
   }
 
@@ -161,7 +162,8 @@ final class BackupVerifyCommand implements Callable<Integer> {
       long bytes = archive.openAll().transferTo(OutputStream.nullOutputStream());
       long zones =
           archive.streams().stream().filter(stream -> stream.getName().startsWith("zone ")).count();
-      return new PointResult(point, zones, bytes, bytes == archive.size() ? "good" : "too short", 0);
+      return new PointResult(
+          point, zones, bytes, bytes == archive.size() ? "good" : "too short", 0);
     } catch (IOException e) {
       return new PointResult(point, 0, 0, String.valueOf(e.getMessage()), 0);
     }

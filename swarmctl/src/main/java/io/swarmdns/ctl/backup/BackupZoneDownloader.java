@@ -21,7 +21,8 @@ public final class BackupZoneDownloader {
   private final SavedZoneRequest request;
 
   /// @param until the time whose state is wanted; null for the newest
-  BackupZoneDownloader(CommandSession session, BackupKeyOption key, String zone, @Nullable Instant until)
+  BackupZoneDownloader(
+      CommandSession session, BackupKeyOption key, String zone, @Nullable Instant until)
       throws InterruptedException, IOException {
     this.session = session;
     var vault = new AdminApiVault(session.cluster());
@@ -50,7 +51,8 @@ public final class BackupZoneDownloader {
   public void download(String zone, String as, Path file) throws InterruptedException, IOException {
     var wanted = request.toBuilder().setOrigin(zone).setAs(as).build();
     try (var out = Files.newBufferedWriter(file);
-        var pieces = session.cluster().stream(admin -> admin.exportSavedZone(wanted), IDLE_TIMEOUT)) {
+        var pieces =
+            session.cluster().stream(admin -> admin.exportSavedZone(wanted), IDLE_TIMEOUT)) {
       for (var piece = pieces.next(); piece != null; piece = pieces.next()) {
         out.write(piece.getText());
       }

@@ -67,7 +67,10 @@ public final class BatchRunner<T> {
   }
 
   private void run(
-      Iterator<T> jobs, Function<T, BatchItem> items, ResultHandler<T> receiver, ProgressReporter progress)
+      Iterator<T> jobs,
+      Function<T, BatchItem> items,
+      ResultHandler<T> receiver,
+      ProgressReporter progress)
       throws InterruptedException {
     while (jobs.hasNext() || !inFlight.isEmpty()) {
       while (jobs.hasNext() && inFlight.size() < IN_FLIGHT_MAX) {

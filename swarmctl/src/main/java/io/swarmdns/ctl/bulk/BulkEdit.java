@@ -1,13 +1,13 @@
 package io.swarmdns.ctl.bulk;
 
-import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.edit.ZoneChangePlan;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.BatchItem;
 import io.swarmdns.proto.BatchResult;
 import io.swarmdns.proto.Changeset;
@@ -31,7 +31,8 @@ public record BulkEdit(CommandSession session, EditOptions options, YesOption ye
         edits.stream().limit(LISTED_ZONES_MAX).map(BulkEdit::zone).collect(Collectors.joining(" "));
     var question =
         "%s %,d zones: %s%s?"
-            .formatted(verb, edits.size(), first, edits.size() > LISTED_ZONES_MAX ? " and others" : "");
+            .formatted(
+                verb, edits.size(), first, edits.size() > LISTED_ZONES_MAX ? " and others" : "");
     if (!options.dryRun() && !session.confirmed(question, yes)) {
       return ExitCode.FAILED;
     }
@@ -63,9 +64,11 @@ public record BulkEdit(CommandSession session, EditOptions options, YesOption ye
 
   private BulkReport.ZoneResult plan(ChangesetCall call, Optional<BatchResult> result)
       throws InterruptedException {
-    var plan = result.isPresent() ? ZoneChangePlan.show(session, result.get(), "") : call.plan(session);
+    var plan =
+        result.isPresent() ? ZoneChangePlan.show(session, result.get(), "") : call.plan(session);
     plan.printRefusal(session, "");
-    return new BulkReport.ZoneResult(plan.refused() == null ? ExitCode.DONE : ExitCode.REFUSED, plan::fields);
+    return new BulkReport.ZoneResult(
+        plan.refused() == null ? ExitCode.DONE : ExitCode.REFUSED, plan::fields);
   }
 
   private BulkReport.ZoneResult commit(ChangesetCall call, Optional<BatchResult> result)

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.bulk;
 
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
 import java.io.IOException;
@@ -27,7 +27,8 @@ public final class BulkReport {
   /// @param fields of the zone's object, beside its name
   /// @param abortsRest whether no other zone would fare better
   public record ZoneResult(ExitCode code, Consumer<JsonOutput> fields, boolean abortsRest) {
-    public static final ZoneResult DONE = new ZoneResult(ExitCode.DONE, json -> json.field("outcome", "done"));
+    public static final ZoneResult DONE =
+        new ZoneResult(ExitCode.DONE, json -> json.field("outcome", "done"));
 
     public ZoneResult(ExitCode code, Consumer<JsonOutput> fields) {
       this(code, fields, false);

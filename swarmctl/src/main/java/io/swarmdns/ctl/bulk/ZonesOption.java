@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.bulk;
 
-import io.swarmdns.ctl.command.TextFileDecoder;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.StandardInput;
+import io.swarmdns.ctl.command.TextFileDecoder;
 import io.swarmdns.ctl.connect.ZoneListPager;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Printable;
@@ -66,7 +66,8 @@ public final class ZonesOption {
     boolean isPattern = fileOrPattern.contains("*") || fileOrPattern.contains("?");
     var zones = isPattern ? matching(session, fileOrPattern) : readList(fileOrPattern);
     if (zones.isEmpty()) {
-      throw CommandFailure.refused(isPattern ? "no zone matches " + fileOrPattern : fileOrPattern + " names no zone");
+      throw CommandFailure.refused(
+          isPattern ? "no zone matches " + fileOrPattern : fileOrPattern + " names no zone");
     }
     return zones;
   }

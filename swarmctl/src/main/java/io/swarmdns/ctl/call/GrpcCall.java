@@ -175,7 +175,9 @@ final class GrpcCall<Q, R> extends ClientCall<Q, R> implements Http2Stream.Respo
       isClosed = true;
       var last = end;
       dispatch(() -> listener.onClose(last.status, last.trailers));
-    } else if (unconsumedBytes >= Http2Connection.RESPONSE_WINDOW / 2 && connection != null && stream != null) {
+    } else if (unconsumedBytes >= Http2Connection.RESPONSE_WINDOW / 2
+        && connection != null
+        && stream != null) {
       connection.sendWindowUpdate(stream, unconsumedBytes);
       unconsumedBytes = 0;
     }

@@ -50,7 +50,8 @@ final class Http2Connection implements Closeable {
   private final ConnectedSocket transport;
   private final OutputStream out;
   private final FrameOutputBuffer frames = new FrameOutputBuffer(FRAME_BYTES);
-  private final HPackEncoder encoder = new HPackEncoder(HPACK_TABLE_BYTES, StandardCharsets.US_ASCII);
+  private final HPackEncoder encoder =
+      new HPackEncoder(HPACK_TABLE_BYTES, StandardCharsets.US_ASCII);
   private final Map<Integer, Http2Stream> streams = new HashMap<>();
   private int nextId = 1;
   private long window = INITIAL_WINDOW;
@@ -84,7 +85,8 @@ final class Http2Connection implements Closeable {
   }
 
   /// Begins a request; what it says is sent with what follows.
-  synchronized Http2Stream open(List<Header> headers, Http2Stream.ResponseListener listener) throws IOException {
+  synchronized Http2Stream open(List<Header> headers, Http2Stream.ResponseListener listener)
+      throws IOException {
     if (!acceptsCalls) {
       throw new ConnectException("the connection has ended");
     }

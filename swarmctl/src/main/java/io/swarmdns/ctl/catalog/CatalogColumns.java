@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.catalog;
 
 import io.swarmdns.ctl.command.SerialConverter;
-import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Cells;
+import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.proto.CatalogInfo;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

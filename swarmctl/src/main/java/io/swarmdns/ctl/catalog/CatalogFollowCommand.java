@@ -46,7 +46,8 @@ final class CatalogFollowCommand extends SwarmCommand {
     session.cluster().call(admin -> admin.followCatalog(request));
     var catalog = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
     var code =
-        new ZoneRefreshWaiter(session).await(session.cluster().call(admin -> admin.getPrimaries(catalog)));
+        new ZoneRefreshWaiter(session)
+            .await(session.cluster().call(admin -> admin.getPrimaries(catalog)));
     session.print("the zones that it lists come now: swarmctl catalog show " + zone.origin());
     return code;
   }

@@ -3,10 +3,10 @@ package io.swarmdns.ctl.catalog;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.output.Columns;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
+import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.zone.PrimaryOptions;
 import io.swarmdns.proto.CatalogTemplate;
 import io.swarmdns.proto.CatalogTemplateSetting;
@@ -76,7 +76,8 @@ final class CatalogTemplateCommand extends SwarmCommand {
     primaries.check();
     boolean says = primaries.areGiven() || group != null;
     if (name.isEmpty() ? says || delete : says == delete) {
-      throw CommandFailure.usage("say NAME with --from or --group, or with --delete; or nothing at all");
+      throw CommandFailure.usage(
+          "say NAME with --from or --group, or with --delete; or nothing at all");
     }
   }
 

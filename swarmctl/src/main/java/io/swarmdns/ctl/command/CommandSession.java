@@ -4,9 +4,9 @@ import io.swarmdns.ctl.connect.ClusterClient;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Colours;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.OutputFormat;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Listing;
+import io.swarmdns.ctl.output.OutputFormat;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.output.Terminal;
 import io.swarmdns.proto.TextProblem;
@@ -93,7 +93,8 @@ public record CommandSession(ClusterClient cluster, ProcessContext context, Outp
       return true;
     }
     if (!terminal().isInteractive()) {
-      throw CommandFailure.usage("there is no terminal to ask on: say --yes to go on without being asked");
+      throw CommandFailure.usage(
+          "there is no terminal to ask on: say --yes to go on without being asked");
     }
     return terminal().confirm(Printable.of(question));
   }

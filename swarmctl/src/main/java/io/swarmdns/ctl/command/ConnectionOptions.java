@@ -1,11 +1,11 @@
 package io.swarmdns.ctl.command;
 
 import io.swarmdns.backup.archive.PointInTime;
+import io.swarmdns.ctl.connect.AdminSocketDiscovery;
 import io.swarmdns.ctl.connect.ClientDefaults;
 import io.swarmdns.ctl.connect.ClientDefaults.Value;
-import io.swarmdns.ctl.connect.Endpoint;
-import io.swarmdns.ctl.connect.AdminSocketDiscovery;
 import io.swarmdns.ctl.connect.ClusterClient;
+import io.swarmdns.ctl.connect.Endpoint;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,7 +71,9 @@ public final class ConnectionOptions {
             defaults.inEnvironment(ClientDefaults.Key.SERVER),
             defaults.inEnvironment(ClientDefaults.Key.SOCKET))
         .or(() ->
-            configured(defaults.inFile(ClientDefaults.Key.SERVER), defaults.inFile(ClientDefaults.Key.SOCKET)))
+            configured(
+                defaults.inFile(ClientDefaults.Key.SERVER),
+                defaults.inFile(ClientDefaults.Key.SOCKET)))
         .orElseGet(() -> discoverSockets(context));
   }
 

@@ -21,7 +21,10 @@ public final class OutputOptions {
     if (format != null) {
       return parsed(new Value(format, "--output"));
     }
-    return defaults.of(ClientDefaults.Key.OUTPUT).map(OutputOptions::parsed).orElse(OutputFormat.TEXT);
+    return defaults
+        .of(ClientDefaults.Key.OUTPUT)
+        .map(OutputOptions::parsed)
+        .orElse(OutputFormat.TEXT);
   }
 
   private static OutputFormat parsed(Value found) {

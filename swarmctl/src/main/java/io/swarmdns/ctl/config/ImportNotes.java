@@ -10,7 +10,8 @@ import java.util.TreeSet;
 /// @param messages each with the places that it is about
 /// @param ignoredSettings words of the server's language that are about the server, not its zones
 public record ImportNotes(
-    Map<String, SortedSet<ConfigLocation>> messages, Map<String, SortedSet<ConfigLocation>> ignoredSettings) {
+    Map<String, SortedSet<ConfigLocation>> messages,
+    Map<String, SortedSet<ConfigLocation>> ignoredSettings) {
   public ImportNotes() {
     this(new TreeMap<>(), new TreeMap<>());
   }

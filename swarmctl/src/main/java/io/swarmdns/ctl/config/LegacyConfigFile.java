@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.config;
 
-import io.swarmdns.ctl.command.TextFileDecoder;
 import io.swarmdns.ctl.command.StandardInput;
+import io.swarmdns.ctl.command.TextFileDecoder;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -29,7 +29,8 @@ public record LegacyConfigFile(String name, Path directory, String text, int dep
   public static LegacyConfigFile read(String file) {
     if (file.equals(StandardInput.ARGUMENT)) {
       try (var in = new FileInputStream(FileDescriptor.in)) {
-        return new LegacyConfigFile(StandardInput.NAME, Path.of(""), text(in, StandardInput.NAME), 0);
+        return new LegacyConfigFile(
+            StandardInput.NAME, Path.of(""), text(in, StandardInput.NAME), 0);
       } catch (IOException e) {
         throw CommandFailure.failed("standard input cannot be read: " + e.getMessage());
       }

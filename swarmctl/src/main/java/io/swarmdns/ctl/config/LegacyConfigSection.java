@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 /// Lines that belong together, such as those of one zone.
 ///
 /// @param keyword what they are about, without its colon
-public record LegacyConfigSection(ConfigLocation place, String keyword, List<LegacyConfigLine> settings) {
+public record LegacyConfigSection(
+    ConfigLocation place, String keyword, List<LegacyConfigLine> settings) {
   public Stream<LegacyConfigLine> all(String wanted) {
     return settings.stream().filter(setting -> setting.keyword().equals(wanted));
   }

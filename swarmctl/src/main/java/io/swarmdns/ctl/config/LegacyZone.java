@@ -54,7 +54,9 @@ public record LegacyZone(
                 mayTransfer.retainKeys(known),
                 mayNotify.retainKeys(known),
                 updates.retainKeys(known),
-                notifyTargets.stream().filter(peer -> isKnown(peer, known)).collect(Collectors.toSet()),
+                notifyTargets.stream()
+                    .filter(peer -> isKnown(peer, known))
+                    .collect(Collectors.toSet()),
                 notifiesNameServers));
   }
 

@@ -21,7 +21,8 @@ public record RemoteServer(InetAddress ip, int port, String key, Optional<Trust>
       Pattern.compile("\\[?([0-9.]+|(?<=\\[)[0-9a-fA-F:.]+(?=]))]?:(\\d+)");
 
   /// @param port 0: the usual one
-  public static RemoteServer of(ConfigLocation place, String address, int port, String key, Optional<Trust> trust) {
+  public static RemoteServer of(
+      ConfigLocation place, String address, int port, String key, Optional<Trust> trust) {
     int fallbackPort = trust.isPresent() ? TLS_PORT : DEFAULT_PORT;
     try {
       return new RemoteServer(Prefix.address(address), port == 0 ? fallbackPort : port, key, trust);

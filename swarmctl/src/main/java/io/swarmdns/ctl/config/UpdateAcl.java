@@ -20,13 +20,16 @@ public record UpdateAcl(Requesters unrestricted, List<RestrictedRule> restricted
   }
 
   Stream<String> keys() {
-    return Stream.concat(Stream.of(unrestricted), restricted.stream().map(RestrictedRule::requesters))
+    return Stream.concat(
+            Stream.of(unrestricted), restricted.stream().map(RestrictedRule::requesters))
         .flatMap(who -> who.byKey().keySet().stream());
   }
 
   UpdateAcl retainKeys(Set<String> keys) {
     return new UpdateAcl(
         unrestricted.retainKeys(keys),
-        restricted.stream().map(part -> new RestrictedRule(part.requesters.retainKeys(keys), part.records)).toList());
+        restricted.stream()
+            .map(part -> new RestrictedRule(part.requesters.retainKeys(keys), part.records))
+            .toList());
   }
 }

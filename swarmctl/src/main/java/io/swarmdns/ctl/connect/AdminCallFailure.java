@@ -3,8 +3,8 @@ package io.swarmdns.ctl.connect;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusException;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import javax.net.ssl.SSLException;
@@ -61,7 +61,8 @@ public record AdminCallFailure(Kind kind, String message) {
           new AdminCallFailure(Kind.REFUSED, description(status));
       case UNIMPLEMENTED ->
           new AdminCallFailure(
-              Kind.SERVER_ERROR, endpoint + " does not know this request: it runs an older version");
+              Kind.SERVER_ERROR,
+              endpoint + " does not know this request: it runs an older version");
       case RESOURCE_EXHAUSTED, DATA_LOSS, OK ->
           new AdminCallFailure(Kind.SERVER_ERROR, endpoint + ": " + description(status));
     };

@@ -34,9 +34,14 @@ import java.util.Set;
 ///
 /// @param chain the administrator's certificate first, without the root
 /// @param root the swarm's
-/// @param clusterId identity of the swarm: the first 16 bytes of the SHA-256 of the root's public key
+/// @param clusterId identity of the swarm: the first 16 bytes of the SHA-256 of the root's public
+///   key
 public record AdminIdentityFile(
-    Path path, PrivateKey key, List<X509Certificate> chain, X509Certificate root, String clusterId) {
+    Path path,
+    PrivateKey key,
+    List<X509Certificate> chain,
+    X509Certificate root,
+    String clusterId) {
   private static final long BYTES_MAX = 64 * 1024;
   private static final String KEY_LABEL = "PRIVATE KEY";
   private static final String CERTIFICATE_LABEL = "CERTIFICATE";
@@ -70,7 +75,8 @@ public record AdminIdentityFile(
     }
     for (PosixFilePermission permission : Files.getPosixFilePermissions(path)) {
       if (permission.name().startsWith("GROUP") || permission.name().startsWith("OTHERS")) {
-        throw invalid(path, "holds a private key and is open to other users; do: chmod 600 " + path);
+        throw invalid(
+            path, "holds a private key and is open to other users; do: chmod 600 " + path);
       }
     }
   }

@@ -45,7 +45,10 @@ public final class AdminSocketDiscovery {
     } catch (IOException e) {
       return; // there is no such directory, mostly
     }
-    candidates.stream().sorted().filter(AdminSocketDiscovery::isOwnedByUser).forEach(path -> add(path, found));
+    candidates.stream()
+        .sorted()
+        .filter(AdminSocketDiscovery::isOwnedByUser)
+        .forEach(path -> add(path, found));
   }
 
   private static boolean isOwnedByUser(Path path) {

@@ -68,7 +68,8 @@ public final class ClientDefaults {
       return parse(file, Files.readAllLines(file), home);
     } catch (NoSuchFileException e) {
       if (required) {
-        throw CommandFailure.usage(file + ": no such configuration file; " + FILE_VARIABLE + " names it");
+        throw CommandFailure.usage(
+            file + ": no such configuration file; " + FILE_VARIABLE + " names it");
       }
       return Map.of();
     } catch (IOException e) {

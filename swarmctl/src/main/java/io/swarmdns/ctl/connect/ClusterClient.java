@@ -2,8 +2,8 @@ package io.swarmdns.ctl.connect;
 
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingV2Stub;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -88,7 +88,8 @@ public final class ClusterClient implements AutoCloseable {
       throw failure.toFailure();
     }
     if (!idempotent && failure.isOutcomeUnknown()) {
-      throw CommandFailure.unreachable("it is not known whether this was done: " + failure.message());
+      throw CommandFailure.unreachable(
+          "it is not known whether this was done: " + failure.message());
     }
   }
 

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.connect;
 
-import io.swarmdns.ctl.call.NodeChannel;
 import io.swarmdns.ctl.call.ConnectedSocket;
+import io.swarmdns.ctl.call.NodeChannel;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -69,7 +69,8 @@ final class NodeConnector {
       socket.setSoTimeout(timeoutMillis);
       socket.startHandshake();
       socket.setSoTimeout(0);
-      return new ConnectedSocket("https", socket.getInputStream(), socket.getOutputStream(), socket);
+      return new ConnectedSocket(
+          "https", socket.getInputStream(), socket.getOutputStream(), socket);
     } catch (SocketTimeoutException e) {
       plain.close();
       throw new SSLHandshakeException("the handshake timed out", e);
@@ -87,8 +88,7 @@ final class NodeConnector {
       try {
         socket.setTcpNoDelay(true);
         socket.connect(
-            new InetSocketAddress(address, to.port()),
-            Math.min(CONNECT_MILLIS_MAX, timeoutMillis));
+            new InetSocketAddress(address, to.port()), Math.min(CONNECT_MILLIS_MAX, timeoutMillis));
         return socket;
       } catch (IOException e) {
         socket.close();

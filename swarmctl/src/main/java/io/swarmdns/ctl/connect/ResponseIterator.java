@@ -3,7 +3,6 @@ package io.swarmdns.ctl.connect;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
-import io.swarmdns.ctl.outcome.CommandFailure;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -25,7 +24,8 @@ public final class ResponseIterator<T> implements AutoCloseable {
   }
 
   /// Waits for the first message.
-  static <T> ResponseIterator<T> open(NodeClient node, BlockingClientCall<?, T> call, Duration idleTimeout)
+  static <T> ResponseIterator<T> open(
+      NodeClient node, BlockingClientCall<?, T> call, Duration idleTimeout)
       throws StatusException, InterruptedException {
     return new ResponseIterator<>(node, call, idleTimeout, read(call, idleTimeout));
   }

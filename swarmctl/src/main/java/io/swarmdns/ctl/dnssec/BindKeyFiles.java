@@ -44,7 +44,8 @@ final class BindKeyFiles {
     var privateFile = directory.resolve(name + ".private");
     Files.deleteIfExists(privateFile);
     Files.createFile(
-        privateFile, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        privateFile,
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     return Files.writeString(
         privateFile,
         BindPrivateKey.of(algorithm, pair.getPrivateKey().toByteArray()) + timingMetadata(),

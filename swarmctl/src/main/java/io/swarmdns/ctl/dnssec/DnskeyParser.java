@@ -35,7 +35,8 @@ final class DnskeyParser {
   static List<ByteString> read(String origin, String text) {
     var found = new ArrayList<ByteString>();
     var plain = COMMENT.matcher(text.replace("\r", "")).replaceAll("").replaceAll("[\"']", " ");
-    var whole = MULTILINE.matcher(plain).replaceAll(broken -> broken.group(1).replaceAll("\\s+", " "));
+    var whole =
+        MULTILINE.matcher(plain).replaceAll(broken -> broken.group(1).replaceAll("\\s+", " "));
     for (String line : whole.split("\n", -1)) {
       var record = RECORD.matcher(line.strip());
       if (record.matches()) {

@@ -36,7 +36,8 @@ final class DnssecDsCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
     if (published) {
-      DnssecStatusView.show(session, session.cluster().call(admin -> admin.confirmDelegation(request)));
+      DnssecStatusView.show(
+          session, session.cluster().call(admin -> admin.confirmDelegation(request)));
       return ExitCode.DONE;
     }
     var signing = session.cluster().call(admin -> admin.getSigning(request));

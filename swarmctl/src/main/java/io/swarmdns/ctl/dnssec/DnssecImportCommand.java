@@ -4,8 +4,8 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.ZoneKeyPair;
@@ -90,7 +90,8 @@ final class DnssecImportCommand extends SwarmCommand {
             .addAllParents(parents);
     for (var file : files) {
       byte[] key =
-          PrivateKeyParser.read(file.toString(), Files.readString(file, StandardCharsets.ISO_8859_1));
+          PrivateKeyParser.read(
+              file.toString(), Files.readString(file, StandardCharsets.ISO_8859_1));
       request.addKeys(ZoneKeyPair.newBuilder().setPrivateKey(ByteString.copyFrom(key)));
     }
     deviceKeys.forEach(key -> request.addKeys(ZoneKeyPair.newBuilder().setDeviceKey(key)));

@@ -3,10 +3,10 @@ package io.swarmdns.ctl.dnssec;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.output.Columns;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
+import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.proto.ListSigningPoliciesRequest;
 import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.proto.SigningPolicy.Denial;
@@ -136,7 +136,8 @@ final class DnssecPolicyCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ListSigningPoliciesRequest.getDefaultInstance();
-    var known = session.cluster().call(admin -> admin.listSigningPolicies(request)).getPoliciesList();
+    var known =
+        session.cluster().call(admin -> admin.listSigningPolicies(request)).getPoliciesList();
     if (name.isEmpty()) {
       var listing = session.listing(COLUMNS, "policies", "all zones are signed in the usual way");
       known.forEach(listing::add);
@@ -220,7 +221,8 @@ final class DnssecPolicyCommand extends SwarmCommand {
       case "nsec" -> Denial.NSEC;
       case "nsec3" -> Denial.NSEC3;
       case "nsec3-opt-out", "nsec3-optout", "opt-out", "optout" -> Denial.NSEC3_OPT_OUT;
-      default -> throw CommandFailure.usage("--denial is nsec, nsec3 or nsec3-opt-out, not " + denial);
+      default ->
+          throw CommandFailure.usage("--denial is nsec, nsec3 or nsec3-opt-out, not " + denial);
     };
   }
 }

@@ -2,8 +2,8 @@ package io.swarmdns.ctl.dnssec;
 
 import io.swarmdns.ctl.command.RootCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.zone.offline.KeyRequest;
 import io.swarmdns.zone.offline.KeyResponse;
 import io.swarmdns.zone.offline.RequestText;
@@ -62,7 +62,8 @@ final class DnssecSignRequestCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     if (kskFiles.isEmpty() && directory == null) {
-      throw CommandFailure.usage("say which KSK signs: --key FILE, or --new-key DIRECTORY to make one");
+      throw CommandFailure.usage(
+          "say which KSK signs: --key FILE, or --new-key DIRECTORY to make one");
     }
     var request = read();
     var out = RootCommand.of(spec).context().terminal().out();
@@ -99,7 +100,8 @@ final class DnssecSignRequestCommand implements Callable<Integer> {
       var request = RequestText.read(Files.readString(requestFile));
       var end = Instant.ofEpochSecond(request.untilSeconds());
       if (end.isBefore(Instant.now())) {
-        throw CommandFailure.refused(requestFile + " was for the time until " + end + ": write another request");
+        throw CommandFailure.refused(
+            requestFile + " was for the time until " + end + ": write another request");
       }
       return request;
     } catch (IllegalArgumentException e) {

@@ -35,7 +35,8 @@ final class DnssecStatusCommand extends SwarmCommand {
       var request = ListSigningRequest.getDefaultInstance();
       var reply = session.cluster().call(admin -> admin.listSigning(request));
       var listing =
-          session.listing(DnssecStatusView.ZONES, "zones", "no zone is signed; see swarmctl zone sign");
+          session.listing(
+              DnssecStatusView.ZONES, "zones", "no zone is signed; see swarmctl zone sign");
       reply.getZonesList().forEach(listing::add);
       listing.end();
       reply.getZonesList().forEach(each -> DnssecStatusView.warnOfOfflineKskExpiry(session, each));

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.dnssec;
 
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Cells;
+import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.proto.KeysAtServer;
 import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.ZoneKeyInfo;
@@ -106,7 +106,8 @@ public final class DnssecStatusView {
   /// Says that a KSK outside the swarm has to sign soon.
   static void warnOfOfflineKskExpiry(CommandSession session, ZoneSigning zone) {
     var until = Instant.ofEpochMilli(zone.getOfflineUntilMillis());
-    if (zone.getOfflineUntilMillis() > 0 && Instant.now().plus(EXPIRY_WARNING_PERIOD).isAfter(until)) {
+    if (zone.getOfflineUntilMillis() > 0
+        && Instant.now().plus(EXPIRY_WARNING_PERIOD).isAfter(until)) {
       session.warn(
           "the offline KSK of "
               + zone.getOrigin()

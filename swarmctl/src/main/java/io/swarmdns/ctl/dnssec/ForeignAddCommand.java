@@ -31,7 +31,8 @@ final class ForeignAddCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     var change =
         ForeignKeysChange.newBuilder().setOrigin(keys.origin()).addAllAdd(keys.data()).build();
-    DnssecStatusView.show(session, session.cluster().call(admin -> admin.changeForeignKeys(change)));
+    DnssecStatusView.show(
+        session, session.cluster().call(admin -> admin.changeForeignKeys(change)));
     return ExitCode.DONE;
   }
 }

@@ -50,7 +50,8 @@ final class ForeignKeyArguments {
       return key;
     }
     if (key.matches("\\S+")) {
-      throw CommandFailure.usage(key + ": there is no such file, and a DNSKEY record goes into quotes");
+      throw CommandFailure.usage(
+          key + ": there is no such file, and a DNSKEY record goes into quotes");
     }
     return key;
   }

@@ -4,8 +4,8 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.ForeignKeysChange;
 import io.swarmdns.proto.ZoneRequest;
 import java.io.IOException;
@@ -41,7 +41,8 @@ final class ForeignRemoveCommand extends SwarmCommand {
             .setOrigin(keys.origin())
             .addAllRemove(areTags ? keysByTag(session) : keys.data())
             .build();
-    DnssecStatusView.show(session, session.cluster().call(admin -> admin.changeForeignKeys(change)));
+    DnssecStatusView.show(
+        session, session.cluster().call(admin -> admin.changeForeignKeys(change)));
     session.warn(
         "resolvers refuse what they still have of these keys' signatures: put the keys back if others"
             + " have answered with them within the zone's longest TTL");
@@ -57,7 +58,8 @@ final class ForeignRemoveCommand extends SwarmCommand {
           shown.stream()
               .filter(each -> each.getTag() == Integer.parseInt(tag))
               .findFirst()
-              .orElseThrow(() -> CommandFailure.refused("the zone shows no key " + tag + " of others"));
+              .orElseThrow(
+                  () -> CommandFailure.refused("the zone shows no key " + tag + " of others"));
       found.addAll(DnskeyParser.read(keys.origin(), key.getDnskey()));
     }
     return found;

@@ -39,7 +39,8 @@ record KskFile(KeyRequest request) {
     }
     return key(
         file.toString(),
-        PrivateKeyParser.read(file.toString(), Files.readString(file, StandardCharsets.ISO_8859_1)));
+        PrivateKeyParser.read(
+            file.toString(), Files.readString(file, StandardCharsets.ISO_8859_1)));
   }
 
   /// @param name for messages

@@ -3,8 +3,8 @@ package io.swarmdns.ctl.edit;
 import io.grpc.stub.BlockingClientCall;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.connect.ResponseIterator;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingV2Stub;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.EditProgress;
@@ -51,7 +51,8 @@ public record ChangesetCall(Changeset changeset, Wait level, RequestId requestId
     }
   }
 
-  private ResponseIterator<PlanPiece> streamPlan(CommandSession session) throws InterruptedException {
+  private ResponseIterator<PlanPiece> streamPlan(CommandSession session)
+      throws InterruptedException {
     var request =
         EditRequest.newBuilder()
             .setChangeset(changeset.toBuilder().setRequestId(requestId.bytes()))

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.edit;
 
-import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
@@ -214,7 +214,8 @@ public final class EditRunner implements SubmissionListener {
         yield ExitCode.UNREACHABLE;
       }
       case SubmissionResult.NotSent(List<String> why) -> {
-        printErrors(List.of("cannot reach the swarm, nothing was changed: " + String.join("; ", why)));
+        printErrors(
+            List.of("cannot reach the swarm, nothing was changed: " + String.join("; ", why)));
         yield ExitCode.UNREACHABLE;
       }
     };
@@ -253,7 +254,8 @@ public final class EditRunner implements SubmissionListener {
         json.field("all_live", null).field("reason", why);
       }
       case SubmissionResult.Rejected(Refused refused) -> fields(json, refused);
-      case SubmissionResult.Unknown(String why) -> json.field("outcome", "unknown").field("reason", why);
+      case SubmissionResult.Unknown(String why) ->
+          json.field("outcome", "unknown").field("reason", why);
       case SubmissionResult.NotSent(List<String> why) ->
           json.field("outcome", "not sent").field("reason", String.join("; ", why));
     }

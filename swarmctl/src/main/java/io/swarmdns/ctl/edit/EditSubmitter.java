@@ -2,9 +2,9 @@ package io.swarmdns.ctl.edit;
 
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
-import io.swarmdns.ctl.connect.NodeClient;
 import io.swarmdns.ctl.connect.AdminCallFailure;
 import io.swarmdns.ctl.connect.ClusterClient;
+import io.swarmdns.ctl.connect.NodeClient;
 import io.swarmdns.proto.Committed;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.Refused;
@@ -87,7 +87,8 @@ final class EditSubmitter {
       if (lastTransientRefusal != null
           && !isOutcomeUnknown
           && remaining().toMillis() <= pause + LEADER_SEARCH_MILLIS) {
-        return new SubmissionResult.Rejected(lastTransientRefusal); // another attempt might end without an answer
+        return new SubmissionResult.Rejected(
+            lastTransientRefusal); // another attempt might end without an answer
       }
       if (remaining().toMillis() <= pause || !anyNodeReachable) {
         return finalResult();
@@ -102,7 +103,9 @@ final class EditSubmitter {
     if (committed != null) {
       return new SubmissionResult.LiveUnknown(committed, why);
     }
-    return isOutcomeUnknown ? new SubmissionResult.Unknown(why) : new SubmissionResult.NotSent(problems);
+    return isOutcomeUnknown
+        ? new SubmissionResult.Unknown(why)
+        : new SubmissionResult.NotSent(problems);
   }
 
   /// Empty: try elsewhere, or again.

@@ -27,13 +27,15 @@ public record ExportedRecord(String name, long ttlSeconds, String type, String d
     var fields = line.split(" +", FIELDS);
     return fields.length < FIELDS || line.startsWith("$") || line.startsWith(";")
         ? Optional.empty()
-        : Optional.of(new ExportedRecord(fields[0], Long.parseLong(fields[1]), fields[3], fields[4]));
+        : Optional.of(
+            new ExportedRecord(fields[0], Long.parseLong(fields[1]), fields[3], fields[4]));
   }
 
   /// Shows records as they arrive.
   ///
   /// @param request of any of them; an older node sends all
-  public static void forEach(CommandSession session, ExportRequest request, Consumer<ExportedRecord> consumer)
+  public static void forEach(
+      CommandSession session, ExportRequest request, Consumer<ExportedRecord> consumer)
       throws InterruptedException {
     String owner = NameArguments.absolute(request.getOwner(), request.getOrigin());
     try (var pieces = session.cluster().stream(admin -> admin.exportZone(request))) {
@@ -51,7 +53,8 @@ public record ExportedRecord(String name, long ttlSeconds, String type, String d
   }
 
   /// The records of a name, and of a type if it is not empty.
-  public static List<ExportedRecord> fetch(CommandSession session, String origin, String owner, String type)
+  public static List<ExportedRecord> fetch(
+      CommandSession session, String origin, String owner, String type)
       throws InterruptedException {
     var found = new ArrayList<ExportedRecord>();
     var request = ExportRequest.newBuilder().setOrigin(origin).setOwner(owner).setType(type);

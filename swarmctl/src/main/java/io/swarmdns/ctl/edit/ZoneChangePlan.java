@@ -1,10 +1,10 @@
 package io.swarmdns.ctl.edit;
 
-import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.connect.ResponseIterator;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.proto.BatchResult;
 import io.swarmdns.proto.PlanPiece;
@@ -25,12 +25,14 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
   private static final int LINES_MAX = 1_000_000;
 
   /// Reads a plan, and shows it to people.
-  public static ZoneChangePlan show(CommandSession session, ResponseIterator<PlanPiece> pieces) throws InterruptedException {
+  public static ZoneChangePlan show(CommandSession session, ResponseIterator<PlanPiece> pieces)
+      throws InterruptedException {
     return show(session, pieces, "");
   }
 
   /// @param file that the text is from, for warnings with lines; empty: none
-  public static ZoneChangePlan show(CommandSession session, ResponseIterator<PlanPiece> pieces, String file)
+  public static ZoneChangePlan show(
+      CommandSession session, ResponseIterator<PlanPiece> pieces, String file)
       throws InterruptedException {
     try (pieces) {
       return read(session, pieces::next, file);
@@ -101,7 +103,8 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
     return summary.getZoneIsNew()
         ? summary.getOrigin() + " is new, serial " + to + counts
         : "%s serial %d -> %d%s"
-            .formatted(summary.getOrigin(), SerialConverter.unsigned(summary.getFromSerial()), to, counts);
+            .formatted(
+                summary.getOrigin(), SerialConverter.unsigned(summary.getFromSerial()), to, counts);
   }
 
   private static boolean unchanged(PlanSummary summary) {
@@ -138,7 +141,8 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
     json.field("origin", summary.getOrigin())
         .field("is_new", summary.getZoneIsNew())
         .field(
-            "from_serial", summary.getZoneIsNew() ? null : SerialConverter.unsigned(summary.getFromSerial()))
+            "from_serial",
+            summary.getZoneIsNew() ? null : SerialConverter.unsigned(summary.getFromSerial()))
         .field("to_serial", SerialConverter.unsigned(summary.getToSerial()))
         .field("records_added", summary.getRecordsAdded())
         .field("records_removed", summary.getRecordsRemoved())

@@ -12,7 +12,8 @@ public record ZoneFilePlan(ImportHeader header, ZoneFileUpload text, ZoneChangeP
   private static final long BYTES_PER_MILLI_MIN = 500;
 
   /// Asks the swarm, and shows the plan to people.
-  public static ZoneFilePlan request(CommandSession session, ImportHeader header, ZoneFileUpload text)
+  public static ZoneFilePlan request(
+      CommandSession session, ImportHeader header, ZoneFileUpload text)
       throws InterruptedException {
     Duration timeout =
         session.cluster().timeout().plus(Duration.ofMillis(text.bytes() / BYTES_PER_MILLI_MIN));

@@ -48,7 +48,8 @@ final class UpdateGrantOptions {
     boolean areThere =
         usesKeyName() || Stream.of(names, trees, types).anyMatch(each -> !each.isEmpty());
     if (areThere && verb != GrantVerb.update) {
-      throw CommandFailure.usage("--name, --below, --self, --self-below and --type are for updates");
+      throw CommandFailure.usage(
+          "--name, --below, --self, --self-below and --type are for updates");
     }
     if (usesKeyName() && !(names.isEmpty() && trees.isEmpty())) {
       throw CommandFailure.usage(

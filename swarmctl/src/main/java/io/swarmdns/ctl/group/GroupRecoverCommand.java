@@ -2,17 +2,17 @@ package io.swarmdns.ctl.group;
 
 import io.swarmdns.ctl.backup.BackupZoneDownloader;
 import io.swarmdns.ctl.bulk.BulkReport;
-import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
+import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.edit.EditOptions;
-import io.swarmdns.ctl.edit.SubmissionResult;
 import io.swarmdns.ctl.edit.EditRunner;
-import io.swarmdns.ctl.edit.ZoneImportCall;
+import io.swarmdns.ctl.edit.SubmissionResult;
 import io.swarmdns.ctl.edit.ZoneFileUpload;
-import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.GroupNode;
 import io.swarmdns.proto.ListGroupsRequest;
 import io.swarmdns.proto.RecoverGroupRequest;
@@ -159,7 +159,8 @@ final class GroupRecoverCommand extends SwarmCommand {
     }
   }
 
-  private ExitCode restore(CommandSession session, Map<String, Path> files) throws InterruptedException {
+  private ExitCode restore(CommandSession session, Map<String, Path> files)
+      throws InterruptedException {
     var tally = new BulkReport(session);
     var options = new EditOptions();
     for (var entry : files.entrySet()) {

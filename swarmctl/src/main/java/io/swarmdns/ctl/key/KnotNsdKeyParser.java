@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 final class KnotNsdKeyParser {
   private static final Pattern TOKEN = Pattern.compile("\"([^\"\n]*)\"|#[^\n]*|\"?[^\\s\"]+|\"|\n");
   private static final Pattern LINE = Pattern.compile("([^:]+):([^:]+):([A-Za-z0-9+/]+=*)");
-  private static final Set<String> KEY_FIELDS = Set.of("id", "name", "algorithm", "secret", "comment");
+  private static final Set<String> KEY_FIELDS =
+      Set.of("id", "name", "algorithm", "secret", "comment");
 
   private final TsigKeyFile file = new TsigKeyFile();
   private final List<ConfigToken> tokens;
@@ -74,12 +75,14 @@ final class KnotNsdKeyParser {
     if (isInKeys && KEY_FIELDS.contains(word)) {
       line = values.isEmpty() ? token.line() : line;
       if (values.put(word, value) != null) {
-        file.errors().add(TsigKeyFile.ParseError.of(token.line(), name(), "it has '" + word + "' twice"));
+        file.errors()
+            .add(TsigKeyFile.ParseError.of(token.line(), name(), "it has '" + word + "' twice"));
       }
       return;
     }
     if (word.equals("secret") && !isInSection) {
-      file.errors().add(new TsigKeyFile.ParseError(token.line(), "a secret, and no key: before it"));
+      file.errors()
+          .add(new TsigKeyFile.ParseError(token.line(), "a secret, and no key: before it"));
     }
     if (word.equals("include")) {
       file.includes().add(value);

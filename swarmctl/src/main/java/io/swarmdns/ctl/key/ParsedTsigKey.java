@@ -21,7 +21,8 @@ public record ParsedTsigKey(int line, String name, String algorithm, ByteString 
       throw new IllegalArgumentException("that is no name of a key");
     }
     boolean isShort = SHORT_ALGORITHM.matcher(algorithm).matches(); // NSD knows them so, too
-    return new ParsedTsigKey(line, name, isShort ? "hmac-" + algorithm : algorithm, decoded(secret));
+    return new ParsedTsigKey(
+        line, name, isShort ? "hmac-" + algorithm : algorithm, decoded(secret));
   }
 
   private static ByteString decoded(String secret) {

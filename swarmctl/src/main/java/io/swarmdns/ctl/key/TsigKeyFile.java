@@ -8,7 +8,8 @@ import java.util.List;
 ///
 /// @param errors keys that cannot be used, and what may be one
 /// @param includes other files that it names
-public record TsigKeyFile(List<ParsedTsigKey> keys, List<ParseError> errors, List<String> includes) {
+public record TsigKeyFile(
+    List<ParsedTsigKey> keys, List<ParseError> errors, List<String> includes) {
   /// @param message for people
   public record ParseError(int line, String message) {
     static ParseError of(int line, String name, String why) {

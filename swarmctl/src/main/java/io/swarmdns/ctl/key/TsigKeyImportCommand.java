@@ -4,8 +4,8 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.PutKeysReply.Outcome;
@@ -103,7 +103,8 @@ final class TsigKeyImportCommand extends SwarmCommand {
     return faults.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
   }
 
-  private List<Outcome> put(CommandSession session, List<ParsedTsigKey> keys) throws InterruptedException {
+  private List<Outcome> put(CommandSession session, List<ParsedTsigKey> keys)
+      throws InterruptedException {
     var request =
         PutKeysRequest.newBuilder()
             .addAllKeys(keys.stream().map(ParsedTsigKey::request).toList())

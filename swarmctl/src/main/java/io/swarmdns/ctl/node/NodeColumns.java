@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.node;
 
-import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Cells;
+import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.SwarmStatus;
 import java.util.List;

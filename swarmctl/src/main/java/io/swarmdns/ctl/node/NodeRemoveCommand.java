@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.node;
 
-import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
+import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.NodeRequest;
 import picocli.CommandLine.Command;

@@ -3,8 +3,8 @@ package io.swarmdns.ctl.node;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.StatusRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -27,7 +27,8 @@ final class NodeShowCommand extends SwarmCommand {
     session.show(
         NodeColumns.COLUMNS,
         NodeColumns.row(status, node)
-            .orElseThrow(() -> CommandFailure.refused(node + ": no such node; see swarmctl node list")));
+            .orElseThrow(
+                () -> CommandFailure.refused(node + ": no such node; see swarmctl node list")));
     return ExitCode.DONE;
   }
 }

@@ -37,8 +37,8 @@ public final class Columns<T> {
     return new Columns<>(List.of());
   }
 
-  /// With one more: its title for people, its key in JSON, and its value, of a type that [JsonOutput]
-  /// takes; null where there is none.
+  /// With one more: its title for people, its key in JSON, and its value, of a type that
+  /// [JsonOutput] takes; null where there is none.
   public Columns<T> with(String title, String key, Function<T, @Nullable Object> value) {
     return plus(new Column<>(title, key, value, Visibility.EVERYWHERE));
   }

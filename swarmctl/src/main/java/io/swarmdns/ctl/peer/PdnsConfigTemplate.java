@@ -15,7 +15,9 @@ final class PdnsConfigTemplate implements PeerConfigTemplate {
 
   @Override
   public String globalSection(PeerParameters params) {
-    return "# pdns.conf needs " + (params.role().transfersFromCluster() ? "secondary" : "primary") + "=yes";
+    return "# pdns.conf needs "
+        + (params.role().transfersFromCluster() ? "secondary" : "primary")
+        + "=yes";
   }
 
   @Override

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.peer;
 
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.peer.PeerParameters.PeerRole;
 import io.swarmdns.proto.CatalogInfo;
 import io.swarmdns.proto.ListCatalogsRequest;
@@ -87,10 +87,12 @@ record PeerConfigLookup(CommandSession session, String origin, Optional<String> 
 
   private boolean isNotifiedOfZone(SecondarySetting secondary) {
     return secondary.getZonesCount() == 0
-        || secondary.getZonesList().stream().anyMatch(zone -> TransferGrantLookup.isBelow(origin, zone));
+        || secondary.getZonesList().stream()
+            .anyMatch(zone -> TransferGrantLookup.isBelow(origin, zone));
   }
 
-  private PeerParameters parameters(PeerRole role, Optional<String> key) throws InterruptedException {
+  private PeerParameters parameters(PeerRole role, Optional<String> key)
+      throws InterruptedException {
     return new PeerParameters(plain(origin), role, key.map(PeerConfigLookup::plain), nodes());
   }
 

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.peer;
 
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.KeyRequest;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 /// @param zone without the dot at its end
 /// @param key that signs transfers, without the dot at its end
 /// @param nodes where this swarm answers queries
-record PeerParameters(String zone, PeerRole role, Optional<String> key, List<NodeDnsAddress> nodes) {
+record PeerParameters(
+    String zone, PeerRole role, Optional<String> key, List<NodeDnsAddress> nodes) {
   /// What the other server does with the zone.
   enum PeerRole {
     /// It has the zone from here.

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.peer;
 
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.peer.PeerParameters.PeerRole;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 /// @param origin the zone's name
 /// @param role of the server that transfers it
 /// @param requestedKey the key that the server is to use; empty: that of the grant that says most
-record TransferGrantLookup(CommandSession session, String origin, PeerRole role, Optional<String> requestedKey) {
+record TransferGrantLookup(
+    CommandSession session, String origin, PeerRole role, Optional<String> requestedKey) {
   /// Somebody of whom nothing else is known.
   private static final String SAMPLE_ADDRESS = "192.0.2.1";
 
@@ -39,7 +40,8 @@ record TransferGrantLookup(CommandSession session, String origin, PeerRole role,
             .filter(this::applies)
             .sorted(Comparator.comparing(grant -> grant.getZonesCount() == 0))
             .flatMap(TransferGrantLookup::requesters)
-            .filter(requester -> requestedKey.isEmpty() || requester.key().equals(requestedKey.get()))
+            .filter(
+                requester -> requestedKey.isEmpty() || requester.key().equals(requestedKey.get()))
             .sorted(Comparator.comparing(requester -> requester.key().isEmpty()))
             .toList();
     for (var requester : requesters) {
@@ -64,7 +66,9 @@ record TransferGrantLookup(CommandSession session, String origin, PeerRole role,
 
   private static Stream<Requester> requesters(Grant grant) {
     var address =
-        grant.getNetworksCount() == 0 ? SAMPLE_ADDRESS : grant.getNetworks(0).replaceFirst("/.*", "");
+        grant.getNetworksCount() == 0
+            ? SAMPLE_ADDRESS
+            : grant.getNetworks(0).replaceFirst("/.*", "");
     var keys = grant.getKeysCount() == 0 ? List.of("") : grant.getKeysList();
     return keys.stream().map(key -> new Requester(key, address));
   }

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.record;
 
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.typed.TtlConverter;
 import io.swarmdns.ctl.typed.RdataArguments;
+import io.swarmdns.ctl.typed.TtlConverter;
 import io.swarmdns.proto.RRsetText;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -2,8 +2,8 @@ package io.swarmdns.ctl.record;
 
 import io.swarmdns.ctl.bulk.ZonesOption;
 import io.swarmdns.ctl.command.SwarmctlVersion;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.typed.NameArguments;
 import io.swarmdns.ctl.typed.RdataArguments;
@@ -59,7 +59,8 @@ final class RecordDeleteCommand extends RecordEditCommand {
   private void confirm(OwnerState existing) throws InterruptedException {
     var terminal = existing.session().terminal();
     boolean isApex =
-        NameArguments.absolute(existing.owner(), existing.origin()).equalsIgnoreCase(existing.origin());
+        NameArguments.absolute(existing.owner(), existing.origin())
+            .equalsIgnoreCase(existing.origin());
     if (isApex && !dryRun() && terminal.isInteractive()) {
       var types = existing.rrsets("").stream().map(RRsetText::getType).toList();
       if (!terminal.confirm(

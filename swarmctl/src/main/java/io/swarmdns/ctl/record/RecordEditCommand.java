@@ -2,16 +2,15 @@ package io.swarmdns.ctl.record;
 
 import io.swarmdns.ctl.bulk.BulkEdit;
 import io.swarmdns.ctl.bulk.ZonesOption;
-import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.NamePrompt;
 import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.NameArguments;
 import io.swarmdns.ctl.typed.RdataArguments;
 import io.swarmdns.proto.Changeset;
@@ -61,12 +60,14 @@ abstract class RecordEditCommand extends SwarmCommand {
   /// @param records reads data as it was typed
   /// @param existing the records that the name has in the zone, for edits that build on them
   /// @throws Failure when it is not to be done
-  abstract Operation operation(RdataArguments records, OwnerState existing) throws InterruptedException;
+  abstract Operation operation(RdataArguments records, OwnerState existing)
+      throws InterruptedException;
 
   /// The record sets that the owner has now.
   ///
   /// @param changeset is refused when they are others by then
-  record OwnerState(CommandSession session, NameArguments names, String owner, Changeset.Builder changeset) {
+  record OwnerState(
+      CommandSession session, NameArguments names, String owner, Changeset.Builder changeset) {
     String origin() {
       return names.zone();
     }
@@ -146,7 +147,8 @@ abstract class RecordEditCommand extends SwarmCommand {
   }
 
   /// All before the first is sent: what was typed wrongly changes no zone.
-  private List<Changeset> changesets(CommandSession session) throws InterruptedException, IOException {
+  private List<Changeset> changesets(CommandSession session)
+      throws InterruptedException, IOException {
     var resolver = new BulkAmbiguityResolver(session);
     var changesets = new ArrayList<Changeset>();
     for (var origin : zonesOption.zones(session)) {

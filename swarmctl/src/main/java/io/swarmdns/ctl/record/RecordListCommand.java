@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.record;
 
-import io.swarmdns.ctl.command.RecordFilter;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.NamePrompt;
+import io.swarmdns.ctl.command.RecordFilter;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.edit.ExportedRecord;

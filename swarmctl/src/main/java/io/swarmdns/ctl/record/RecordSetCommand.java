@@ -49,7 +49,8 @@ final class RecordSetCommand extends RRsetEditCommand {
     }
     if (rrsets.size() > 1) {
       var types = rrsets.stream().map(RRsetText::getType).toList();
-      throw CommandFailure.usage(owner + " has " + String.join(", ", types) + ": say of which type");
+      throw CommandFailure.usage(
+          owner + " has " + String.join(", ", types) + ": say of which type");
     }
     return rrsets.getFirst();
   }

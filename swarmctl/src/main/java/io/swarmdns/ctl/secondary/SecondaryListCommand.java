@@ -4,8 +4,8 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Cells;
+import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.proto.ListSecondariesRequest;
 import io.swarmdns.proto.SecondaryStatus;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,8 @@ final class SecondaryListCommand extends SwarmCommand {
           .with("SECONDS", "behind_seconds", SecondaryListCommand::behind)
           .with("SUCH AS", "examples", status -> status.getExamplesList())
           .with("KEY", "key", status -> Cells.orNull(status.getSetting().getKey()))
-          .withTableOnly("ONLY ZONES", status -> Cells.abbreviate(status.getSetting().getZonesList()))
+          .withTableOnly(
+              "ONLY ZONES", status -> Cells.abbreviate(status.getSetting().getZonesList()))
           .withDetail("ONLY ZONES", "zones", SecondaryListCommand::zones)
           .with("PROBLEM", "problem", status -> Cells.orNull(status.getProblem()))
           .withDetail("BY NS RECORDS", "of_ns_records", SecondaryStatus::getOfNsRecords);

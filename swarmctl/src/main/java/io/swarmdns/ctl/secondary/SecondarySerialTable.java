@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.secondary;
 
-import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.output.Columns;
+import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.output.Cells;
+import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.proto.ZoneAtSecondaries;
 import io.swarmdns.proto.ZoneAtSecondary;
 import java.util.function.Function;

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.secondary;
 
-import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;

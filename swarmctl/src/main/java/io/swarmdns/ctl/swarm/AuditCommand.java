@@ -1,13 +1,13 @@
 package io.swarmdns.ctl.swarm;
 
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.InstantConverter;
 import io.swarmdns.ctl.command.SerialConverter;
-import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Cells;
+import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.AuditRequest;
 import io.swarmdns.proto.AuditedZone;

@@ -1,12 +1,12 @@
 package io.swarmdns.ctl.swarm;
 
 import io.swarmdns.ctl.node.NodeColumns;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Colours;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.output.Terminal;
-import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.SwarmStatus;
 import java.time.Instant;
@@ -75,8 +75,8 @@ final class ClusterStatusView {
     status.getNodesList().stream()
         .filter(node -> node.getLiveness() == NodeStatus.Liveness.SILENT)
         .limit(SILENT_MAX)
-        .forEach(
-            node -> facts.add(Printable.of(node.getMetadata().getName()) + describeSilence(node, status)));
+        .forEach(node ->
+            facts.add(Printable.of(node.getMetadata().getName()) + describeSilence(node, status)));
     if (status.getWarningsCount() > 0) {
       facts.add(
           status.getWarningsCount() == 1

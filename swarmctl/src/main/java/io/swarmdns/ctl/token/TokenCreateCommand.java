@@ -1,12 +1,12 @@
 package io.swarmdns.ctl.token;
 
-import io.swarmdns.ctl.command.DurationConverter;
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.DurationConverter;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Cells;
+import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.proto.CreateTokenReply;
 import io.swarmdns.proto.CreateTokenRequest;
 import io.swarmdns.proto.Role;

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.trail;
 
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Terminal;
-import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.SwarmStatus;
 import io.swarmdns.proto.Trail;
 import java.util.List;

@@ -26,7 +26,8 @@ public record NameArguments(String zone, AmbiguityResolver resolver) {
   /// @throws Failure when it cannot be one, or might be two
   public static String ascii(String typed) {
     if (typed.chars().anyMatch(c -> c <= ' ')) {
-      throw CommandFailure.usage("'" + typed + "' is no name: it has a space, or what looks like one");
+      throw CommandFailure.usage(
+          "'" + typed + "' is no name: it has a space, or what looks like one");
     }
     try {
       return AsciiNames.of(typed);

@@ -19,7 +19,8 @@ import java.util.Set;
 /// @param type in any case
 public record RdataArguments(NameArguments names, String owner, String type) {
   /// Of these each argument is a record, and text without quotes one string.
-  private static final Set<String> TEXT_TYPES = Set.of("TXT", "SPF", "AVC", "WALLET", "RESINFO", "CLA");
+  private static final Set<String> TEXT_TYPES =
+      Set.of("TXT", "SPF", "AVC", "WALLET", "RESINFO", "CLA");
 
   /// Records of one field: several arguments are several records.
   private static final Set<String> SINGLE_FIELD_TYPES =
@@ -177,7 +178,9 @@ public record RdataArguments(NameArguments names, String owner, String type) {
   private static boolean isRecordHeader(List<String> before, String after) {
     return !before.isEmpty()
         && !after.isEmpty()
-        && before.stream().skip(1).allMatch(word -> word.equalsIgnoreCase("IN") || TtlConverter.isTtl(word))
+        && before.stream()
+            .skip(1)
+            .allMatch(word -> word.equalsIgnoreCase("IN") || TtlConverter.isTtl(word))
         && (before.size() > 1 || after.startsWith("\"") || after.startsWith("("));
   }
 

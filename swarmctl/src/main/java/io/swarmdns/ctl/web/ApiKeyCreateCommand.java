@@ -1,13 +1,13 @@
 package io.swarmdns.ctl.web;
 
-import io.swarmdns.ctl.command.DurationConverter;
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.DurationConverter;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.output.Columns;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
+import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.typed.NameArguments;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.AdminPolicy;
@@ -116,8 +116,10 @@ final class ApiKeyCreateCommand extends SwarmCommand {
   @Override
   protected void checkArguments() {
     int limits = names.size() + trees.size() + types.size() + acmeNames.size() + dynDnsNames.size();
-    if (Stream.of(acmeNames, dynDnsNames).anyMatch(some -> !some.isEmpty() && some.size() < limits)) {
-      throw CommandFailure.usage("--acme and --dyndns each say both names and types: make a key for each");
+    if (Stream.of(acmeNames, dynDnsNames)
+        .anyMatch(some -> !some.isEmpty() && some.size() < limits)) {
+      throw CommandFailure.usage(
+          "--acme and --dyndns each say both names and types: make a key for each");
     }
   }
 
@@ -136,7 +138,8 @@ final class ApiKeyCreateCommand extends SwarmCommand {
     dynDnsNames.forEach(
         each -> key.addNames(NameArguments.within(each, origins)).addTypes("A").addTypes("AAAA"));
     for (var each : acmeNames) {
-      var host = NameArguments.within(each, origins).replaceFirst("(?i)^(\\*|_acme-challenge)\\.", "");
+      var host =
+          NameArguments.within(each, origins).replaceFirst("(?i)^(\\*|_acme-challenge)\\.", "");
       key.addNames(CHALLENGE + host).addTypes("TXT");
     }
     var made = session.cluster().callOnce(admin -> admin.createApiKey(key.build()));

@@ -23,7 +23,9 @@ final class ApiKeyRevokeCommand extends SwarmCommand {
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
-    session.cluster().call(admin -> admin.revokeApiKey(KeyRequest.newBuilder().setName(name).build()));
+    session
+        .cluster()
+        .call(admin -> admin.revokeApiKey(KeyRequest.newBuilder().setName(name).build()));
     session.done("key " + name + " is revoked");
     return ExitCode.DONE;
   }

@@ -2,22 +2,22 @@ package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.bulk.BatchRunner;
 import io.swarmdns.ctl.bulk.BulkReport;
-import io.swarmdns.ctl.command.YesOption;
-import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
+import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.edit.EditOptions;
-import io.swarmdns.ctl.edit.SubmissionResult;
 import io.swarmdns.ctl.edit.EditRunner;
-import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.edit.PlacementOption;
-import io.swarmdns.ctl.edit.ZoneChangePlan;
 import io.swarmdns.ctl.edit.RequestId;
+import io.swarmdns.ctl.edit.SubmissionResult;
+import io.swarmdns.ctl.edit.ZoneChangePlan;
 import io.swarmdns.ctl.edit.ZoneFilePlan;
-import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.typed.ZoneOrigins;
@@ -84,7 +84,9 @@ public final class ApplyCommand extends SwarmCommand {
     if (!paths.equals(List.of(Path.of(StandardInput.ARGUMENT)))) {
       return apply(
           session,
-          zone == null ? ZoneFileArguments.of(paths) : List.of(ZoneFile.of(paths.getFirst(), zone)));
+          zone == null
+              ? ZoneFileArguments.of(paths)
+              : List.of(ZoneFile.of(paths.getFirst(), zone)));
     }
     try (var input = StandardInput.read()) {
       return apply(session, List.of(ZoneFileArguments.of(input, zone)));
@@ -93,7 +95,8 @@ public final class ApplyCommand extends SwarmCommand {
 
   private ExitCode apply(CommandSession session, List<ZoneFile> files) throws InterruptedException {
     if (files.size() > 1 && !edit.requestId().isEmpty()) {
-      throw CommandFailure.usage("--request-id is of one zone's edit: name the file of that zone alone");
+      throw CommandFailure.usage(
+          "--request-id is of one zone's edit: name the file of that zone alone");
     }
     List<ZoneFilePlan> plans = plans(session, files);
     List<ZoneFilePlan> broken =
@@ -103,7 +106,8 @@ public final class ApplyCommand extends SwarmCommand {
     if (!broken.isEmpty()) {
       return abort(session, plans, broken.size());
     }
-    printSummary(session, plans, "%,d of %,d zones would change".formatted(wanted.size(), plans.size()));
+    printSummary(
+        session, plans, "%,d of %,d zones would change".formatted(wanted.size(), plans.size()));
     if (edit.dryRun() || wanted.isEmpty() || !session.confirmed(question(wanted.size()), yes)) {
       writeJson(session, plans, List.of());
       return edit.dryRun() || wanted.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
@@ -130,7 +134,8 @@ public final class ApplyCommand extends SwarmCommand {
         files.stream()
             .map(file ->
                 new ZoneImportCall(
-                    placement.applyTo(edit.header(file.origin(), file.name())).build(), file.text()));
+                    placement.applyTo(edit.header(file.origin(), file.name())).build(),
+                    file.text()));
     BatchRunner.run(
         session,
         "planned",
@@ -140,7 +145,9 @@ public final class ApplyCommand extends SwarmCommand {
         (call, result) -> {
           var name = call.text().name();
           var plan =
-              result.isPresent() ? ZoneChangePlan.show(session, result.get(), name) : call.plan(session);
+              result.isPresent()
+                  ? ZoneChangePlan.show(session, result.get(), name)
+                  : call.plan(session);
           plan.printRefusal(session, name);
           plans.add(new ZoneFilePlan(call.header(), call.text(), plan));
           return true;
@@ -151,7 +158,8 @@ public final class ApplyCommand extends SwarmCommand {
   private static BatchItem item(
       CommandSession session, ZoneImportCall call, BiConsumer<BatchItem.Builder, WholeImport> as) {
     var item = BatchItem.newBuilder();
-    call.toBatchImport(session.cluster().timeout().dividedBy(2)).ifPresent(whole -> as.accept(item, whole));
+    call.toBatchImport(session.cluster().timeout().dividedBy(2))
+        .ifPresent(whole -> as.accept(item, whole));
     return item.build();
   }
 
@@ -163,7 +171,8 @@ public final class ApplyCommand extends SwarmCommand {
 
   /// The worst outcome is the command's. Where the swarm cannot be reached, or is full, the rest is
   /// not tried.
-  private ExitCode commit(CommandSession session, List<ZoneFilePlan> plans, List<ZoneFilePlan> wanted)
+  private ExitCode commit(
+      CommandSession session, List<ZoneFilePlan> plans, List<ZoneFilePlan> wanted)
       throws InterruptedException {
     var results = new ArrayList<Result>();
     BatchRunner.run(
@@ -188,7 +197,8 @@ public final class ApplyCommand extends SwarmCommand {
                 .err()
                 .printf(
                     "to undo: swarmctl zone rollback %s %d%n",
-                    Printable.of(summary.getOrigin()), SerialConverter.unsigned(summary.getFromSerial()));
+                    Printable.of(summary.getOrigin()),
+                    SerialConverter.unsigned(summary.getFromSerial()));
           }
           return code != ExitCode.UNREACHABLE && !outcome.isOutOfCapacity();
         });
@@ -201,7 +211,8 @@ public final class ApplyCommand extends SwarmCommand {
   private record Result(RequestId request, SubmissionResult outcome, ExitCode code) {}
 
   /// @param results of the plans that change something, in their order, as far as they were tried
-  private static void writeJson(CommandSession session, List<ZoneFilePlan> plans, List<Result> results) {
+  private static void writeJson(
+      CommandSession session, List<ZoneFilePlan> plans, List<Result> results) {
     if (!session.isJson()) {
       return;
     }

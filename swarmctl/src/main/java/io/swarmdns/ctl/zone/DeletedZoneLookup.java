@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.output.Columns;
+import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.output.Cells;
+import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.proto.DeletedZone;
 import io.swarmdns.proto.ListDeletedZonesRequest;
 import java.util.List;
@@ -24,7 +24,8 @@ public final class DeletedZoneLookup {
   private DeletedZoneLookup() {}
 
   /// Those whose names contain this text, the last deleted first.
-  static List<DeletedZone> all(CommandSession session, String contains) throws InterruptedException {
+  static List<DeletedZone> all(CommandSession session, String contains)
+      throws InterruptedException {
     var request = ListDeletedZonesRequest.newBuilder().setContains(contains).build();
     return session.cluster().call(admin -> admin.listDeletedZones(request)).getZonesList();
   }

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.command.SerialConverter;
-import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Cells;
+import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.proto.HistoryEntry;
 
 /// What is shown of a zone's history.
@@ -13,7 +13,8 @@ final class HistoryColumns {
           .with(
               "BEFORE",
               "serial_before",
-              entry -> entry.getCreated() ? null : SerialConverter.unsigned(entry.getSerialBefore()))
+              entry ->
+                  entry.getCreated() ? null : SerialConverter.unsigned(entry.getSerialBefore()))
           .with("TIME", "time", entry -> Cells.time(entry.getTimeMillis()))
           .with("AUTHOR", "author", HistoryEntry::getAuthor)
           .with("RRSETS", "rrsets_changed", HistoryEntry::getRrsetsChanged)

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.command.SerialConverter;
-import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Cells;
+import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.proto.ZoneInfo;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +11,10 @@ final class ZoneColumns {
   static final Columns<ZoneInfo> COLUMNS =
       Columns.<ZoneInfo>none()
           .with("ZONE", "origin", ZoneInfo::getOrigin)
-          .with("SERIAL", "serial", zone -> ifAvailable(zone, SerialConverter.unsigned(zone.getSerial())))
+          .with(
+              "SERIAL",
+              "serial",
+              zone -> ifAvailable(zone, SerialConverter.unsigned(zone.getSerial())))
           .with("RECORDS", "records", zone -> ifAvailable(zone, zone.getRecords()))
           .with("SIGNED", "signed", zone -> ifAvailable(zone, zone.getIsSigned()))
           .with("GROUP", "group", zone -> Integer.toUnsignedLong(zone.getGroup()))
@@ -35,9 +38,7 @@ final class ZoneColumns {
 
   /// Where the zone comes from, and whether it does.
   private static @Nullable Object primary(ZoneInfo zone) {
-    return zone.getFailure().isEmpty()
-        ? Cells.orNull(primaries(zone))
-        : primaries(zone) + " fails";
+    return zone.getFailure().isEmpty() ? Cells.orNull(primaries(zone)) : primaries(zone) + " fails";
   }
 
   private static @Nullable Object digest(ZoneInfo zone) {

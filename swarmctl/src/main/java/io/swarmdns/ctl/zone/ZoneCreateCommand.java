@@ -8,11 +8,11 @@ import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
-import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.edit.PlacementOption;
 import io.swarmdns.ctl.edit.ZoneFileUpload;
-import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.NameArguments;
 import io.swarmdns.proto.GetZoneDefaultsRequest;
 import io.swarmdns.proto.ZoneDefaults;
@@ -71,11 +71,13 @@ final class ZoneCreateCommand extends SwarmCommand {
   @Override
   protected void checkArguments() {
     if (file != null && !nameServers.isEmpty()) {
-      throw CommandFailure.usage("--ns and --file exclude each other: the file has its name servers");
+      throw CommandFailure.usage(
+          "--ns and --file exclude each other: the file has its name servers");
     }
     primaries.check();
     if (primaries.areGiven() && (file != null || !nameServers.isEmpty() || contact != null)) {
-      throw CommandFailure.usage("--from has all of the zone come from there: say nothing else of it");
+      throw CommandFailure.usage(
+          "--from has all of the zone come from there: say nothing else of it");
     }
     if (edit.ifSerial() != null) {
       throw CommandFailure.usage("--if-serial makes no sense for a zone that is new");
@@ -113,7 +115,8 @@ final class ZoneCreateCommand extends SwarmCommand {
     var text = ZoneText.newBuilder().setText(new ZoneSkeleton(names).text(mailbox, servers));
     var changeset =
         edit.changeset(zone.origin())
-            .addZones(placement.applyTo(ZoneEdit.newBuilder().setOrigin(zone.origin()).setCreate(text)))
+            .addZones(
+                placement.applyTo(ZoneEdit.newBuilder().setOrigin(zone.origin()).setCreate(text)))
             .build();
     return new EditRunner(session, edit, "").run(new ChangesetCall(changeset, edit.level()));
   }

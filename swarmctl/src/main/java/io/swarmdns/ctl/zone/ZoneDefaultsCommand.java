@@ -5,8 +5,8 @@ import io.swarmdns.ctl.command.NamePrompt;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Cells;
+import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.typed.NameArguments;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.GetZoneDefaultsRequest;
@@ -82,7 +82,8 @@ final class ZoneDefaultsCommand extends SwarmCommand {
     }
     if (contact != null) {
       var names = new NameArguments(".", new NamePrompt(session));
-      next.setContact(contact.contains("@") ? names.mailbox(contact) : ZoneOrigins.absolute(contact));
+      next.setContact(
+          contact.contains("@") ? names.mailbox(contact) : ZoneOrigins.absolute(contact));
     }
     if (serials != null) {
       next.setDatedSerials(serials == Serial.date);

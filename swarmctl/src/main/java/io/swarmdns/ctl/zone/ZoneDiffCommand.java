@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
@@ -54,7 +54,8 @@ final class ZoneDiffCommand extends SwarmCommand {
             .setFromSerial(from)
             .setToSerial(to)
             .build();
-    var plan = ZoneChangePlan.show(session, session.cluster().stream(admin -> admin.getDiff(request)));
+    var plan =
+        ZoneChangePlan.show(session, session.cluster().stream(admin -> admin.getDiff(request)));
     plan.throwIfRefused();
     if (session.isJson()) {
       var json = session.json().object();

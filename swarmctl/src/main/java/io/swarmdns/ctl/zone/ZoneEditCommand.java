@@ -1,21 +1,21 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.NamePrompt;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
+import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
-import io.swarmdns.ctl.edit.SubmissionResult;
 import io.swarmdns.ctl.edit.EditRunner;
+import io.swarmdns.ctl.edit.ExportedRecord;
+import io.swarmdns.ctl.edit.SubmissionResult;
 import io.swarmdns.ctl.edit.ZoneChangePlan;
 import io.swarmdns.ctl.edit.ZoneFilePlan;
-import io.swarmdns.ctl.edit.ExportedRecord;
 import io.swarmdns.ctl.edit.ZoneFileUpload;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.NameArguments;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.Operation;
@@ -77,7 +77,9 @@ final class ZoneEditCommand extends SwarmCommand {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
     Integer wanted = edit.ifSerial();
     int serial =
-        wanted == null ? session.cluster().call(admin -> admin.getZone(request)).getSerial() : wanted;
+        wanted == null
+            ? session.cluster().call(admin -> admin.getZone(request)).getSerial()
+            : wanted;
     // The directory is for this user alone (0700), and so is the file (0600).
     Path directory = Files.createTempDirectory("swarmctl");
     Path file = directory.resolve(fileName());

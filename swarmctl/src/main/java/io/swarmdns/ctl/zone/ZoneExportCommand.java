@@ -1,14 +1,14 @@
 package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.bulk.ZonesOption;
-import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ExportedRecord;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.TextPiece;
 import java.io.IOException;

@@ -4,8 +4,8 @@ import io.swarmdns.ctl.bulk.BatchRunner;
 import io.swarmdns.ctl.bulk.BulkReport;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.connect.ClusterClient;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.BatchItem;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.TextPiece;
@@ -77,7 +77,8 @@ final class ZoneExporter {
                         }
                       }
                     }
-                    rename(partial, directory.resolve(ZoneFileArguments.nameFor(request.getOrigin())));
+                    rename(
+                        partial, directory.resolve(ZoneFileArguments.nameFor(request.getOrigin())));
                     return BulkReport.ZoneResult.DONE;
                   }));
     } finally {

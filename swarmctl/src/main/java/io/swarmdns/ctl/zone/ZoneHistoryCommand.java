@@ -1,12 +1,12 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.RecordFilter;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.NamePrompt;
+import io.swarmdns.ctl.command.RecordFilter;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.NameArguments;
 import io.swarmdns.proto.DeletedZone;
 import io.swarmdns.proto.HistoryEntry;
@@ -59,7 +59,8 @@ final class ZoneHistoryCommand extends SwarmCommand {
       request.setBeforeSerial(before).setPageSize(Math.min(left, PAGE_MAX));
       HistoryReply page = page(session, request);
       if (!request.getOwner().isEmpty() && !page.getSelected()) {
-        throw CommandFailure.failed("the node is of an older version, and knows no history of a name");
+        throw CommandFailure.failed(
+            "the node is of an older version, and knows no history of a name");
       }
       for (HistoryEntry entry : page.getEntriesList()) {
         if (left-- > 0) {

@@ -6,10 +6,10 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
-import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.edit.PlacementOption;
-import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.ctl.zone.ZoneFileArguments.ZoneFile;
 import java.io.IOException;
@@ -68,7 +68,8 @@ final class ZoneImportCommand extends SwarmCommand {
     String zone = arguments.size() == 2 ? ZoneOrigins.absolute(arguments.getFirst()) : null;
     if (!file.equals(StandardInput.ARGUMENT)) {
       Path path = Path.of(file);
-      return importZone(session, zone == null ? ZoneFileArguments.of(path) : ZoneFile.of(path, zone));
+      return importZone(
+          session, zone == null ? ZoneFileArguments.of(path) : ZoneFile.of(path, zone));
     }
     try (var input = StandardInput.read()) {
       return importZone(session, ZoneFileArguments.of(input, zone));

@@ -22,6 +22,7 @@ final class ZoneRefreshCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
-    return new ZoneRefreshWaiter(session).await(session.cluster().call(admin -> admin.refreshZone(request)));
+    return new ZoneRefreshWaiter(session)
+        .await(session.cluster().call(admin -> admin.refreshZone(request)));
   }
 }

@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.PrimaryStatus;
 import io.swarmdns.proto.ZoneRequest;

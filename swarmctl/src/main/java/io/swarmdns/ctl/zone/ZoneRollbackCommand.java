@@ -1,17 +1,17 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.YesOption;
-import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
+import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.edit.ZoneChangePlan;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.DiffRequest;
 import io.swarmdns.proto.HistoryRequest;
@@ -70,7 +70,8 @@ final class ZoneRollbackCommand extends SwarmCommand {
         .run(new ChangesetCall(changeset.build(), edit.level()));
   }
 
-  private ZoneChangePlan plan(CommandSession session, Changeset changeset, int to) throws InterruptedException {
+  private ZoneChangePlan plan(CommandSession session, Changeset changeset, int to)
+      throws InterruptedException {
     try {
       return new ChangesetCall(changeset, edit.level()).plan(session);
     } catch (CommandFailure e) {
@@ -85,7 +86,8 @@ final class ZoneRollbackCommand extends SwarmCommand {
               .setFromSerial(now)
               .setToSerial(to)
               .build();
-      return ZoneChangePlan.show(session, session.cluster().stream(admin -> admin.getDiff(request)));
+      return ZoneChangePlan.show(
+          session, session.cluster().stream(admin -> admin.getDiff(request)));
     }
   }
 
@@ -94,7 +96,8 @@ final class ZoneRollbackCommand extends SwarmCommand {
     changeset.addPreconditions(Precondition.newBuilder().setOrigin(zone.origin()).setSerialIs(now));
   }
 
-  private int previousSerial(CommandSession session, Changeset.Builder changeset) throws InterruptedException {
+  private int previousSerial(CommandSession session, Changeset.Builder changeset)
+      throws InterruptedException {
     var request = HistoryRequest.newBuilder().setOrigin(zone.origin()).setPageSize(1).build();
     var last = session.cluster().call(admin -> admin.getHistory(request)).getEntriesList();
     if (last.isEmpty() || last.getFirst().getSerialBefore() == 0) {

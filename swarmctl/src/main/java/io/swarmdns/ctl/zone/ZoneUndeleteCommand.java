@@ -1,15 +1,15 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.DeletedZone;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneRequest;
@@ -63,13 +63,16 @@ final class ZoneUndeleteCommand extends SwarmCommand {
       throw CommandFailure.refused(
           "%s was deleted at serial %d, not %d"
               .formatted(
-                  zone.origin(), SerialConverter.unsigned(deleted.getSerial()), SerialConverter.unsigned(serial)));
+                  zone.origin(),
+                  SerialConverter.unsigned(deleted.getSerial()),
+                  SerialConverter.unsigned(serial)));
     }
   }
 
   /// Where somebody has made the zone meanwhile, or this very request before, the node that has it
   /// says so.
-  private static int groupOfZone(CommandSession session, String origin) throws InterruptedException {
+  private static int groupOfZone(CommandSession session, String origin)
+      throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(origin).build();
     try {
       return session.cluster().call(admin -> admin.getZone(request)).getGroup();

@@ -194,7 +194,8 @@ class TsigKeyFileTest {
     assertErrors("key a { secret AAAA; };", "1 key a: it has no algorithm");
     assertErrors("key:\n - id: a\n   secret: AAAA\n", "2 key a: it has no algorithm");
     assertErrors("key a {", "1 key a: here it does not go on as a key does");
-    assertErrors("key:\n - id: a\n   algorithm: hmac-sha256\n   secret:\n", "2 key a: it has no secret");
+    assertErrors(
+        "key:\n - id: a\n   algorithm: hmac-sha256\n   secret:\n", "2 key a: it has no secret");
     assertErrors(
         "key:\n - id: 'a'\n   algorithm: hmac-sha256\n   secret: AAAA\n",
         "2 key 'a': that is no name of a key");
@@ -202,7 +203,8 @@ class TsigKeyFileTest {
         "key:\n - id: a\n   id: b\n   algorithm: hmac-sha256\n   secret: AAA#\n",
         "3 key b: it has 'id' twice",
         "2 key b: its secret is not base64");
-    assertErrors("id: a\nalgorithm: hmac-sha256\nsecret: AAAA\n", "3 a secret, and no key: before it");
+    assertErrors(
+        "id: a\nalgorithm: hmac-sha256\nsecret: AAAA\n", "3 a secret, and no key: before it");
   }
 
   @Test

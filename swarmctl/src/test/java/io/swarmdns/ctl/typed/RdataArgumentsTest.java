@@ -75,7 +75,8 @@ class RdataArgumentsTest {
         List.of("10 mail.example.org."), data("@", "MX", "example.org 1h MX 10 mail.example.org"));
     var wrong = assertThrows(CommandFailure.class, () -> data("k2._domainkey", "TXT", pasted));
     assertTrue(String.valueOf(wrong.getMessage()).contains("k1._domainkey"), wrong.getMessage());
-    assertThrows(CommandFailure.class, () -> data("www", "A", "www IN A 192.0.2.1\nwww IN A 192.0.2.2"));
+    assertThrows(
+        CommandFailure.class, () -> data("www", "A", "www IN A 192.0.2.1\nwww IN A 192.0.2.2"));
   }
 
   @Test
@@ -120,7 +121,9 @@ class RdataArgumentsTest {
     assertEquals(List.of("cdn.example.net. or cdn.example.net.example.org."), warnings);
     meansAbsolute = true;
     assertEquals(List.of("cdn.example.net."), data("shop", "CNAME", "cdn.example.net"));
-    var url = assertThrows(CommandFailure.class, () -> data("shop", "CNAME", "https://cdn.example.net/x"));
+    var url =
+        assertThrows(
+            CommandFailure.class, () -> data("shop", "CNAME", "https://cdn.example.net/x"));
     assertTrue(String.valueOf(url.getMessage()).endsWith("cdn.example.net."), url.getMessage());
   }
 

@@ -1,11 +1,11 @@
 package io.swarmdns.admin.access;
 
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.acl.Acl;
 import io.swarmdns.authority.acl.Acl.Decision;
+import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.proto.RightDecision;
@@ -31,12 +31,15 @@ record AclTestHandler(Settings settings, ZoneLocator places) {
             .filter(name -> !name.isEmpty())
             .map(name -> DomainName.parse(Arguments.tsigKey(settings, name).getKey().getName()));
     var requester = new Requester(address(request.getAddress()), key);
-    return request.getName().isEmpty() ? testZone(request, requester) : testRecords(request, requester);
+    return request.getName().isEmpty()
+        ? testZone(request, requester)
+        : testRecords(request, requester);
   }
 
   private RightDecision testZone(RightRequest request, Requester requester) {
     var zone = Arguments.origin(request.getZone());
-    if (request.getVerb() == Verb.NOTIFY && RefreshScheduler.isPrimary(settings, zone, requester.address())) {
+    if (request.getVerb() == Verb.NOTIFY
+        && RefreshScheduler.isPrimary(settings, zone, requester.address())) {
       return reply(new Decision(true, "it is a primary of " + zone), List.of());
     }
     var acl = new Acl(settings);
@@ -74,7 +77,8 @@ record AclTestHandler(Settings settings, ZoneLocator places) {
     try {
       return Prefix.address(text);
     } catch (IllegalArgumentException e) {
-      throw Arguments.invalid("'" + Arguments.printable(text) + "' is no address such as 192.0.2.53");
+      throw Arguments.invalid(
+          "'" + Arguments.printable(text) + "' is no address such as 192.0.2.53");
     }
   }
 }

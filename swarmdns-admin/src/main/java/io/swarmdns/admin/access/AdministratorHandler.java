@@ -1,23 +1,23 @@
 package io.swarmdns.admin.access;
 
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.node.NodeHandler;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.NodeTable;
-import com.google.protobuf.ByteString;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.channel.GrpcError;
+import io.swarmdns.gossip.identity.CertificateRequest;
 import io.swarmdns.gossip.identity.Certificates;
 import io.swarmdns.gossip.identity.CertifiedKey;
 import io.swarmdns.gossip.identity.CertifiedSubject;
-import io.swarmdns.gossip.identity.IdentityException;
-import io.swarmdns.gossip.identity.CertificateRequest;
 import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.gossip.identity.IdentityException;
 import io.swarmdns.proto.AdminInfo;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.AdminPolicy.Level;
@@ -37,7 +37,8 @@ public record AdministratorHandler(AdminContext context, SettingsWriter settings
   private static final int COUNT_MAX = 1_000;
   private static final int ZONES_MAX = 1_000;
 
-  public CreateAdminReply create(Actor actor, CreateAdminRequest request) throws InterruptedException {
+  public CreateAdminReply create(Actor actor, CreateAdminRequest request)
+      throws InterruptedException {
     var name = Arguments.name(request.getName());
     if (name.equals(NodePermissions.LOCAL)) {
       throw Arguments.invalid(

@@ -1,15 +1,15 @@
 package io.swarmdns.admin.access;
 
-import io.swarmdns.admin.rpc.Arguments;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
+import io.swarmdns.admin.rpc.RemoteGroupClient;
+import io.swarmdns.cluster.audit.AuditReader;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
 import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.AuditReply;
 import io.swarmdns.proto.AuditRequest;
-import io.swarmdns.cluster.audit.AuditReader;
-import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
-import io.swarmdns.admin.rpc.RemoteGroupClient;
 import java.io.IOException;
 import java.util.TreeSet;
 import java.util.function.Predicate;

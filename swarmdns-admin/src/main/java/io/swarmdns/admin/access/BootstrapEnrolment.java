@@ -1,17 +1,17 @@
 package io.swarmdns.admin.access;
 
+import com.google.protobuf.ByteString;
 import io.swarmdns.admin.node.NodeHandler;
 import io.swarmdns.admin.node.NodeRemovalCheck;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.NodeTable;
-import com.google.protobuf.ByteString;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.identity.Admission;
 import io.swarmdns.gossip.identity.BootstrapPlan;
-import io.swarmdns.gossip.identity.EnrolmentHandler;
 import io.swarmdns.gossip.identity.ClusterId;
+import io.swarmdns.gossip.identity.EnrolmentHandler;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.Setting;
@@ -125,7 +125,8 @@ public record BootstrapEnrolment(AdminContext context, BootstrapPlan plan, Enrol
     var change =
         member
             .map(old ->
-                NodeHandler.removalChange(now, old, "the node was replaced", context.clock()).clearRemove())
+                NodeHandler.removalChange(now, old, "the node was replaced", context.clock())
+                    .clearRemove())
             .orElseGet(() -> SettingsChange.newBuilder().addAbsent(key));
     var enrolled =
         EnrolledNode.newBuilder()

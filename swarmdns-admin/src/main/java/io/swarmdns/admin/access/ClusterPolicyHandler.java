@@ -3,8 +3,8 @@ package io.swarmdns.admin.access;
 import io.swarmdns.admin.node.PlacementHandler;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.Sockets;
 import io.swarmdns.proto.ZoneDefaults;
@@ -49,7 +49,9 @@ public record ClusterPolicyHandler(Supplier<Settings> state, SettingsWriter sett
     }
     settings.change(
         actor.author(),
-        now -> PlacementHandler.policyChange(now, policy -> policy.toBuilder().setZoneDefaults(checked)));
+        now ->
+            PlacementHandler.policyChange(
+                now, policy -> policy.toBuilder().setZoneDefaults(checked)));
     return Done.getDefaultInstance();
   }
 }

@@ -1,14 +1,14 @@
 package io.swarmdns.admin.access;
 
+import io.grpc.Status;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.GrantValidator;
 import io.swarmdns.admin.rpc.UpdateGrantValidator;
-import io.grpc.Status;
-import io.swarmdns.authority.submit.SettingsWriter;
-import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.Grant;
@@ -43,9 +43,11 @@ public record GrantHandler(
     boolean isForUpdates = request.getVerbsList().contains(Verb.UPDATE);
     SettingsWriter.requireLevel(
         state.get(), isForUpdates ? FeatureLevel.UPDATES : FeatureLevel.TRANSFERS);
-    var grant = GrantValidator.validate(request).toBuilder().setCreatedMillis(clock.millis()).build();
+    var grant =
+        GrantValidator.validate(request).toBuilder().setCreatedMillis(clock.millis()).build();
     settings.change(
-        actor.author(), now -> find(now, grant).isPresent() ? Optional.empty() : addChange(now, grant));
+        actor.author(),
+        now -> find(now, grant).isPresent() ? Optional.empty() : addChange(now, grant));
     return find(state.get(), grant)
         .map(GrantHandler::info)
         .orElseGet(GrantInfo::newBuilder)

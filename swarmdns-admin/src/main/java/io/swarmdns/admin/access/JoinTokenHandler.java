@@ -1,17 +1,17 @@
 package io.swarmdns.admin.access;
 
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.NodeTable;
-import com.google.protobuf.ByteString;
-import io.grpc.Status;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.channel.GrpcError;
+import io.swarmdns.gossip.identity.ClusterId;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.JoinToken;
-import io.swarmdns.gossip.identity.ClusterId;
 import io.swarmdns.proto.CreateTokenReply;
 import io.swarmdns.proto.CreateTokenRequest;
 import io.swarmdns.proto.Done;
@@ -42,7 +42,8 @@ public record JoinTokenHandler(AdminContext context, SettingsWriter settings, No
   /// Old tokens that go with one new.
   private static final int PURGED_MAX = 100;
 
-  public CreateTokenReply create(Actor actor, CreateTokenRequest request) throws InterruptedException {
+  public CreateTokenReply create(Actor actor, CreateTokenRequest request)
+      throws InterruptedException {
     var role = role(request.getRole());
     long expires = context.clock().millis() + validity(request.getValidSeconds()).toMillis();
     if (!request.getNode().isEmpty()) {
@@ -58,7 +59,9 @@ public record JoinTokenHandler(AdminContext context, SettingsWriter settings, No
           "no primary is known to be alive that the new node could join at: see swarmctl"
               + " status");
     }
-    var token = JoinToken.create(ClusterId.fingerprint(context.rootCertificate()), addresses, context.random());
+    var token =
+        JoinToken.create(
+            ClusterId.fingerprint(context.rootCertificate()), addresses, context.random());
     var id = TokenEnrolment.id(token.secretHash());
     var kept =
         Setting.newBuilder()
@@ -133,8 +136,7 @@ public record JoinTokenHandler(AdminContext context, SettingsWriter settings, No
   private List<HostPort> addresses() {
     var addresses = new ArrayList<HostPort>();
     nodes.alive(context.state().settings(), Role.PRIMARY).stream()
-        .sorted(
-            Comparator.comparing(state -> !state.metadata().getName().equals(context.node())))
+        .sorted(Comparator.comparing(state -> !state.metadata().getName().equals(context.node())))
         .map(state -> state.metadata())
         .map(node -> NodeTable.address(node.getSwarmHost(), node.getControlPort()))
         .flatMap(Optional::stream)

@@ -1,9 +1,9 @@
 package io.swarmdns.admin.access;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.identity.Admission;
 import io.swarmdns.gossip.identity.EnrolmentHandler;
 import io.swarmdns.gossip.identity.HostPort;
@@ -96,8 +96,7 @@ public record TokenEnrolment(
         Optional.of(enrolChange(setting.get(), token, node, enrolmentBytes)));
   }
 
-  private static boolean isRetry(
-      Settings now, JoinToken token, String node, ByteString enrolment) {
+  private static boolean isRetry(Settings now, JoinToken token, String node, ByteString enrolment) {
     var enrolled = now.nodes().get(node);
     return token.getUsedByNode().equals(node)
         && token.getUsedByEnrolment().equals(enrolment)

@@ -1,10 +1,10 @@
 package io.swarmdns.admin.access;
 
+import io.grpc.Status;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
-import io.grpc.Status;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.KeyRequest;
@@ -37,7 +37,9 @@ public record TsigKeyHandler(
     }
     long nowMillis = clock.millis();
     var proposals =
-        request.getKeysList().stream().map(key -> TsigKeyProposal.of(key, random, nowMillis)).toList();
+        request.getKeysList().stream()
+            .map(key -> TsigKeyProposal.of(key, random, nowMillis))
+            .toList();
     settings.change(actor.author(), now -> putChange(now, proposals, request.getReplace()));
     var after = state.get();
     return PutKeysReply.newBuilder()
@@ -53,7 +55,9 @@ public record TsigKeyHandler(
     for (var proposal : proposals) {
       var existing = proposal.existing(now);
       boolean isWanted = proposal.rejection().isEmpty() && seen.add(proposal.key());
-      if (!isWanted || proposal.isStoredIn(now) || (existing.isPresent() ? !replaces : room-- <= 0)) {
+      if (!isWanted
+          || proposal.isStoredIn(now)
+          || (existing.isPresent() ? !replaces : room-- <= 0)) {
         continue;
       }
       change.addSet(proposal.setting());

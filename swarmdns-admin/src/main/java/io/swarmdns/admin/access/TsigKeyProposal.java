@@ -1,9 +1,9 @@
 package io.swarmdns.admin.access;
 
-import io.swarmdns.admin.rpc.Arguments;
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.tsig.TsigAlgorithm;
+import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.tsig.TsigAlgorithm;
 import io.swarmdns.proto.PutKeysReply.Outcome;
 import io.swarmdns.proto.PutKeysRequest.NewKey;
 import io.swarmdns.proto.Setting;
@@ -27,7 +27,8 @@ record TsigKeyProposal(Setting setting, String rejection) {
   /// @param random makes the secret, if none is given
   static TsigKeyProposal of(NewKey key, SecureRandom random, long nowMillis) {
     try {
-      var algorithm = algorithm(key.getAlgorithm().isEmpty() ? DEFAULT_ALGORITHM : key.getAlgorithm());
+      var algorithm =
+          algorithm(key.getAlgorithm().isEmpty() ? DEFAULT_ALGORITHM : key.getAlgorithm());
       var secret = key.getSecret().isEmpty() ? secret(algorithm, random) : key.getSecret();
       if (secret.size() > SECRET_BYTES_MAX) {
         throw new IllegalArgumentException("a secret of more than " + SECRET_BYTES_MAX + " bytes");

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.access;
 
-import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.proto.SettingKey.Kind;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

@@ -1,4 +1,5 @@
-/// Admin calls about access: administrators, API keys, TSIG keys, grants, join tokens and the audit log.
+/// Admin calls about access: administrators, API keys, TSIG keys, grants, join tokens and the audit
+/// log.
 @NullMarked
 package io.swarmdns.admin.access;
 

@@ -1,12 +1,12 @@
 package io.swarmdns.admin.backup;
 
+import io.grpc.Status;
 import io.swarmdns.admin.node.PlacementHandler;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
-import io.grpc.Status;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.backup.keys.Recipient;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.AddRecipientRequest;

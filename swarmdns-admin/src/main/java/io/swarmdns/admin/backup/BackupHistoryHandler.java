@@ -1,11 +1,12 @@
 package io.swarmdns.admin.backup;
 
-import io.swarmdns.admin.rpc.AdminContext;
 import com.google.protobuf.ByteString;
+import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.backup.keys.Recipient;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;
+import io.swarmdns.cluster.backup.ReachableVaults;
 import io.swarmdns.proto.BackupDrill;
 import io.swarmdns.proto.BackupHistory;
 import io.swarmdns.proto.BackupPoint;
@@ -18,7 +19,6 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedPoint;
 import io.swarmdns.proto.StoredObject;
 import io.swarmdns.proto.WrappedKey;
-import io.swarmdns.cluster.backup.ReachableVaults;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Comparator;

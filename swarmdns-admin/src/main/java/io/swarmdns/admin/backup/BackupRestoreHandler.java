@@ -1,19 +1,21 @@
 package io.swarmdns.admin.backup;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.zone.ExportHandler;
 import io.swarmdns.admin.zone.ZoneContent;
-import io.swarmdns.gossip.channel.ResponseStream;
-import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.cluster.backup.DrillProcess;
+import io.swarmdns.cluster.backup.ZoneBackupReader;
 import io.swarmdns.gossip.channel.GrpcError;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.proto.BackupDrill;
 import io.swarmdns.proto.DrillRequest;
 import io.swarmdns.proto.ObjectNames;
@@ -25,8 +27,6 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.proto.TextPiece;
-import io.swarmdns.cluster.backup.DrillProcess;
-import io.swarmdns.cluster.backup.ZoneBackupReader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SerialArithmetic;
@@ -59,7 +59,8 @@ public final class BackupRestoreHandler {
     this.settings = settings;
   }
 
-  public void listObjects(String start, ResponseStream<ObjectNames> responses) throws IOException, InterruptedException {
+  public void listObjects(String start, ResponseStream<ObjectNames> responses)
+      throws IOException, InterruptedException {
     if (!start.matches("[a-z]*|[a-z]+/[0-9a-f/-]*")) {
       throw Arguments.invalid("no objects have such names");
     }
@@ -71,7 +72,8 @@ public final class BackupRestoreHandler {
     responses.complete();
   }
 
-  public void getObject(String name, ResponseStream<ObjectPiece> responses) throws IOException, InterruptedException {
+  public void getObject(String name, ResponseStream<ObjectPiece> responses)
+      throws IOException, InterruptedException {
     var object =
         ObjectName.parse(name)
             .orElseThrow(() -> Arguments.invalid("not the name of an object of a backup"));
@@ -166,7 +168,8 @@ public final class BackupRestoreHandler {
     }
   }
 
-  public void export(SavedZoneRequest request, ResponseStream<TextPiece> responses) throws InterruptedException {
+  public void export(SavedZoneRequest request, ResponseStream<TextPiece> responses)
+      throws InterruptedException {
     var origin = Arguments.origin(request.getOrigin());
     var as = request.getAs().isEmpty() ? origin : Arguments.origin(request.getAs());
     var keys = new HashMap<ByteString, ByteString>();

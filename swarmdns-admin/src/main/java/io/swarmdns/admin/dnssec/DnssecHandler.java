@@ -1,21 +1,21 @@
 package io.swarmdns.admin.dnssec;
 
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.zone.ZoneNotFound;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.dnssec.hsm.HsmException;
-import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.authority.submit.SettingsWriter;
-import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.dnssec.DnssecOperations;
 import io.swarmdns.authority.dnssec.DnssecOperations.KeyRole;
-import io.swarmdns.authority.dnssec.SigningReport;
 import io.swarmdns.authority.dnssec.ImportedKeys;
+import io.swarmdns.authority.dnssec.SigningReport;
+import io.swarmdns.authority.dnssec.hsm.HsmException;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.EndSigningRequest;
@@ -66,12 +66,14 @@ public record DnssecHandler(
     var origin = Arguments.origin(request.getOrigin());
     actor.requireZone(origin);
     SettingsWriter.requireLevel(
-        clusterSettings(), request.getOfflineKsk() ? FeatureLevel.EXTERNAL_KEYS : FeatureLevel.SIGNING);
+        clusterSettings(),
+        request.getOfflineKsk() ? FeatureLevel.EXTERNAL_KEYS : FeatureLevel.SIGNING);
     awaitZone(origin);
     requirePolicy(request.getPolicy());
     requireSignable(origin);
     try {
-      var keys = importedKeys(origin, request).map(taken -> taken.withParents(request.getParentsList()));
+      var keys =
+          importedKeys(origin, request).map(taken -> taken.withParents(request.getParentsList()));
       var warnings = keys.map(taken -> dsCheck.check(origin, taken, request)).orElse(List.of());
       zones.sign(actor.author(), origin, request.getPolicy(), keys);
       return show(origin).toBuilder().addAllWarnings(warnings).build();
@@ -114,8 +116,7 @@ public record DnssecHandler(
           SettingsWriter.requireLevel(clusterSettings(), FeatureLevel.EXTERNAL_KEYS);
         }
         return Optional.of(
-            ImportedKeys.of(
-                zone.get(), request.getKeysList(), request.getOfflineKsk(), hsm.hsm()));
+            ImportedKeys.of(zone.get(), request.getKeysList(), request.getOfflineKsk(), hsm.hsm()));
       }
       if (zone.get().isSigned()) {
         throw Arguments.failedPrecondition(
@@ -153,7 +154,8 @@ public record DnssecHandler(
     if (clusterSettings().primarySource(origin).isPresent()) {
       SettingsWriter.requireLevel(clusterSettings(), FeatureLevel.EXTERNAL_KEYS);
     }
-    boolean isOfFile = groups.apply(0).filter(group -> group.state().isFromFile(origin)).isPresent();
+    boolean isOfFile =
+        groups.apply(0).filter(group -> group.state().isFromFile(origin)).isPresent();
     if (isOfFile) {
       throw Arguments.failedPrecondition(
           "the zone is nowhere but in a file, which has no signatures: first swarmctl zone release "
@@ -161,7 +163,8 @@ public record DnssecHandler(
     }
   }
 
-  public ZoneSigning endSigning(Actor actor, EndSigningRequest request) throws InterruptedException {
+  public ZoneSigning endSigning(Actor actor, EndSigningRequest request)
+      throws InterruptedException {
     var origin = Arguments.origin(request.getOrigin());
     actor.requireZone(origin);
     return showIfSigned(origin, zones.unsign(actor.author(), origin, request.getAtOnce()));
@@ -261,7 +264,8 @@ public record DnssecHandler(
     var lease = lease(origin);
     var report = new SigningReport(clusterSettings());
     if (lease.isEmpty()) {
-      return hsm.withHsmStatus(report.of(origin, Optional.empty()).orElseThrow(() -> notSignedFailure(origin)));
+      return hsm.withHsmStatus(
+          report.of(origin, Optional.empty()).orElseThrow(() -> notSignedFailure(origin)));
     }
     try (var zone = lease.get()) {
       return hsm.withHsmStatus(

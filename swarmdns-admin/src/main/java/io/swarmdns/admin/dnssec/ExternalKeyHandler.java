@@ -2,9 +2,9 @@ package io.swarmdns.admin.dnssec;
 
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.dnssec.ExternalKeyOperations;
 import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.ForeignKeysChange;
 import io.swarmdns.proto.SignatureRequest;
 import io.swarmdns.proto.SignatureText;
@@ -15,7 +15,8 @@ import java.time.Duration;
 
 /// Zones that the swarm signs with somebody else: with a KSK that is kept outside, or with the keys
 /// of other operators.
-public record ExternalKeyHandler(SettingsWriter settings, DnssecHandler signing, ExternalKeyOperations zones) {
+public record ExternalKeyHandler(
+    SettingsWriter settings, DnssecHandler signing, ExternalKeyOperations zones) {
   private static final int DAYS_DEFAULT = 180;
   private static final int DAYS_MAX = 1_100;
 
@@ -33,7 +34,8 @@ public record ExternalKeyHandler(SettingsWriter settings, DnssecHandler signing,
     return origin;
   }
 
-  public SignatureText requestSignatures(Actor actor, SignatureRequest request) throws InterruptedException {
+  public SignatureText requestSignatures(Actor actor, SignatureRequest request)
+      throws InterruptedException {
     var origin = requireSigned(actor, request.getOrigin());
     int days = request.getDays() == 0 ? DAYS_DEFAULT : request.getDays();
     if (days < 0 || days > DAYS_MAX) {
@@ -41,7 +43,8 @@ public record ExternalKeyHandler(SettingsWriter settings, DnssecHandler signing,
     }
     try (var zone = signing.requireLease(origin)) {
       var written =
-          zones.createKskRequest(actor.author(), zone.get(), Duration.ofDays(days), request.getOnline());
+          zones.createKskRequest(
+              actor.author(), zone.get(), Duration.ofDays(days), request.getOnline());
       return SignatureText.newBuilder()
           .setOrigin(origin.toString())
           .setText(RequestText.write(written))
@@ -53,18 +56,24 @@ public record ExternalKeyHandler(SettingsWriter settings, DnssecHandler signing,
     }
   }
 
-  public ZoneSigning importSignatures(Actor actor, SignatureText response) throws InterruptedException {
+  public ZoneSigning importSignatures(Actor actor, SignatureText response)
+      throws InterruptedException {
     var origin = requireSigned(actor, response.getOrigin());
     return applyAndShow(
-        origin, "the response ", () -> zones.importKskResponse(actor.author(), origin, response.getText()));
+        origin,
+        "the response ",
+        () -> zones.importKskResponse(actor.author(), origin, response.getText()));
   }
 
-  public ZoneSigning changeForeignKeys(Actor actor, ForeignKeysChange change) throws InterruptedException {
+  public ZoneSigning changeForeignKeys(Actor actor, ForeignKeysChange change)
+      throws InterruptedException {
     var origin = requireSigned(actor, change.getOrigin());
     return applyAndShow(
         origin,
         "",
-        () -> zones.changeForeignKeys(actor.author(), origin, change.getAddList(), change.getRemoveList()));
+        () ->
+            zones.changeForeignKeys(
+                actor.author(), origin, change.getAddList(), change.getRemoveList()));
   }
 
   private ZoneSigning applyAndShow(DomainName origin, String subject, Change change)

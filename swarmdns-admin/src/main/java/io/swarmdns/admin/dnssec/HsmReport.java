@@ -3,8 +3,8 @@ package io.swarmdns.admin.dnssec;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.GossipNodeState;
 import io.swarmdns.admin.rpc.GossipView;
-import io.swarmdns.authority.dnssec.hsm.Hsm;
 import io.swarmdns.authority.dnssec.HsmZoneKeys;
+import io.swarmdns.authority.dnssec.hsm.Hsm;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.Role;
@@ -20,8 +20,7 @@ import java.util.function.Supplier;
 /// @param self this node's name
 /// @param settings the swarm's
 /// @param hsm as this node reaches it
-public record HsmReport(
-    String self, Supplier<Settings> settings, GossipView nodes, Hsm hsm) {
+public record HsmReport(String self, Supplier<Settings> settings, GossipView nodes, Hsm hsm) {
   public static HsmReport of(AdminContext context) {
     return new HsmReport(
         context.node(),
@@ -69,7 +68,8 @@ public record HsmReport(
     primaries.forEach(node -> usable.addAll(node.getDeviceGroupsList()));
     return primaries.stream()
         .filter(node ->
-            !node.getDeviceGroupsList().containsAll(usable) || localFailure(node.getName()).isPresent())
+            !node.getDeviceGroupsList().containsAll(usable)
+                || localFailure(node.getName()).isPresent())
         .map(node ->
             "%s cannot use all keys of zones that are in the device: %s"
                 .formatted(node.getName(), localFailure(node.getName()).orElse("its log says why")))

@@ -1,11 +1,11 @@
 package io.swarmdns.admin.dnssec;
 
 import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.dnssec.ImportedKeys;
 import io.swarmdns.authority.dnssec.ParentDsCheck;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;

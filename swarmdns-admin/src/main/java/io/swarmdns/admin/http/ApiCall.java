@@ -2,12 +2,12 @@ package io.swarmdns.admin.http;
 
 import io.swarmdns.authority.acl.ApiKeyScope;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.transport.http.WebExchange;
-import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.zone.name.DomainName;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -167,7 +167,8 @@ public final class ApiCall implements AutoCloseable {
       bytes.write(piece);
       requireWithin(bytes.size(), max);
       if (System.nanoTime() - end > 0) {
-        throw new ApiException(408, "the body takes longer than " + BODY_TIMEOUT.toSeconds() + " s");
+        throw new ApiException(
+            408, "the body takes longer than " + BODY_TIMEOUT.toSeconds() + " s");
       }
       if (bytes.size() > SMALL_BODY_BYTES && reservedBytes == 0) {
         reserveBodyBytes(exchange.contentLength() < 0 ? max : (int) exchange.contentLength());

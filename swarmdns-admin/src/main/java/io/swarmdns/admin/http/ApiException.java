@@ -62,7 +62,9 @@ public final class ApiException extends RuntimeException {
         };
     return new ApiException(
         status,
-        refused.getProblemsList().stream().map(ApiException::line).collect(Collectors.joining("\n")));
+        refused.getProblemsList().stream()
+            .map(ApiException::line)
+            .collect(Collectors.joining("\n")));
   }
 
   private static String line(TextProblem problem) {

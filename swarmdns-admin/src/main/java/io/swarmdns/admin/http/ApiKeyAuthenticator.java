@@ -1,10 +1,10 @@
 package io.swarmdns.admin.http;
 
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.proto.ApiKey;
 import io.swarmdns.admin.rpc.ApiKeys;
-import io.swarmdns.system.RateLimitedLogger;
 import io.swarmdns.cluster.node.ClusterContext;
+import io.swarmdns.proto.ApiKey;
+import io.swarmdns.system.RateLimitedLogger;
 import io.swarmdns.zone.text.Prefix;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -58,7 +58,8 @@ public final class ApiKeyAuthenticator {
       throw new ApiException(401, "that is a link, to be opened in a browser");
     }
     if (!keyLimiter.tryAcquire(key.getName())) {
-      throw new ApiException(429, "this key makes more requests than api.requests-per-second allows");
+      throw new ApiException(
+          429, "this key makes more requests than api.requests-per-second allows");
     }
     if (cluster.clock().millis() - key.getUsedMillis() > USAGE_INTERVAL_MILLIS) {
       recordUsage(key.getName());
@@ -85,7 +86,8 @@ public final class ApiKeyAuthenticator {
   ///
   /// @throws ApiException 429
   public void limitUnauthenticated(InetAddress client) {
-    if (!clientLimiter.tryAcquire(Prefix.around(client, client instanceof Inet4Address ? 32 : 64))) {
+    if (!clientLimiter.tryAcquire(
+        Prefix.around(client, client instanceof Inet4Address ? 32 : 64))) {
       throw new ApiException(429, "too many requests without a known key");
     }
   }
@@ -102,7 +104,8 @@ public final class ApiKeyAuthenticator {
       }
       return keys.find(secret);
     } catch (StatusRuntimeException e) {
-      throw ApiException.of(e.getStatus()); // routers give up for good when told that theirs is wrong
+      throw ApiException.of(
+          e.getStatus()); // routers give up for good when told that theirs is wrong
     }
   }
 
@@ -112,7 +115,9 @@ public final class ApiKeyAuthenticator {
           cluster
               .timer()
               .schedule(
-                  () -> cluster.workers().execute(this::flushUsage), USAGE_FLUSH_SECONDS, TimeUnit.SECONDS);
+                  () -> cluster.workers().execute(this::flushUsage),
+                  USAGE_FLUSH_SECONDS,
+                  TimeUnit.SECONDS);
     }
     usedKeys.add(name);
   }

@@ -1,9 +1,9 @@
 package io.swarmdns.admin.http;
 
-import io.swarmdns.transport.http.WebServer;
 import io.swarmdns.cluster.status.Metric;
-import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.cluster.status.MetricSamples;
+import io.swarmdns.cluster.status.MetricSource;
+import io.swarmdns.transport.http.WebServer;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;

@@ -2,10 +2,10 @@ package io.swarmdns.admin.http;
 
 import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.transport.http.WebExchange;
 import io.swarmdns.transport.http.WebServer;
-import io.swarmdns.cluster.node.ClusterContext;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
@@ -30,7 +30,11 @@ public final class ApiRouter implements WebServer.Handler {
   private final AdminChannel admin;
   private final Semaphore bodyBytes = new Semaphore(ApiCall.BODY_BYTES_MAX);
 
-  public ApiRouter(List<Route> routes, ApiKeyAuthenticator authenticator, ClusterContext cluster, AdminChannel admin) {
+  public ApiRouter(
+      List<Route> routes,
+      ApiKeyAuthenticator authenticator,
+      ClusterContext cluster,
+      AdminChannel admin) {
     this.routes = List.copyOf(routes);
     this.authenticator = authenticator;
     this.cluster = cluster;
@@ -121,7 +125,8 @@ public final class ApiRouter implements WebServer.Handler {
     } else if (failure.status() == 429 || failure.status() == 503) {
       exchange.setHeader("Retry-After", "1");
     }
-    if (PLAIN_TEXT_STATUSES.contains(failure.status()) && !exchange.header("Accept").contains(Json.TYPE)) {
+    if (PLAIN_TEXT_STATUSES.contains(failure.status())
+        && !exchange.header("Accept").contains(Json.TYPE)) {
       exchange.sendReason(failure.status());
     } else {
       exchange.send(

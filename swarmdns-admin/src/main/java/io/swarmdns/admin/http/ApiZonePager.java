@@ -29,7 +29,8 @@ public record ApiZonePager(ApiCall call) {
     do {
       page = call.admin().listZones(request.build());
       for (var zone : page.getZonesList()) {
-        if ((call.scope().isUnrestricted() || call.scope().coversZone(DomainName.parse(zone.getOrigin())))
+        if ((call.scope().isUnrestricted()
+                || call.scope().coversZone(DomainName.parse(zone.getOrigin())))
             && !visitor.visit(zone)) {
           return;
         }

@@ -62,12 +62,28 @@ public record Route(
 
   public Route withRequestType(Descriptor message) {
     return new Route(
-        method, path, parameters, status, requiredScope, summary, action, Optional.of(message), reply);
+        method,
+        path,
+        parameters,
+        status,
+        requiredScope,
+        summary,
+        action,
+        Optional.of(message),
+        reply);
   }
 
   public Route withReplyType(Descriptor message) {
     return new Route(
-        method, path, parameters, status, requiredScope, summary, action, request, Optional.of(message));
+        method,
+        path,
+        parameters,
+        status,
+        requiredScope,
+        summary,
+        action,
+        request,
+        Optional.of(message));
   }
 
   boolean matches(List<String> asked) {

@@ -1,4 +1,5 @@
-/// The base of the HTTP APIs: routes, API keys, rate limits, JSON, and the channel to the admin service.
+/// The base of the HTTP APIs: routes, API keys, rate limits, JSON, and the channel to the admin
+/// service.
 @NullMarked
 package io.swarmdns.admin.http;
 

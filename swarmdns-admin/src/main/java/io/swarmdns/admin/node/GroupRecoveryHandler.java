@@ -1,15 +1,15 @@
 package io.swarmdns.admin.node;
 
+import io.grpc.Status;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.GossipNodeState;
 import io.swarmdns.admin.rpc.NodeTable;
-import io.grpc.Status;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.RecoverGroupReply;
@@ -27,7 +27,8 @@ import java.util.function.Supplier;
 /// Handles `swarmctl group recover`: replaces the log of a placement group that has lost its
 /// quorum.
 
-public record GroupRecoveryHandler(Supplier<Settings> state, SettingsWriter settings, NodeTable nodes) {
+public record GroupRecoveryHandler(
+    Supplier<Settings> state, SettingsWriter settings, NodeTable nodes) {
   /// Keeps each change well below the size limit of a log entry.
   private static final int NAMES_PER_CHANGE_MAX = 1_000;
 
@@ -36,7 +37,8 @@ public record GroupRecoveryHandler(Supplier<Settings> state, SettingsWriter sett
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-  public RecoverGroupReply recover(Actor actor, RecoverGroupRequest request) throws InterruptedException {
+  public RecoverGroupReply recover(Actor actor, RecoverGroupRequest request)
+      throws InterruptedException {
     int group = request.getGroup();
     if (group == 0) {
       throw Arguments.invalid(
@@ -160,8 +162,9 @@ public record GroupRecoveryHandler(Supplier<Settings> state, SettingsWriter sett
         .filter(node -> node.getFeatureLevel() >= FeatureLevel.RECOVERY)
         .map(NodeMetadata::getName)
         .findFirst()
-        .orElseThrow(
-            () -> Arguments.failedPrecondition("no running primary node is of this version; upgrade one"));
+        .orElseThrow(() ->
+            Arguments.failedPrecondition(
+                "no running primary node is of this version; upgrade one"));
   }
 
   /// The zones no longer exist, and can be created again only if their names are free.

@@ -1,14 +1,14 @@
 package io.swarmdns.admin.node;
 
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.NodeTable;
-import com.google.protobuf.ByteString;
-import io.grpc.Status;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.identity.Certificates;
 import io.swarmdns.gossip.identity.Identity;
@@ -82,7 +82,8 @@ public record IssuerHandler(AdminContext context, NodeTable nodes) {
             .map(setting -> "administrator " + setting.getKey().getName()));
   }
 
-  public IssuerStatus replace(Actor actor, ReplaceIssuerRequest request) throws InterruptedException {
+  public IssuerStatus replace(Actor actor, ReplaceIssuerRequest request)
+      throws InterruptedException {
     var settings = context.state().settings();
     var authority = context.authority().get();
     SettingsWriter.requireLevel(settings, FeatureLevel.ISSUER_REPLACED);
@@ -113,11 +114,13 @@ public record IssuerHandler(AdminContext context, NodeTable nodes) {
     }
     context
         .settings()
-        .change(actor.author(), now -> Optional.of(replaceChange(now, issuing.certificate(), name)));
+        .change(
+            actor.author(), now -> Optional.of(replaceChange(now, issuing.certificate(), name)));
     return show();
   }
 
-  private SettingsChange.Builder replaceChange(Settings now, X509Certificate certificate, String name) {
+  private SettingsChange.Builder replaceChange(
+      Settings now, X509Certificate certificate, String name) {
     var key = Settings.key(Kind.ISSUER, Settings.SINGLETON);
     var change =
         SettingsChange.newBuilder()
@@ -134,7 +137,8 @@ public record IssuerHandler(AdminContext context, NodeTable nodes) {
     return change;
   }
 
-  private static Identity.IssuerKey issuing(ReplaceIssuerRequest request, Identity.IssuerKey former) {
+  private static Identity.IssuerKey issuing(
+      ReplaceIssuerRequest request, Identity.IssuerKey former) {
     try {
       return Identity.IssuerKey.of(
           request.getCertificate(),

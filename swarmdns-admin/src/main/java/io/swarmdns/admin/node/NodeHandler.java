@@ -1,12 +1,12 @@
 package io.swarmdns.admin.node;
 
+import io.grpc.Status;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.NodeTable;
-import io.grpc.Status;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.EnrolledNode;
@@ -120,7 +120,8 @@ public record NodeHandler(
     return now.get(Kind.NODE, name)
         .orElseThrow(() ->
             GrpcError.of(
-                Status.NOT_FOUND, "no node " + Arguments.printable(name) + "; see swarmctl node list"));
+                Status.NOT_FOUND,
+                "no node " + Arguments.printable(name) + "; see swarmctl node list"));
   }
 
   private static boolean isLastPrimary(Settings now, String name) {
@@ -149,7 +150,8 @@ public record NodeHandler(
       throw Arguments.failedPrecondition(name + " is alive. " + removalAdvice(now, name, needed));
     }
     if (isLastPrimary(now, name)) {
-      throw Arguments.failedPrecondition(name + " is the last primary in service. Add one, or use --force");
+      throw Arguments.failedPrecondition(
+          name + " is the last primary in service. Add one, or use --force");
     }
     needed.ifPresent(why -> {
       var groups = quorumAdvice(name, now);
@@ -184,7 +186,8 @@ public record NodeHandler(
     return enrolment.isEmpty()
         ? change
         : change.addSet(
-            markZoneKeysExposed(now, seen, revocation(enrolment, seen.getKey().getName(), reason, clock)));
+            markZoneKeysExposed(
+                now, seen, revocation(enrolment, seen.getKey().getName(), reason, clock)));
   }
 
   private static Setting markZoneKeysExposed(Settings now, Setting node, Setting revocation) {
@@ -200,7 +203,8 @@ public record NodeHandler(
   }
 
   /// Refuses all certificates of an enrolment from now on.
-  public static Setting revocation(String enrolment, String subject, String reason, InstantSource clock) {
+  public static Setting revocation(
+      String enrolment, String subject, String reason, InstantSource clock) {
     return Setting.newBuilder()
         .setKey(Settings.key(Kind.REVOCATION, enrolment))
         .setRevocation(

@@ -1,10 +1,10 @@
 package io.swarmdns.admin.node;
 
 import io.swarmdns.admin.rpc.NodeTable;
-import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.PlacedGroup;
 import java.util.Collection;
 import java.util.List;
@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 /// no other node has.
 ///
 /// @param localGroups the placement groups that this node holds, group 0 among them
-public record NodeRemovalCheck(Supplier<? extends Collection<GroupContext>> localGroups, NodeTable nodes) {
+public record NodeRemovalCheck(
+    Supplier<? extends Collection<GroupContext>> localGroups, NodeTable nodes) {
 
   /// Why the living nodes cannot do without this one; empty: they can.
   public Optional<String> blocker(String node, Settings now) {
@@ -66,7 +67,8 @@ public record NodeRemovalCheck(Supplier<? extends Collection<GroupContext>> loca
         .anyMatch(group -> group.number() == 0 && voters(group).equals(Set.of(node)));
   }
 
-  private static Optional<String> voteBlocker(String node, GroupContext group, Predicate<String> counts) {
+  private static Optional<String> voteBlocker(
+      String node, GroupContext group, Predicate<String> counts) {
     var voters = voters(group);
     long others = voters.stream().filter(voter -> !voter.equals(node)).filter(counts).count();
     int majority = voters.size() / 2 + 1;

@@ -3,10 +3,10 @@ package io.swarmdns.admin.node;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.NodeTable;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.GroupInfo;
 import io.swarmdns.proto.GroupNode;
@@ -38,7 +38,8 @@ public record PlacementHandler(
     settings.change(
         actor.author(),
         now ->
-            policyChange(now, policy -> policy.toBuilder().setPlacedGroups(groups).setCopies(copies)));
+            policyChange(
+                now, policy -> policy.toBuilder().setPlacedGroups(groups).setCopies(copies)));
     return Done.getDefaultInstance();
   }
 

@@ -1,8 +1,8 @@
 package io.swarmdns.admin.node;
 
+import io.grpc.Status;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.gossip.channel.ResponseStream;
-import io.grpc.Status;
 import io.swarmdns.proto.SwarmStatus;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;

@@ -4,14 +4,14 @@ import io.swarmdns.admin.dnssec.HsmReport;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.GossipNodeState;
 import io.swarmdns.admin.rpc.NodeTable;
-import io.swarmdns.admin.zone.GroupHandlers;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
+import io.swarmdns.admin.zone.GroupHandlers;
 import io.swarmdns.authority.catalog.CatalogWarnings;
-import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.dnssec.SigningReport;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.authority.dnssec.SigningReport;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.gossip.identity.ClusterId;
 import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.gossip.relay.PeerPheromone;
@@ -29,7 +29,8 @@ import java.util.stream.Stream;
 /// is, and what needs attention. Thread-safe.
 ///
 /// @param startedMillis since when this node listens to the others
-public record StatusReport(AdminContext context, NodeTable nodes, GroupHandlerRegistry groupHandlers, long startedMillis) {
+public record StatusReport(
+    AdminContext context, NodeTable nodes, GroupHandlerRegistry groupHandlers, long startedMillis) {
 
   SwarmStatus build() {
     var log = context.log().status();
@@ -60,7 +61,9 @@ public record StatusReport(AdminContext context, NodeTable nodes, GroupHandlerRe
             .setWantedVoters(settings.wantedVoters())
             .setLeaderSilentSeconds(context.store().silentSeconds())
             .setExpiredZones(
-                held.stream().mapToLong(handlers -> handlers.group().store().expired().size()).sum());
+                held.stream()
+                    .mapToLong(handlers -> handlers.group().store().expired().size())
+                    .sum());
     settings.nodes().forEach((name, enrolled) -> status.addNodes(node(name, enrolled, log)));
     context.pheromones().get().forEach(pheromone -> status.addTrails(pheromone(pheromone)));
     return status
@@ -130,7 +133,10 @@ public record StatusReport(AdminContext context, NodeTable nodes, GroupHandlerRe
             .orElse(Math.max(startedMillis, enrolled.getEnrolledMillis()));
     return NodeStatus.newBuilder()
         .setMetadata(
-            heard.map(GossipNodeState::metadata).orElse(NodeMetadata.getDefaultInstance()).toBuilder()
+            heard
+                .map(GossipNodeState::metadata)
+                .orElse(NodeMetadata.getDefaultInstance())
+                .toBuilder()
                 .setName(name))
         .setNeverHeard(heard.isEmpty())
         .setRole(enrolled.getRole())

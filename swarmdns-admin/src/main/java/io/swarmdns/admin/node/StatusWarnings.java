@@ -166,7 +166,8 @@ final class StatusWarnings {
         .settings()
         .administratorExpiries()
         .forEach((name, end) -> {
-          if (!inputs.isStandalone() && end.isBefore(inputs.now().plus(ADMINISTRATOR_EXPIRY_NOTICE))) {
+          if (!inputs.isStandalone()
+              && end.isBefore(inputs.now().plus(ADMINISTRATOR_EXPIRY_NOTICE))) {
             warnings.add(
                 "the certificate of administrator "
                     + name

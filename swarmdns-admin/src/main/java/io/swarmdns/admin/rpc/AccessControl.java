@@ -5,8 +5,8 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.AdminPolicy.Level;
@@ -38,7 +38,8 @@ public record AccessControl(Supplier<Settings> settings) {
 
   private Actor actor() {
     return switch (Caller.current()) {
-      case Caller.LocalOwner _ -> new Actor(NodePermissions.LOCAL, Level.OWNER, ZoneScope.ALL, forwardedBy());
+      case Caller.LocalOwner _ ->
+          new Actor(NodePermissions.LOCAL, Level.OWNER, ZoneScope.ALL, forwardedBy());
       case Caller.Certified(CertifiedSubject subject) ->
           switch (subject.kind()) {
             case ADMIN -> adminActor(subject);

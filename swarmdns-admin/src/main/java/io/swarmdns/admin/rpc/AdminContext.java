@@ -1,19 +1,19 @@
 package io.swarmdns.admin.rpc;
 
 import io.grpc.Channel;
-import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.dnssec.DnskeyCheck;
+import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.notify.NotifyService;
-import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
-import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.cluster.backup.ReachableVaults;
 import io.swarmdns.gossip.identity.ClockSkew;
 import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.gossip.relay.PeerPheromone;
-import io.swarmdns.cluster.backup.ReachableVaults;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.store.ZoneStore;
 import java.nio.file.Path;

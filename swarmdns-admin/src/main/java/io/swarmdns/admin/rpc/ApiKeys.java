@@ -2,14 +2,14 @@ package io.swarmdns.admin.rpc;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
-import io.swarmdns.authority.submit.SettingsWriter;
-import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.acl.ApiKeyScope;
+import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.SettingsView;
-import io.swarmdns.gossip.channel.GrpcError;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.ApiKey;
@@ -237,7 +237,9 @@ public record ApiKeys(SettingsWriter settings, SecureRandom random, InstantSourc
 
   private String randomText(int count) {
     var text = new StringBuilder();
-    random.ints(count, 0, SECRET_ALPHABET.length()).forEach(i -> text.append(SECRET_ALPHABET.charAt(i)));
+    random
+        .ints(count, 0, SECRET_ALPHABET.length())
+        .forEach(i -> text.append(SECRET_ALPHABET.charAt(i)));
     return text.toString();
   }
 

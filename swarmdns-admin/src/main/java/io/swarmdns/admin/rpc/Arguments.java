@@ -78,7 +78,10 @@ public final class Arguments {
 
   /// Text of a client for a message: short, printable.
   public static String printable(String text) {
-    var start = text.length() > PRINTABLE_LENGTH_MAX ? text.substring(0, PRINTABLE_LENGTH_MAX) + "..." : text;
+    var start =
+        text.length() > PRINTABLE_LENGTH_MAX
+            ? text.substring(0, PRINTABLE_LENGTH_MAX) + "..."
+            : text;
     return start.replaceAll("[^\\x20-\\x7e]", "?");
   }
 

@@ -1,11 +1,11 @@
 package io.swarmdns.admin.rpc;
 
-import io.swarmdns.gossip.channel.ResponseStream;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.submit.FeatureLevelTooLow;
+import io.swarmdns.gossip.channel.ResponseStream;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -64,7 +64,8 @@ public final class CallExecutor {
   }
 
   /// Waiting calls must not delay others, such as `status`.
-  private boolean awaitWithoutPermit(FeatureLevelWait levels, int level) throws InterruptedException {
+  private boolean awaitWithoutPermit(FeatureLevelWait levels, int level)
+      throws InterruptedException {
     runPermits.release();
     try {
       return levels.await(level);

@@ -35,7 +35,8 @@ final class CallProxy<Q, R> extends ServerCall.Listener<Q> {
   /// @param inbound whose first message has been taken
   /// @param nodes at least one, to be tried in this order
   /// @param unreachableStatus what the caller is told when none of them can be reached
-  CallProxy(ServerCall<Q, R> inbound, Q firstMessage, List<Channel> nodes, Status unreachableStatus) {
+  CallProxy(
+      ServerCall<Q, R> inbound, Q firstMessage, List<Channel> nodes, Status unreachableStatus) {
     this.inbound = inbound;
     this.nodes = nodes.iterator();
     this.unreachableStatus = unreachableStatus;

@@ -29,7 +29,8 @@ public final class GrantValidator {
             .addAllVerbs(verbs)
             .addAllKeys(normalizeAll(wanted.getKeysList(), GrantValidator::name))
             .addAllNetworks(normalizeAll(wanted.getNetworksList(), GrantValidator::network))
-            .addAllZones(normalizeAll(wanted.getZonesList(), zone -> Arguments.origin(zone).toString()))
+            .addAllZones(
+                normalizeAll(wanted.getZonesList(), zone -> Arguments.origin(zone).toString()))
             .setException(wanted.getException());
     UpdateGrantValidator.validateInto(wanted, grant);
     return grant.build();

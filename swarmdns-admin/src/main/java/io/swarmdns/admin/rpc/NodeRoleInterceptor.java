@@ -27,7 +27,8 @@ import java.util.stream.Stream;
 ///
 /// @param node this one's name
 /// @param log of placement group 0
-public record NodeRoleInterceptor(String node, Supplier<Settings> settings, Supplier<LogStatus> log, NodeTable nodes)
+public record NodeRoleInterceptor(
+    String node, Supplier<Settings> settings, Supplier<LogStatus> log, NodeTable nodes)
     implements ServerInterceptor {
   /// What is answered by every node. A call that is in neither set is for primaries.
   private static final Set<String> READ_ONLY_METHODS =

@@ -2,8 +2,8 @@ package io.swarmdns.admin.rpc;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.GossipGroups;
+import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.identity.HostPort;
@@ -96,6 +96,7 @@ public record NodeTable(GossipView gossipView) {
 
   /// A holder of a placement group, for [GroupQuorum].
   public GroupQuorum.Holder holder(String node, Role role) {
-    return new GroupQuorum.Holder(node, role, isAlive(node), of(node).map(GossipNodeState::metadata));
+    return new GroupQuorum.Holder(
+        node, role, isAlive(node), of(node).map(GossipNodeState::metadata));
   }
 }

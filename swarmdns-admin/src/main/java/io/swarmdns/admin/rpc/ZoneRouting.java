@@ -99,7 +99,10 @@ public final class ZoneRouting implements ServerInterceptor {
       RemoteGroupClient remoteGroups) {
     return () ->
         ServerInterceptors.interceptForward(
-            admin, new ForwardedCallInterceptor(FORWARDABLE_METHODS), gate, new ZoneRouting(places, isHere, remoteGroups));
+            admin,
+            new ForwardedCallInterceptor(FORWARDABLE_METHODS),
+            gate,
+            new ZoneRouting(places, isHere, remoteGroups));
   }
 
   @Override

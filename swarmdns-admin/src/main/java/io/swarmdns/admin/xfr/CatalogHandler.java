@@ -1,13 +1,13 @@
 package io.swarmdns.admin.xfr;
 
-import io.swarmdns.admin.rpc.Actor;
-import io.swarmdns.admin.rpc.Arguments;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.submit.SettingsWriter;
-import io.swarmdns.authority.submit.ZoneLocator;
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.CatalogInfo;
 import io.swarmdns.proto.CatalogTemplateSetting;
@@ -27,7 +27,8 @@ import java.util.stream.Stream;
 
 /// Catalog zones. Any node can say which there are, because that is a setting of the swarm; whoever
 /// leads the catalog's zone does the work, and writes down how it stands.
-public record CatalogHandler(ZoneLocator places, SettingsWriter settings, PrimaryServerHandler primaries) {
+public record CatalogHandler(
+    ZoneLocator places, SettingsWriter settings, PrimaryServerHandler primaries) {
   /// Characters of a template's name: of a string in a TXT record.
   private static final int NAME_MAX = 255;
 
@@ -117,13 +118,15 @@ public record CatalogHandler(ZoneLocator places, SettingsWriter settings, Primar
         now -> {
           var followed =
               now.get(Kind.FOLLOWED_CATALOG, origin.toString())
-                  .orElseThrow(() -> Arguments.failedPrecondition("this swarm follows no catalog " + origin));
+                  .orElseThrow(() ->
+                      Arguments.failedPrecondition("this swarm follows no catalog " + origin));
           int waiting =
               now.get(Kind.CATALOG_STANDING, origin.toString())
                   .map(setting -> setting.getCatalogStanding().getRemovalsWaiting())
                   .orElse(0);
           if (waiting == 0) {
-            throw Arguments.failedPrecondition("the catalog has nothing to delete that waits for anybody");
+            throw Arguments.failedPrecondition(
+                "the catalog has nothing to delete that waits for anybody");
           }
           var next = followed.toBuilder();
           next.getFollowedCatalogBuilder().setRemovalsAllowed(waiting);
@@ -158,7 +161,8 @@ public record CatalogHandler(ZoneLocator places, SettingsWriter settings, Primar
   private SettingsChange.Builder templateChange(SettingKey key, CatalogTemplateSetting request) {
     var template = request.getTemplate().toBuilder();
     if (template.getAddressesCount() > 0) {
-      var addresses = PrimaryServerHandler.addresses(template.getAddressesList(), template.hasTrust());
+      var addresses =
+          PrimaryServerHandler.addresses(template.getAddressesList(), template.hasTrust());
       template.clearAddresses().addAllAddresses(addresses);
       template.setKey(primaries.key(template.getKey()));
       if (template.hasTrust()) {

@@ -1,17 +1,17 @@
 package io.swarmdns.admin.xfr;
 
+import io.grpc.Status;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.GossipNodeState;
 import io.swarmdns.admin.rpc.NodeTable;
 import io.swarmdns.admin.zone.ZoneNotFound;
-import io.grpc.Status;
-import io.swarmdns.authority.submit.SettingsWriter;
-import io.swarmdns.authority.submit.ZoneAdoption;
-import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.PrimaryServerText;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.submit.ZoneAdoption;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.FollowedZone;
@@ -89,7 +89,8 @@ public record FollowFileHandler(
     }
   }
 
-  private Optional<SettingsChange.Builder> followChange(Settings now, DomainName origin, String node) {
+  private Optional<SettingsChange.Builder> followChange(
+      Settings now, DomainName origin, String node) {
     if (!now.nodes().containsKey(node)) {
       throw GrpcError.of(
           Status.NOT_FOUND, "no node " + Arguments.printable(node) + "; see swarmctl node list");
@@ -100,7 +101,8 @@ public record FollowFileHandler(
     checkFollowsFiles(node);
     now.primarySource(origin)
         .ifPresent(source -> {
-          throw GrpcError.of(Status.FAILED_PRECONDITION, PrimaryServerText.readOnlyReason(origin, source));
+          throw GrpcError.of(
+              Status.FAILED_PRECONDITION, PrimaryServerText.readOnlyReason(origin, source));
         });
     var key = Settings.key(Kind.FOLLOWED_ZONE, origin.toString());
     var change = SettingsChange.newBuilder();

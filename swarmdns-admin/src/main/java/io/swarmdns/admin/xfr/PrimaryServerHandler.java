@@ -1,16 +1,16 @@
 package io.swarmdns.admin.xfr;
 
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.zone.ZoneNotFound;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.submit.SettingsWriter;
-import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.submit.ZoneLocator;
+import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.AutoPrimaryChange;
 import io.swarmdns.proto.Done;
@@ -39,7 +39,8 @@ public record PrimaryServerHandler(ZoneLocator places, SettingsWriter settings) 
   private static final int PIN_BYTES = 32;
 
   /// Gives a zone to primaries.
-  public PrimaryStatus follow(Actor actor, FollowPrimariesRequest request) throws InterruptedException {
+  public PrimaryStatus follow(Actor actor, FollowPrimariesRequest request)
+      throws InterruptedException {
     var origin = Arguments.origin(request.getOrigin());
     actor.requireZone(origin);
     var source =
@@ -51,12 +52,14 @@ public record PrimaryServerHandler(ZoneLocator places, SettingsWriter settings) 
     if (request.hasTrust()) {
       source.setTrust(trust(request.getTrust()));
     }
-    settings.change(actor.author(), now -> followChange(now, origin, source, request.getMustBeNew()));
+    settings.change(
+        actor.author(), now -> followChange(now, origin, source, request.getMustBeNew()));
     return status(origin);
   }
 
   /// Lets a server make zones by NOTIFY, or no longer.
-  public Done changeAutoPrimary(Actor actor, AutoPrimaryChange request) throws InterruptedException {
+  public Done changeAutoPrimary(Actor actor, AutoPrimaryChange request)
+      throws InterruptedException {
     var primary =
         request.getPrimary().toBuilder()
             .setAddress(addresses(List.of(request.getPrimary().getAddress()), false).getFirst())

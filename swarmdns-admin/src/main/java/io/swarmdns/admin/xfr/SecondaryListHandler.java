@@ -1,8 +1,10 @@
 package io.swarmdns.admin.xfr;
 
-import io.swarmdns.admin.rpc.AdminContext;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
+import io.swarmdns.admin.rpc.RemoteGroupClient;
 import io.swarmdns.authority.notify.SecondaryState;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
 import io.swarmdns.proto.ListSecondariesReply;
@@ -13,8 +15,6 @@ import io.swarmdns.proto.SecondaryStatus;
 import io.swarmdns.proto.SecondaryStatus.Contact;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
-import io.swarmdns.admin.rpc.RemoteGroupClient;
 import io.swarmdns.zone.name.DomainName;
 import java.util.LinkedHashMap;
 import java.util.List;

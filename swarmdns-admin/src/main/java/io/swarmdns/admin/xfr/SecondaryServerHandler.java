@@ -1,15 +1,15 @@
 package io.swarmdns.admin.xfr;
 
+import io.grpc.Status;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
-import io.grpc.Status;
-import io.swarmdns.authority.submit.SettingsWriter;
-import io.swarmdns.authority.tsig.TsigSharedKey;
-import io.swarmdns.authority.notify.NotifySet;
 import io.swarmdns.authority.client.ServerAddress;
+import io.swarmdns.authority.notify.NotifySet;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.Secondary;

@@ -1,11 +1,11 @@
 package io.swarmdns.admin.xfr;
 
 import io.swarmdns.admin.zone.ZoneNotFound;
+import io.swarmdns.authority.notify.NotifyAction;
+import io.swarmdns.authority.notify.NotifyService;
+import io.swarmdns.authority.notify.SecondaryReply;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.authority.notify.SecondaryReply;
-import io.swarmdns.authority.notify.NotifyService;
-import io.swarmdns.authority.notify.NotifyAction;
 import io.swarmdns.proto.ZoneAtSecondaries;
 import io.swarmdns.proto.ZoneAtSecondary;
 import io.swarmdns.zone.name.DomainName;

@@ -1,16 +1,16 @@
 package io.swarmdns.admin.zone;
 
+import io.grpc.Context;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.CallExecutor;
-import io.swarmdns.gossip.channel.ResponseStream;
-import io.grpc.Context;
-import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.proto.BatchItem;
-import io.swarmdns.proto.BatchRequest;
-import io.swarmdns.proto.BatchResult;
 import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
 import io.swarmdns.admin.rpc.RemoteGroupClient;
 import io.swarmdns.admin.rpc.ZoneRouting;
+import io.swarmdns.authority.submit.ZoneLocator;
+import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.proto.BatchItem;
+import io.swarmdns.proto.BatchRequest;
+import io.swarmdns.proto.BatchResult;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -88,7 +88,8 @@ public final class BatchHandler {
             });
   }
 
-  private List<BatchResult> runWithPermit(BatchRequest request, ResponseStream<?> responses) throws Exception {
+  private List<BatchResult> runWithPermit(BatchRequest request, ResponseStream<?> responses)
+      throws Exception {
     if (!bytes.tryAcquire(request.getSerializedSize())) {
       throw CallExecutor.tooBusy().asException();
     }
@@ -128,15 +129,18 @@ public final class BatchHandler {
 
   private List<BatchResult> runInGroup(int group, List<BatchItem> part) {
     try {
-      return groupHandlers.find(group).isPresent() || ForwardedCallInterceptor.forwardedBy().isPresent()
-          ? ForwardedCallInterceptor.withGroup(group).call(() -> runLocally(groupHandlers.current(), part))
+      return groupHandlers.find(group).isPresent()
+              || ForwardedCallInterceptor.forwardedBy().isPresent()
+          ? ForwardedCallInterceptor.withGroup(group)
+              .call(() -> runLocally(groupHandlers.current(), part))
           : forward(group, part);
     } catch (Exception e) {
       return Collections.nCopies(part.size(), BatchItemHandler.retryIndividually(e));
     }
   }
 
-  private List<BatchResult> runLocally(GroupHandlers handlers, List<BatchItem> part) throws Exception {
+  private List<BatchResult> runLocally(GroupHandlers handlers, List<BatchItem> part)
+      throws Exception {
     var begun = new ArrayList<Future<BatchResult>>();
     for (var item : part) {
       begun.add(

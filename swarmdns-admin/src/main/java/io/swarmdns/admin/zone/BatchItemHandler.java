@@ -1,11 +1,11 @@
 package io.swarmdns.admin.zone;
 
+import io.grpc.Status;
 import io.swarmdns.admin.rpc.AccessControl;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.rpc.NodeRoleInterceptor;
-import io.grpc.Status;
 import io.swarmdns.authority.submit.ImportTracker;
 import io.swarmdns.authority.submit.ZoneImport;
 import io.swarmdns.authority.submit.ZoneSource;
@@ -25,7 +25,8 @@ import java.util.List;
 import java.util.Locale;
 
 /// Makes the calls that a batch consists of, with the rights that each needs by itself. Blocks.
-public record BatchItemHandler(AccessControl access, NodeRoleInterceptor gate, ZoneTextLoader loader, ZoneMoveHandler moves) {
+public record BatchItemHandler(
+    AccessControl access, NodeRoleInterceptor gate, ZoneTextLoader loader, ZoneMoveHandler moves) {
   static final Status TOO_LARGE = Status.OUT_OF_RANGE.withDescription("too large for a batch");
 
   /// Of a zone that is exported or moved.
@@ -68,8 +69,8 @@ public record BatchItemHandler(AccessControl access, NodeRoleInterceptor gate, Z
         case EDIT -> result.addAllProgress(edit(actor, handlers, item.getEdit()));
         case PLAN_EDIT ->
             result.addAllPlan(
-                BufferedResponses.<PlanPiece>collect(
-                    responses -> handlers.plan().run(actor, item.getPlanEdit().getChangeset(), responses)));
+                BufferedResponses.<PlanPiece>collect(responses ->
+                    handlers.plan().run(actor, item.getPlanEdit().getChangeset(), responses)));
         case IMPORT -> result.addAllProgress(importZone(actor, handlers, item.getImport()));
         case PLAN_IMPORT -> result.addAllPlan(plan(actor, handlers, item.getPlanImport()));
         case EXPORT_ZONE -> {
@@ -95,7 +96,8 @@ public record BatchItemHandler(AccessControl access, NodeRoleInterceptor gate, Z
     if (UndeleteHandler.isUndelete(request.getChangeset())) {
       throw TOO_LARGE.asException();
     }
-    return BufferedResponses.collect(responses -> handlers.edits().editInBulk(actor, request, responses));
+    return BufferedResponses.collect(
+        responses -> handlers.edits().editInBulk(actor, request, responses));
   }
 
   private List<EditProgress> importZone(Actor actor, GroupHandlers handlers, WholeImport whole)
@@ -103,7 +105,8 @@ public record BatchItemHandler(AccessControl access, NodeRoleInterceptor gate, Z
     var header = whole.getHeader();
     var stage = new ImportTracker();
     var outcome =
-        handlers.imports()
+        handlers
+            .imports()
             .run(
                 new ZoneImport.Job(
                     changeset -> actor.submission(changeset, header.getWait()).setBulk(true),
@@ -120,11 +123,17 @@ public record BatchItemHandler(AccessControl access, NodeRoleInterceptor gate, Z
     });
   }
 
-  private List<PlanPiece> plan(Actor actor, GroupHandlers handlers, WholeImport whole) throws Exception {
+  private List<PlanPiece> plan(Actor actor, GroupHandlers handlers, WholeImport whole)
+      throws Exception {
     return BufferedResponses.collect(responses ->
-        handlers.importPlan()
+        handlers
+            .importPlan()
             .run(
-                whole.getHeader(), origin(actor, whole), source(whole), new ImportTracker(), responses));
+                whole.getHeader(),
+                origin(actor, whole),
+                source(whole),
+                new ImportTracker(),
+                responses));
   }
 
   private static DomainName origin(Actor actor, WholeImport whole) {

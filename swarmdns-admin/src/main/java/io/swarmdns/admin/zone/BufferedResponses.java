@@ -1,15 +1,15 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.gossip.channel.ResponseStream;
 import com.google.protobuf.MessageLite;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.swarmdns.gossip.channel.ResponseStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// The answers of a call that is a part of a batch, kept instead of sent. Behind an [ResponseStream], which
-/// lets one thread at a time come here.
+/// The answers of a call that is a part of a batch, kept instead of sent. Behind an
+/// [ResponseStream], which lets one thread at a time come here.
 final class BufferedResponses<T extends MessageLite> extends ServerCallStreamObserver<T> {
   private static final int BYTES_MAX = 128 << 10;
 

@@ -3,13 +3,13 @@ package io.swarmdns.admin.zone;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.submit.ZoneLocator;
+import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
+import io.swarmdns.admin.rpc.RemoteGroupClient;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.DeletedZone;
 import io.swarmdns.proto.ListDeletedZonesReply;
 import io.swarmdns.proto.ListDeletedZonesRequest;
-import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
-import io.swarmdns.admin.rpc.RemoteGroupClient;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -43,8 +43,8 @@ public record DeletedZoneListHandler(
         .get()
         .groups()
         .keySet()
-        .forEach(
-            group -> parts.add(CompletableFuture.supplyAsync(() -> queryGroup(group, request), executor)));
+        .forEach(group ->
+            parts.add(CompletableFuture.supplyAsync(() -> queryGroup(group, request), executor)));
     try {
       return reply(parts.stream().flatMap(part -> part.join().stream()).toList());
     } catch (CompletionException e) {

@@ -1,13 +1,13 @@
 package io.swarmdns.admin.zone;
 
+import io.grpc.Context;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.CallExecutor;
-import io.swarmdns.gossip.channel.ResponseStream;
-import io.grpc.Context;
-import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.authority.submit.ZoneNameRegistry;
-import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.ZoneLocator;
+import io.swarmdns.authority.submit.ZoneNameRegistry;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.LiveOutcome;
@@ -36,8 +36,10 @@ public record EditHandler(
       return;
     }
     var submission = actor.submission(request.getChangeset(), request.getWait()).build();
-    if (names.needsReservation(submission) || !metadata.keysOfDeletedZones(request.getChangeset()).isEmpty()) {
-      var _ = calls.run(responses, () -> sendOutcome(submit(actor, submission), request, responses));
+    if (names.needsReservation(submission)
+        || !metadata.keysOfDeletedZones(request.getChangeset()).isEmpty()) {
+      var _ =
+          calls.run(responses, () -> sendOutcome(submit(actor, submission), request, responses));
       return;
     }
     var caller = Context.current();
@@ -76,7 +78,8 @@ public record EditHandler(
   }
 
   /// In the editor's thread, which must not look for the name that somebody may have meant.
-  private void onOutcome(EditOutcome outcome, EditRequest request, ResponseStream<EditProgress> responses) {
+  private void onOutcome(
+      EditOutcome outcome, EditRequest request, ResponseStream<EditProgress> responses) {
     if (outcome instanceof EditOutcome.Rejected) {
       var _ = calls.run(responses, () -> sendOutcome(outcome, request, responses));
     } else {
@@ -84,14 +87,16 @@ public record EditHandler(
     }
   }
 
-  private void sendOutcome(EditOutcome outcome, EditRequest request, ResponseStream<EditProgress> responses) {
+  private void sendOutcome(
+      EditOutcome outcome, EditRequest request, ResponseStream<EditProgress> responses) {
     sendOutcome(outcome, request.getWait(), request.getWaitMillis(), responses);
   }
 
   /// Tells the outcome, waits for the nodes to answer with it if that was asked for, and ends.
   ///
   /// @param waitMillis as it came, unsigned; 0: the usual; more than the most: the most
-  void sendOutcome(EditOutcome outcome, Wait wait, int waitMillis, ResponseStream<EditProgress> responses) {
+  void sendOutcome(
+      EditOutcome outcome, Wait wait, int waitMillis, ResponseStream<EditProgress> responses) {
     responses.send(
         outcome instanceof EditOutcome.Rejected(var refused)
             ? EditReplies.of(ZoneNotFound.withSuggestion(places, refused))

@@ -2,9 +2,9 @@ package io.swarmdns.admin.zone;
 
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.RrsigLookup;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
@@ -22,7 +22,8 @@ public record EditPlanHandler(GroupContext group) {
   /// Of one zone.
   private record ZonePlan(PlanSummary.Builder summary, PlanBuilder lines) {}
 
-  public void run(Actor actor, Changeset changeset, ResponseStream<PlanPiece> responses) throws InterruptedException {
+  public void run(Actor actor, Changeset changeset, ResponseStream<PlanPiece> responses)
+      throws InterruptedException {
     var plans = new ArrayList<ZonePlan>();
     var refused =
         group

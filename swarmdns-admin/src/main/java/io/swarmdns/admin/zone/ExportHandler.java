@@ -1,13 +1,13 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.gossip.channel.ResponseStream;
 import io.grpc.Status;
-import io.swarmdns.authority.submit.RrsigLookup;
-import io.swarmdns.authority.submit.ZoneLocator;
+import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.authority.submit.RrsigLookup;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.gossip.channel.GrpcError;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.TextPiece;
@@ -132,7 +132,11 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator place
     void forEach(ZoneContent.Visitor visitor) throws IOException;
   }
 
-  private static void write(DomainName origin, OwnerSource names, RecordFilter wanted, ResponseStream<TextPiece> responses)
+  private static void write(
+      DomainName origin,
+      OwnerSource names,
+      RecordFilter wanted,
+      ResponseStream<TextPiece> responses)
       throws InterruptedException, IOException {
     var writer = new ZoneTextWriter(new TextChunkSink(responses));
     writer.origin(origin);

@@ -1,14 +1,14 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.admin.rpc.AdminContext;
-import io.swarmdns.admin.rpc.CallExecutor;
-import io.swarmdns.admin.rpc.NodeTable;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.CallExecutor;
+import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
+import io.swarmdns.admin.rpc.NodeTable;
+import io.swarmdns.admin.rpc.RemoteGroupClient;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.gossip.channel.GrpcError;
-import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
-import io.swarmdns.admin.rpc.RemoteGroupClient;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +24,8 @@ public final class GroupHandlerRegistry {
   private final GroupHandlers rootGroup;
   private final Map<Integer, GroupHandlers> byGroup = new HashMap<>();
 
-  public GroupHandlerRegistry(AdminContext context, NodeTable nodes, ZoneLocator places, CallExecutor calls) {
+  public GroupHandlerRegistry(
+      AdminContext context, NodeTable nodes, ZoneLocator places, CallExecutor calls) {
     this.context = context;
     this.nodes = nodes;
     this.places = places;

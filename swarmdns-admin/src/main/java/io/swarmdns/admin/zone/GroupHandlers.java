@@ -4,8 +4,8 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ZoneImport;
-import io.swarmdns.authority.submit.ZoneNameRegistry;
 import io.swarmdns.authority.submit.ZoneLocator;
+import io.swarmdns.authority.submit.ZoneNameRegistry;
 
 /// What answers calls about the zones of one placement group, at a node that holds it.
 public record GroupHandlers(
@@ -20,7 +20,8 @@ public record GroupHandlers(
     ZoneImport imports,
     ImportPlanHandler importPlan) {
   /// @param calls run edits that block
-  static GroupHandlers of(GroupContext group, AdminContext context, ZoneLocator places, CallExecutor calls) {
+  static GroupHandlers of(
+      GroupContext group, AdminContext context, ZoneLocator places, CallExecutor calls) {
     var index = ZoneIndex.of(group.store());
     var names = new ZoneNameRegistry(group, context.rootGroup(), context.settings());
     var edits =

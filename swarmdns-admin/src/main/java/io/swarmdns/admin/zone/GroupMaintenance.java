@@ -1,7 +1,7 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.admin.rpc.AdminContext;
 import io.grpc.Context;
+import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.authority.submit.OrphanCleaner;
 import io.swarmdns.authority.submit.ZoneMove;
 import io.swarmdns.gossip.channel.Caller;
@@ -29,7 +29,8 @@ public final class GroupMaintenance {
   /// By the group's store: a group that was given up and came back has another.
   private Map<ZoneStore, OrphanCleaner> cleaners = new HashMap<>();
 
-  public GroupMaintenance(AdminContext context, GroupHandlerRegistry groupHandlers, ZoneMove moves) {
+  public GroupMaintenance(
+      AdminContext context, GroupHandlerRegistry groupHandlers, ZoneMove moves) {
     this.context = context;
     this.groupHandlers = groupHandlers;
     this.moves = moves;
@@ -40,7 +41,10 @@ public final class GroupMaintenance {
         context
             .timer()
             .scheduleWithFixedDelay(
-                this::triggerAsync, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                this::triggerAsync,
+                INTERVAL.toMillis(),
+                INTERVAL.toMillis(),
+                TimeUnit.MILLISECONDS);
   }
 
   private void triggerAsync() {

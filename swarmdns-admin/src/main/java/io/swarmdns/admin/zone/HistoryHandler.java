@@ -1,12 +1,12 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.gossip.channel.ResponseStream;
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.submit.RrsigLookup;
-import io.swarmdns.authority.submit.ZoneLocator;
+import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.authority.submit.RrsigLookup;
+import io.swarmdns.authority.submit.ZoneLocator;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.proto.DiffRequest;
 import io.swarmdns.proto.HistoryEntry;
 import io.swarmdns.proto.HistoryRecord;
@@ -36,7 +36,8 @@ public record HistoryHandler(ZoneStore store, GroupState state, ZoneLocator plac
     var origin = Arguments.origin(request.getOrigin());
     boolean selects = !request.getOwner().isEmpty() || !request.getType().isEmpty();
     var newestFirst = selects ? filteredRecords(request, origin) : records(origin);
-    int from = request.getBeforeSerial() == 0 ? 0 : indexAfter(newestFirst, request.getBeforeSerial());
+    int from =
+        request.getBeforeSerial() == 0 ? 0 : indexAfter(newestFirst, request.getBeforeSerial());
     int to = Math.min(newestFirst.size(), from + size);
     // A serial may come twice, by a deletion for one: a page ends where the next is sure to go on.
     while (to > from
@@ -99,14 +100,16 @@ public record HistoryHandler(ZoneStore store, GroupState state, ZoneLocator plac
   }
 
   /// Sends what differs between two serials, forwards or backwards in time.
-  public void diff(DiffRequest request, ResponseStream<PlanPiece> responses) throws InterruptedException {
+  public void diff(DiffRequest request, ResponseStream<PlanPiece> responses)
+      throws InterruptedException {
     var origin = Arguments.origin(request.getOrigin());
     switch (HistoryPath.find(
         origin, records(origin), request.getFromSerial(), request.getToSerial())) {
       case HistoryPath.None(var refused) ->
           responses.complete(PlanPiece.newBuilder().setRefused(refused).build());
       case HistoryPath.Found(int from, int to, var steps) -> {
-        var changes = state.withoutDnssec(origin, HistoryPath.netChanges(ZoneMessages.changes(steps)));
+        var changes =
+            state.withoutDnssec(origin, HistoryPath.netChanges(ZoneMessages.changes(steps)));
         var plan = PlanBuilder.of(changes, signed -> currentRRsets(origin, signed));
         plan.send(
             PlanSummary.newBuilder()
@@ -134,7 +137,8 @@ public record HistoryHandler(ZoneStore store, GroupState state, ZoneLocator plac
   }
 
   /// What is at names by now. What else changed there is in the changes.
-  private Map<DomainName, Map<Integer, RRsetData>> currentRRsets(DomainName origin, Set<DomainName> names) {
+  private Map<DomainName, Map<Integer, RRsetData>> currentRRsets(
+      DomainName origin, Set<DomainName> names) {
     var lease = store.lease(origin);
     if (lease.isEmpty()) {
       return Map.of();

@@ -1,14 +1,14 @@
 package io.swarmdns.admin.zone;
 
+import io.grpc.stub.StreamObserver;
 import io.swarmdns.admin.rpc.AccessControl;
 import io.swarmdns.admin.rpc.CallExecutor;
-import io.swarmdns.gossip.channel.ResponseStream;
-import io.grpc.stub.StreamObserver;
+import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.submit.ImportTracker;
 import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.submit.ZoneImport;
 import io.swarmdns.authority.submit.ZoneSource;
-import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.ImportHeader;
@@ -80,7 +80,8 @@ public final class ImportHandler {
               ImportHeader header, DomainName origin, ImportFile text, ImportTracker stage)
               throws Exception {
             var outcome =
-                handlers.imports()
+                handlers
+                    .imports()
                     .run(
                         new ZoneImport.Job(
                             changeset -> actor.submission(changeset, header.getWait()),
@@ -93,7 +94,9 @@ public final class ImportHandler {
             if (outcome instanceof EditOutcome.Committed && warns) {
               progress(stage.message()); // the last one may have been before the text was read
             }
-            handlers.edits().sendOutcome(outcome, header.getWait(), header.getWaitMillis(), responses);
+            handlers
+                .edits()
+                .sendOutcome(outcome, header.getWait(), header.getWaitMillis(), responses);
           }
 
           @Override
@@ -145,7 +148,8 @@ public final class ImportHandler {
     return (origin, progress, serial) -> loader.load(text.source(), origin, progress, serial);
   }
 
-  private StreamObserver<ImportRequest> requestStream(ResponseStream<?> responses, ImportRequestStream.Callbacks callbacks) {
+  private StreamObserver<ImportRequest> requestStream(
+      ResponseStream<?> responses, ImportRequestStream.Callbacks callbacks) {
     if (!permits.tryAcquire()) {
       callbacks.reject(
           Refusals.of(
@@ -155,7 +159,8 @@ public final class ImportHandler {
               "ask again, or another node"));
       return new DiscardingObserver();
     }
-    return new ImportRequestStream(calls, responses, spool, permits, this::limiterFor, timer, callbacks);
+    return new ImportRequestStream(
+        calls, responses, spool, permits, this::limiterFor, timer, callbacks);
   }
 
   /// Where a text waits.

@@ -1,12 +1,12 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.ImportBase;
 import io.swarmdns.authority.submit.ImportTracker;
 import io.swarmdns.authority.submit.LoadedZoneText;
 import io.swarmdns.authority.submit.RrsigLookup;
 import io.swarmdns.authority.submit.ZoneSource;
-import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
@@ -50,7 +50,10 @@ record ImportPlanHandler(ZoneStore store, GroupState state) {
   }
 
   private static void sendPlan(
-      ImportBase base, LoadedZoneText loaded, PlanSummary.Builder summary, ResponseStream<PlanPiece> responses)
+      ImportBase base,
+      LoadedZoneText loaded,
+      PlanSummary.Builder summary,
+      ResponseStream<PlanPiece> responses)
       throws InterruptedException {
     summary.setOrigin(loaded.version().origin().toString());
     if (base.isNew()) {

@@ -1,14 +1,14 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.rpc.CallExecutor;
-import io.swarmdns.gossip.channel.ResponseStream;
 import com.google.protobuf.ByteString;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.authority.submit.ImportTracker;
 import io.swarmdns.authority.submit.Refusals;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.ImportProgress;
 import io.swarmdns.proto.ImportRequest;
@@ -96,7 +96,8 @@ final class ImportRequestStream implements StreamObserver<ImportRequest> {
 
   private void tick() {
     if (!complete
-        && System.nanoTime() - lastMessageNanos > TimeUnit.MILLISECONDS.toNanos(IDLE_TIMEOUT_MILLIS)) {
+        && System.nanoTime() - lastMessageNanos
+            > TimeUnit.MILLISECONDS.toNanos(IDLE_TIMEOUT_MILLIS)) {
       responses.fail(
           Status.DEADLINE_EXCEEDED.withDescription(
               "nothing of the text came for " + IDLE_TIMEOUT_MILLIS + " ms"));

@@ -3,12 +3,12 @@ package io.swarmdns.admin.zone;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.GrantValidator;
-import io.swarmdns.authority.submit.SettingsWriter;
-import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.state.ZoneMetadataView;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Done;
@@ -42,7 +42,8 @@ public record MetadataHandler(SettingsWriter settings, ZoneLocator places) {
           if (after.equals(before)) {
             return Optional.empty();
           }
-          for (var kind : List.of(ZoneMetadataView.TRANSFER_KEYS, ZoneMetadataView.TRANSFER_NETWORKS)) {
+          for (var kind :
+              List.of(ZoneMetadataView.TRANSFER_KEYS, ZoneMetadataView.TRANSFER_NETWORKS)) {
             if (!before
                 .getOrDefault(kind, List.of())
                 .containsAll(after.getOrDefault(kind, List.of()))) {
@@ -78,7 +79,9 @@ public record MetadataHandler(SettingsWriter settings, ZoneLocator places) {
               request.getAdd()
                   ? before.getOrDefault(entry.getKind(), List.of())
                   : List.<String>of());
-      entry.getValuesList().forEach(value -> values.add(validateValue(now, entry.getKind(), value)));
+      entry
+          .getValuesList()
+          .forEach(value -> values.add(validateValue(now, entry.getKind(), value)));
       after.put(entry.getKind(), List.copyOf(values));
     }
     after.values().removeIf(List::isEmpty);

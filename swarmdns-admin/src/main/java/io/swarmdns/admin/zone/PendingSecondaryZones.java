@@ -1,8 +1,8 @@
 package io.swarmdns.admin.zone;
 
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.ListZonesReply;
 import io.swarmdns.proto.ListZonesRequest;
 import io.swarmdns.proto.PrimaryContact;

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.authority.submit.RrsigLookup;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.zone.name.DomainName;
@@ -185,7 +185,8 @@ final class PlanBuilder {
   }
 
   /// Sends the summary, completed by the counts, and then the lines.
-  void send(PlanSummary.Builder summary, ResponseStream<PlanPiece> responses) throws InterruptedException {
+  void send(PlanSummary.Builder summary, ResponseStream<PlanPiece> responses)
+      throws InterruptedException {
     responses.sendBlocking(
         PlanPiece.newBuilder()
             .setSummary(

@@ -1,13 +1,13 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.gossip.channel.ResponseStream;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.gossip.channel.GrpcError;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.RRsetComment;
 import io.swarmdns.proto.ReadZoneRequest;
@@ -41,7 +41,8 @@ public final class ReadZoneHandler implements AnnotatedRRsets.Visitor {
     remaining = request.hasLimit() ? Integer.toUnsignedLong(request.getLimit()) : Long.MAX_VALUE;
   }
 
-  public void run(GroupHandlers handlers, PendingSecondaryZones pendingZones) throws InterruptedException {
+  public void run(GroupHandlers handlers, PendingSecondaryZones pendingZones)
+      throws InterruptedException {
     var origin = Arguments.origin(request.getOrigin());
     var group = handlers.group();
     if (request.getCurrent()) {
@@ -50,7 +51,8 @@ public final class ReadZoneHandler implements AnnotatedRRsets.Visitor {
     var pending = pendingZones.get(origin); // first: it may come meanwhile
     try (var zone = group.store().lease(origin).orElse(null)) {
       if (zone == null) {
-        piece.setZone(pending.orElseThrow(() -> notFoundOrMoved(pendingZones.places(), origin, group)));
+        piece.setZone(
+            pending.orElseThrow(() -> notFoundOrMoved(pendingZones.places(), origin, group)));
       } else {
         piece.setZone(handlers.zones().info(zone.get(), false));
         send(zone.get(), group);

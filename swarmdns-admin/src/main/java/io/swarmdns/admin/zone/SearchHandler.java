@@ -1,15 +1,15 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.admin.rpc.Arguments;
 import io.grpc.Context;
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
+import io.swarmdns.admin.rpc.RemoteGroupClient;
 import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.SearchReply;
 import io.swarmdns.proto.SearchRequest;
 import io.swarmdns.proto.SearchRequest.Place;
-import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
-import io.swarmdns.admin.rpc.RemoteGroupClient;
 import java.util.Locale;
 import java.util.Set;
 
@@ -42,11 +42,14 @@ public final class SearchHandler {
   }
 
   /// Another node asks about one group, people about all.
-  public SearchReply run(GroupHandlerRegistry groupHandlers, RemoteGroupClient remoteGroups, Settings cluster)
+  public SearchReply run(
+      GroupHandlerRegistry groupHandlers, RemoteGroupClient remoteGroups, Settings cluster)
       throws InterruptedException {
     search(groupHandlers.current());
     for (int group :
-        ForwardedCallInterceptor.group().isPresent() ? Set.<Integer>of() : cluster.groups().keySet()) {
+        ForwardedCallInterceptor.group().isPresent()
+            ? Set.<Integer>of()
+            : cluster.groups().keySet()) {
       var handlers = groupHandlers.find(group);
       if (handlers.isPresent()) {
         search(handlers.get());

@@ -2,12 +2,12 @@ package io.swarmdns.admin.zone;
 
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.submit.DeletedZoneSource;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ImportTracker;
 import io.swarmdns.authority.submit.ZoneImport;
-import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;

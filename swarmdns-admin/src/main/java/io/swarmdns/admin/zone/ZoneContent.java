@@ -39,7 +39,8 @@ public record ZoneContent(
 
   /// The same in a zone of another name ([MovedApex]).
   public ZoneContent withOrigin(DomainName origin) {
-    return new ZoneContent(version, overrides, Optional.of(new MovedApex(version.origin(), origin)));
+    return new ZoneContent(
+        version, overrides, Optional.of(new MovedApex(version.origin(), origin)));
   }
 
   DomainName origin() {

@@ -1,12 +1,12 @@
 package io.swarmdns.admin.zone;
 
+import com.google.protobuf.ByteString;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
-import com.google.protobuf.ByteString;
-import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.ListZonesReply;
 import io.swarmdns.proto.ListZonesRequest;
 import io.swarmdns.proto.ZoneInfo;

@@ -1,15 +1,15 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.admin.rpc.Arguments;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
+import io.swarmdns.admin.rpc.RemoteGroupClient;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.ListZonesReply;
 import io.swarmdns.proto.ListZonesRequest;
 import io.swarmdns.proto.ZoneInfo;
-import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
-import io.swarmdns.admin.rpc.RemoteGroupClient;
 import io.swarmdns.zone.name.DomainName;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,8 +49,8 @@ public record ZoneListHandler(
     var executor = Context.currentContextExecutor(workers);
     var parts = new ArrayList<CompletableFuture<ListZonesReply>>();
     parts.add(CompletableFuture.supplyAsync(() -> queryGroup(0, ofGroup), executor));
-    groups.forEach(
-        group -> parts.add(CompletableFuture.supplyAsync(() -> queryGroup(group, ofGroup), executor)));
+    groups.forEach(group ->
+        parts.add(CompletableFuture.supplyAsync(() -> queryGroup(group, ofGroup), executor)));
     parts.add(CompletableFuture.completedFuture(pending));
     return merge(parts.stream().map(ZoneListHandler::join).toList(), size);
   }

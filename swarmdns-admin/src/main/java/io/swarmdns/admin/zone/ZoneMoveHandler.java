@@ -1,11 +1,12 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.admin.rpc.Actor;
-import io.swarmdns.admin.rpc.AdminContext;
-import io.swarmdns.admin.rpc.Arguments;
 import com.google.protobuf.ByteString;
 import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.rpc.RemoteGroupClient;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneMove;
 import io.swarmdns.authority.submit.ZoneMove.Coverage;
@@ -13,7 +14,6 @@ import io.swarmdns.proto.Done;
 import io.swarmdns.proto.MoveZoneRequest;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneRequest;
-import io.swarmdns.admin.rpc.RemoteGroupClient;
 import io.swarmdns.zone.name.DomainName;
 import java.util.ArrayList;
 import java.util.function.Supplier;
@@ -24,13 +24,18 @@ public final class ZoneMoveHandler {
   private final RemoteGroupClient remoteGroups;
   private final ZoneMove moves;
 
-  public ZoneMoveHandler(AdminContext context, GroupHandlerRegistry groupHandlers, RemoteGroupClient remoteGroups) {
+  public ZoneMoveHandler(
+      AdminContext context, GroupHandlerRegistry groupHandlers, RemoteGroupClient remoteGroups) {
     this.groupHandlers = groupHandlers;
     this.remoteGroups = remoteGroups;
     moves =
         new ZoneMove(
             new ZoneMove.MoveContext(
-                context.rootGroup(), context.groups(), context.leaders(), this::reach, context.random()),
+                context.rootGroup(),
+                context.groups(),
+                context.leaders(),
+                this::reach,
+                context.random()),
             context.settings());
   }
 
@@ -56,7 +61,9 @@ public final class ZoneMoveHandler {
     var request = ZoneRequest.newBuilder().setOrigin(origin.toString()).build();
     var digests =
         new ArrayList<>(remoteGroups.callAll(group, admin -> digest(() -> admin.getZone(request))));
-    groupHandlers.find(group).ifPresent(handlers -> digests.add(digest(() -> handlers.zones().get(origin))));
+    groupHandlers
+        .find(group)
+        .ifPresent(handlers -> digests.add(digest(() -> handlers.zones().get(origin))));
     long same = digests.stream().filter(digest::equals).count();
     return same == 0 ? Coverage.NONE : same == digests.size() ? Coverage.ALL : Coverage.SOME;
   }

@@ -1,11 +1,11 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.admin.rpc.Arguments;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Nearest;
@@ -30,7 +30,8 @@ public final class ZoneNotFound {
 
   public static StatusRuntimeException failure(ZoneLocator places, DomainName origin) {
     return GrpcError.of(
-        Status.NOT_FOUND, "no zone " + origin + " here; " + suggestion(places, origin).orElse(LIST_ADVICE));
+        Status.NOT_FOUND,
+        "no zone " + origin + " here; " + suggestion(places, origin).orElse(LIST_ADVICE));
   }
 
   /// The refusal of an edit, with the name that was meant where the zone is not there.

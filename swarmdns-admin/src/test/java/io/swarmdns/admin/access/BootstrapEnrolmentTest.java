@@ -1,13 +1,13 @@
 package io.swarmdns.admin.access;
 
-import io.swarmdns.admin.TestNode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.admin.TestNode;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.identity.BootstrapPlan;
 import io.swarmdns.gossip.identity.EnrolmentHandler;
 import io.swarmdns.gossip.log.LogMember;

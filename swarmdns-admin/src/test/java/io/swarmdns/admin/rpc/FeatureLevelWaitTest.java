@@ -1,10 +1,10 @@
 package io.swarmdns.admin.rpc;
 
-import io.swarmdns.admin.TestNode;
 import static io.swarmdns.admin.AdminRequests.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.grpc.Status;
+import io.swarmdns.admin.TestNode;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.AdminGrpc;
@@ -47,7 +47,9 @@ class FeatureLevelWaitTest {
   void callsWaitForTheLevelAndDoNotBlockOthers() throws Exception {
     var admin = AdminGrpc.newFutureStub(node.channel());
     var waiting =
-        IntStream.range(0, CallExecutor.CONCURRENT_MAX).mapToObj(_ -> admin.addGrant(TRANSFER)).toList();
+        IntStream.range(0, CallExecutor.CONCURRENT_MAX)
+            .mapToObj(_ -> admin.addGrant(TRANSFER))
+            .toList();
     var _ = node.admin().getStatus(StatusRequest.getDefaultInstance());
     node.set(
         Setting.newBuilder()

@@ -1,6 +1,5 @@
 package io.swarmdns.admin.rpc;
 
-import io.swarmdns.admin.TestNode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -9,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.TestNode;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.log.LogMember;

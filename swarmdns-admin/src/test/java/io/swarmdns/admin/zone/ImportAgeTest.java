@@ -1,10 +1,10 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.admin.TestNode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.admin.TestNode;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;

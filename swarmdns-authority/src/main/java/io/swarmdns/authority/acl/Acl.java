@@ -1,8 +1,8 @@
 package io.swarmdns.authority.acl;
 
-import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.SettingsView;
+import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -46,7 +46,9 @@ public record Acl(Settings settings) {
   public Decision decide(Verb verb, DomainName zone, Requester requester) {
     var rules = rules(verb);
     var request = rules.request(zone, requester);
-    if (verb == Verb.TRANSFER && isAllowedByMetadata(zone, requester) && rules.decidingRule(request).isEmpty()) {
+    if (verb == Verb.TRANSFER
+        && isAllowedByMetadata(zone, requester)
+        && rules.decidingRule(request).isEmpty()) {
       return new Decision(true, "the metadata of " + zone + " let " + requester + " transfer it");
     }
     return decide(verb, rules, request, requester);
@@ -63,13 +65,20 @@ public record Acl(Settings settings) {
             .anyMatch(network -> Prefix.parse(network).contains(requester.address()));
   }
 
-  private static Decision decide(Verb verb, AclRuleTable rules, AclRequest request, Requester requester) {
+  private static Decision decide(
+      Verb verb, AclRuleTable rules, AclRequest request, Requester requester) {
     return rules
         .decidingRule(request)
         .map(rule -> new Decision(!rule.isException(), rule.describe(verb, request)))
         .orElseGet(() ->
             new Decision(
-                false, "no grant lets " + requester + " " + verbText(verb) + " " + request.describeTarget()));
+                false,
+                "no grant lets "
+                    + requester
+                    + " "
+                    + verbText(verb)
+                    + " "
+                    + request.describeTarget()));
   }
 
   /// Whether an update may change records of one name and type; as quick as the above.
@@ -87,14 +96,15 @@ public record Acl(Settings settings) {
       return new Decision(false, owner + " is not in " + zone);
     }
     var rules = rules(Verb.UPDATE);
-    return decide(Verb.UPDATE, rules, rules.request(zone, requester).forRecords(owner, types), requester);
+    return decide(
+        Verb.UPDATE, rules, rules.request(zone, requester).forRecords(owner, types), requester);
   }
 
   /// Whether an update may delete a whole name: then it may delete each type that is there, as with
   /// BIND. Signatures and NSEC go with what they are about.
   ///
-  /// @param existingTypes the types of the name's records; with none, somebody who may change any of the
-  ///   name's records may delete what is not there
+  /// @param existingTypes the types of the name's records; with none, somebody who may change any
+  ///   of the name's records may delete what is not there
   public Decision decideDeletion(
       DomainName zone, Requester requester, DomainName owner, Collection<Integer> existingTypes) {
     return existingTypes.stream()
@@ -111,7 +121,8 @@ public record Acl(Settings settings) {
   }
 
   /// The same for [#decideUpdate].
-  public List<String> updateNearMisses(DomainName zone, Requester requester, DomainName owner, int type) {
+  public List<String> updateNearMisses(
+      DomainName zone, Requester requester, DomainName owner, int type) {
     var rules = rules(Verb.UPDATE);
     return nearMisses(rules, rules.request(zone, requester).forRecords(owner, Set.of(type)));
   }

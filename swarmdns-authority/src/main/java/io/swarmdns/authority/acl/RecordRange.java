@@ -49,7 +49,8 @@ record RecordRange(Set<NameRange> names, Set<Integer> types) {
     if (grant.getKeyTree()) {
       names.add(NameRange.KeyRelative.AT_OR_BELOW);
     }
-    return new RecordRange(Set.copyOf(names), AclRule.parseAll(grant.getTypesList(), RecordRange::type));
+    return new RecordRange(
+        Set.copyOf(names), AclRule.parseAll(grant.getTypesList(), RecordRange::type));
   }
 
   private static int type(String text) {

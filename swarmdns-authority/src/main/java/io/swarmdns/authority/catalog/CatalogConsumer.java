@@ -2,10 +2,10 @@ package io.swarmdns.authority.catalog;
 
 import io.swarmdns.authority.catalog.CatalogContent.Broken;
 import io.swarmdns.authority.catalog.CatalogContent.Valid;
-import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.CatalogStanding;
 import io.swarmdns.proto.CatalogTemplate;
 import io.swarmdns.proto.Setting;
@@ -77,7 +77,10 @@ final class CatalogConsumer {
             markBroken(catalog, serial, "it lists more than " + MEMBERS_MAX + " zones");
         case Valid(var members) ->
             apply(
-                catalog, CatalogSyncScope.all(context.cluster(), catalog, members), serial, removalsAllowed);
+                catalog,
+                CatalogSyncScope.all(context.cluster(), catalog, members),
+                serial,
+                removalsAllowed);
       }
     }
   }
@@ -95,10 +98,15 @@ final class CatalogConsumer {
         .changesBetween(zone.origin(), last.get().getSerial(), zone.serial())
         .flatMap(changes ->
             CatalogSyncScope.changed(
-                context.cluster(), zone, new OwnerLookup(group.store().hasher()), changes, last.get()));
+                context.cluster(),
+                zone,
+                new OwnerLookup(group.store().hasher()),
+                changes,
+                last.get()));
   }
 
-  private void markBroken(DomainName catalog, int serial, String reason) throws InterruptedException {
+  private void markBroken(DomainName catalog, int serial, String reason)
+      throws InterruptedException {
     var members = CatalogSyncScope.all(context.cluster(), catalog, Map.of()).previousStatus();
     saveStatus(catalog, members.toBuilder().setSerial(serial).setProblem(reason).build());
   }
@@ -148,7 +156,8 @@ final class CatalogConsumer {
             Collectors.toMap(setting -> setting.getKey().getName(), Setting::getCatalogTemplate));
   }
 
-  private void saveStatus(DomainName catalog, CatalogStanding standing) throws InterruptedException {
+  private void saveStatus(DomainName catalog, CatalogStanding standing)
+      throws InterruptedException {
     statuses.put(catalog, standing);
     var key = Settings.key(Kind.CATALOG_STANDING, catalog.toString());
     var before = context.cluster().get(Kind.CATALOG_STANDING, catalog.toString());
@@ -159,7 +168,8 @@ final class CatalogConsumer {
     log(catalog, told, standing);
     var setting = Setting.newBuilder().setKey(key).setCatalogStanding(standing);
     var outcome =
-        context.settings()
+        context
+            .settings()
             .tryChange(
                 "catalog " + catalog,
                 _ -> Optional.of(SettingsChange.newBuilder().addSet(setting)));

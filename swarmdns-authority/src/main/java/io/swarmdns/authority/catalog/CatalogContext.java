@@ -1,9 +1,9 @@
 package io.swarmdns.authority.catalog;
 
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;
 import java.util.Optional;

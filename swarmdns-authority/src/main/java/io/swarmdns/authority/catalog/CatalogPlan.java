@@ -56,10 +56,12 @@ record CatalogPlan(List<Step> steps, int removalsWaiting, List<String> warnings,
       Predicate<String> isFollowed,
       int removalsAllowed) {}
 
-  static CatalogPlan of(Map<DomainName, Member> members, MemberZoneConfig config, LocalState local) {
+  static CatalogPlan of(
+      Map<DomainName, Member> members, MemberZoneConfig config, LocalState local) {
     var builder = new Builder(config, local);
     members.values().forEach(builder::planMember);
-    local.sources()
+    local
+        .sources()
         .forEach((zone, source) -> {
           if (!members.containsKey(zone)) {
             builder.planUnlisted(zone, source);

@@ -1,8 +1,8 @@
 package io.swarmdns.authority.catalog;
 
 import io.swarmdns.authority.catalog.CatalogPlan.Step;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;

@@ -1,9 +1,9 @@
 package io.swarmdns.authority.catalog;
 
 import io.swarmdns.authority.catalog.CatalogContent.Valid;
-import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.placement.GroupPlacement;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -52,17 +52,20 @@ final class CatalogProducer {
     for (var setting : context.cluster().all(Kind.OFFERED_CATALOG)) {
       var catalog = DomainName.parse(setting.getKey().getName());
       var group = context.groupIfLeader(group(catalog));
-      boolean wasUpToDate = upToDate.remove(catalog); // until it is so again, whatever gets in between
+      boolean wasUpToDate =
+          upToDate.remove(catalog); // until it is so again, whatever gets in between
       if (group.isPresent()
           && (wasUpToDate && changed.isEmpty()
-              || reconcile(catalog, group.get(), memberFilter(setting), wasUpToDate ? changed : Set.of()))) {
+              || reconcile(
+                  catalog, group.get(), memberFilter(setting), wasUpToDate ? changed : Set.of()))) {
         upToDate.add(catalog);
       }
     }
   }
 
   private int group(DomainName catalog) {
-    return context.places()
+    return context
+        .places()
         .groupOf(catalog)
         .orElseGet(() -> GroupPlacement.groupFor(context.cluster(), catalog.toString()));
   }
@@ -86,7 +89,10 @@ final class CatalogProducer {
   /// @param changed the zones that may differ; none: all of them
   /// @return whether it is right
   private boolean reconcile(
-      DomainName catalog, GroupContext group, Predicate<DomainName> isWanted, Set<DomainName> changed)
+      DomainName catalog,
+      GroupContext group,
+      Predicate<DomainName> isWanted,
+      Set<DomainName> changed)
       throws InterruptedException {
     List<Operation> steps;
     try (var held = group.store().lease(catalog).orElse(null)) {

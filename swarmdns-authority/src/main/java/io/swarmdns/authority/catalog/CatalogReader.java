@@ -182,7 +182,8 @@ final class CatalogReader {
       return Optional.empty();
     }
     if (names.records().size() > 1) {
-      throw new BrokenCatalogException("its entry " + id + " has several PTR records where one must be");
+      throw new BrokenCatalogException(
+          "its entry " + id + " has several PTR records where one must be");
     }
     byte[] data = names.records().getFirst();
     return Optional.of(DomainName.ofWire(data, 0, data.length));

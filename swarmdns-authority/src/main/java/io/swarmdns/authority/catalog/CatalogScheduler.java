@@ -47,7 +47,8 @@ public final class CatalogScheduler {
   /// Begins, and ends with the timer. Until there is a catalog no thread is woken.
   public void start() {
     context.rootGroup().state().subscribeSettings(this::onSettingChanged);
-    context.rootGroup()
+    context
+        .rootGroup()
         .store()
         .subscribe((zone, before, after) -> {
           if (before == null || after == null) {
@@ -62,8 +63,10 @@ public final class CatalogScheduler {
     }
     try {
       var _ =
-          context.timer()
-              .scheduleWithFixedDelay(this::scheduleSync, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
+          context
+              .timer()
+              .scheduleWithFixedDelay(
+                  this::scheduleSync, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException e) {
       LOG.debug("the node is closing");
     }

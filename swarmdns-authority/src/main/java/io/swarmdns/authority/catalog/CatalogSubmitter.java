@@ -1,10 +1,10 @@
 package io.swarmdns.authority.catalog;
 
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.submit.ZoneNameRegistry;
-import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;

@@ -23,10 +23,13 @@ import java.util.stream.Collectors;
 /// @param sources what it has brought
 /// @param previousStatus how it stands but for these
 record CatalogSyncScope(
-    Map<DomainName, Member> members, Map<DomainName, PrimarySource> sources, CatalogStanding previousStatus) {
+    Map<DomainName, Member> members,
+    Map<DomainName, PrimarySource> sources,
+    CatalogStanding previousStatus) {
 
   /// All of it.
-  static CatalogSyncScope all(Settings cluster, DomainName catalog, Map<DomainName, Member> members) {
+  static CatalogSyncScope all(
+      Settings cluster, DomainName catalog, Map<DomainName, Member> members) {
     var sources =
         cluster.all(Kind.PRIMARY_SOURCE).stream()
             .filter(setting -> belongsTo(setting.getPrimarySource(), catalog))
@@ -60,7 +63,8 @@ record CatalogSyncScope(
         });
   }
 
-  private static Optional<PrimarySource> sources(Settings cluster, DomainName catalog, DomainName zone) {
+  private static Optional<PrimarySource> sources(
+      Settings cluster, DomainName catalog, DomainName zone) {
     return cluster.primarySource(zone).filter(source -> belongsTo(source, catalog));
   }
 

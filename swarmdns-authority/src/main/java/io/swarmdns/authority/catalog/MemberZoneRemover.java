@@ -1,11 +1,11 @@
 package io.swarmdns.authority.catalog;
 
-import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.authority.submit.Refusals;
-import io.swarmdns.authority.submit.ZoneNameRegistry;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.Refusals;
+import io.swarmdns.authority.submit.ZoneNameRegistry;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.Setting;

@@ -32,7 +32,9 @@ public record DnsClient(
   /// Sends the question of a leader that cannot reach the primary itself.
   public DnsResponseStream send(DetourQuestion question) throws IOException {
     var trust =
-        Optional.of(question.getTrust()).filter(_ -> question.hasTrust()).map(XotAuthentication::of);
+        Optional.of(question.getTrust())
+            .filter(_ -> question.hasTrust())
+            .map(XotAuthentication::of);
     return send(
         new PrimaryServer(ServerAddress.parse(question.getAddress()), Optional.empty(), trust),
         question.getMessage().toByteArray());
@@ -62,7 +64,9 @@ public record DnsClient(
   }
 
   private Duration connectTimeout() {
-    return CONNECT_TIMEOUT.compareTo(limits.responseTimeout()) < 0 ? CONNECT_TIMEOUT : limits.responseTimeout();
+    return CONNECT_TIMEOUT.compareTo(limits.responseTimeout()) < 0
+        ? CONNECT_TIMEOUT
+        : limits.responseTimeout();
   }
 
   public DatagramSocket openUdp(PrimaryServer primary) throws IOException {

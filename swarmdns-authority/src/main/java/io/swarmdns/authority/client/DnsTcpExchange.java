@@ -32,7 +32,8 @@ public final class DnsTcpExchange implements AutoCloseable {
   private long bytes;
 
   /// Connects, and asks.
-  public DnsTcpExchange(PrimaryServer primary, OutboundQuery question, DnsClient client) throws TransferFailed {
+  public DnsTcpExchange(PrimaryServer primary, OutboundQuery question, DnsClient client)
+      throws TransferFailed {
     this.primary = primary;
     this.question = question;
     this.client = client;
@@ -40,8 +41,7 @@ public final class DnsTcpExchange implements AutoCloseable {
     id = client.newId();
     tsig = primary.key().map(TsigSession::new);
     byte[] plain = question.message(id);
-    byte[] query =
-        tsig.map(signing -> signing.sign(plain, client.nowSeconds())).orElse(plain);
+    byte[] query = tsig.map(signing -> signing.sign(plain, client.nowSeconds())).orElse(plain);
     try {
       stream = client.send(primary, query);
     } catch (SocketTimeoutException e) {
@@ -83,7 +83,8 @@ public final class DnsTcpExchange implements AutoCloseable {
   }
 
   /// Holds that a message answers a question.
-  public static void validateResponse(PrimaryServer primary, OutboundQuery question, DnsResponseReader answer, int id)
+  public static void validateResponse(
+      PrimaryServer primary, OutboundQuery question, DnsResponseReader answer, int id)
       throws TransferFailed {
     if (!answer.isResponse() || answer.id() != id) {
       throw new TransferFailed(primary + " answers another question than it was asked");
@@ -162,7 +163,8 @@ public final class DnsTcpExchange implements AutoCloseable {
       case EOFException _ ->
           primary + " has closed the connection " + (bytes == 0 ? "unasked" : "too early");
       case ConnectException _ -> primary + " takes no TCP connections: " + e.getMessage();
-      case SSLException failure -> primary + " does not prove by TLS who it is: " + tlsReason(failure);
+      case SSLException failure ->
+          primary + " does not prove by TLS who it is: " + tlsReason(failure);
       default -> primary + ": " + e.getMessage();
     };
   }

@@ -14,7 +14,8 @@ public record PrimaryServer(
     Optional<TsigSharedKey> key,
     Optional<XotAuthentication> tlsAuth,
     Optional<Channel> proxy) {
-  public PrimaryServer(ServerAddress address, Optional<TsigSharedKey> key, Optional<XotAuthentication> tlsAuth) {
+  public PrimaryServer(
+      ServerAddress address, Optional<TsigSharedKey> key, Optional<XotAuthentication> tlsAuth) {
     this(address, key, tlsAuth, Optional.empty());
   }
 

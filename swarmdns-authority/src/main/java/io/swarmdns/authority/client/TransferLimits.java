@@ -8,7 +8,8 @@ import java.time.Duration;
 /// @param bytes of all messages of a transfer at most
 /// @param responseTimeout how long a primary may take for an answer, and to go on within a transfer
 /// @param transferTimeout how long a whole transfer may take
-public record TransferLimits(long records, long bytes, Duration responseTimeout, Duration transferTimeout) {
+public record TransferLimits(
+    long records, long bytes, Duration responseTimeout, Duration transferTimeout) {
   /// Some 50 million records are what the log takes of one zone.
   public static final TransferLimits DEFAULT =
       new TransferLimits(50_000_000, 8L << 30, Duration.ofSeconds(30), Duration.ofHours(1));

@@ -21,7 +21,8 @@ import javax.net.ssl.X509TrustManager;
 ///
 /// @param name empty: the key counts
 /// @param pin SHA-256 of the public key
-@SuppressWarnings("ArrayRecordComponent") public // nobody compares them
+@SuppressWarnings("ArrayRecordComponent")
+public // nobody compares them
 record XotAuthentication(String name, byte[] pin) {
   private static final String[] VERSIONS = {"TLSv1.3"};
 
@@ -64,7 +65,8 @@ record XotAuthentication(String name, byte[] pin) {
   private SSLContext context() throws IOException {
     try {
       var context = SSLContext.getInstance("TLS");
-      context.init(null, name.isEmpty() ? new TrustManager[] {new PinnedTrustManager(pin)} : null, null);
+      context.init(
+          null, name.isEmpty() ? new TrustManager[] {new PinnedTrustManager(pin)} : null, null);
       return context;
     } catch (GeneralSecurityException e) {
       throw new IOException("this Java has no TLS: " + e.getMessage(), e);

@@ -182,7 +182,8 @@ public final class ClusterSigner implements ZoneSigner {
   static SignatureTimes times(ZoneVersion zone, SigningPolicy policy, Instant now) {
     long soa = OwnerNode.rrset(zone.apex(), RrType.SOA);
     long expire = soa == 0 ? 0 : Soa.expireSeconds(soa) & 0xffffffffL;
-    return SignatureTimes.at(now, Duration.ofDays(SigningPolicyValues.signatureDays(policy)), expire);
+    return SignatureTimes.at(
+        now, Duration.ofDays(SigningPolicyValues.signatureDays(policy)), expire);
   }
 
   private OpenedKeys opened(Settings now, DomainName zone, SignedZone setting) {
@@ -221,7 +222,8 @@ public final class ClusterSigner implements ZoneSigner {
   }
 
   /// What the apex tells of keys.
-  static Map<Integer, RRsetData> keyRRsets(DomainName zone, SignedZone setting, SigningPolicy policy) {
+  static Map<Integer, RRsetData> keyRRsets(
+      DomainName zone, SignedZone setting, SigningPolicy policy) {
     var keys = new ArrayList<byte[]>();
     setting.getForeignKeysList().forEach(key -> keys.add(key.toByteArray()));
     var cdnskeys = new ArrayList<byte[]>();

@@ -1,11 +1,11 @@
 package io.swarmdns.authority.dnssec;
 
-import io.swarmdns.authority.tsig.TsigSharedKey;
-import io.swarmdns.authority.notify.NotifySet;
-import io.swarmdns.authority.client.ServerAddress;
-import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.client.RRsetClient;
+import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.TransferFailed;
+import io.swarmdns.authority.notify.NotifySet;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.KeysAtServer;
 import io.swarmdns.zone.name.DomainName;
@@ -66,7 +66,9 @@ public record DnskeyCheck(
             records(apex, RrType.CDS),
             serialAt(zone.serial(), history, sinceMillis));
     var questions = new ArrayList<Callable<KeysAtServer>>();
-    nodes.get().forEach((name, at) -> questions.add(() -> query(name, at, Optional.empty(), wanted)));
+    nodes
+        .get()
+        .forEach((name, at) -> questions.add(() -> query(name, at, Optional.empty(), wanted)));
     for (var server : NotifySet.of(cluster.get()).of(zone.origin())) {
       var key = server.options().key().flatMap(name -> TsigSharedKey.of(cluster.get(), name));
       questions.add(() -> query(server.address().toString(), server.address(), key, wanted));

@@ -1,10 +1,10 @@
 package io.swarmdns.authority.dnssec;
 
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SigningSubmitter;
 import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.SigningPolicy;
@@ -115,7 +115,8 @@ record DnssecBootstrapping(
     }
     if (!changes.isEmpty()) {
       var outcome =
-          new SigningSubmitter(group.get(), random).change(home.get(), "first keys of a zone", changes);
+          new SigningSubmitter(group.get(), random)
+              .change(home.get(), "first keys of a zone", changes);
       if (!(outcome instanceof EditOutcome.Committed)) {
         LOG.warn("{} is not as it should be: {}", owner, outcome);
       }

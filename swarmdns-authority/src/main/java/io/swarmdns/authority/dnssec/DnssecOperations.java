@@ -1,8 +1,8 @@
 package io.swarmdns.authority.dnssec;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
@@ -118,7 +118,8 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
   /// Has a zone signed no more.
   ///
   /// @param atOnce whatever the parent has
-  public boolean unsign(String author, DomainName zone, boolean atOnce) throws InterruptedException {
+  public boolean unsign(String author, DomainName zone, boolean atOnce)
+      throws InterruptedException {
     return change(author, zone, before -> KeyRollover.startUnsigning(before, atOnce));
   }
 

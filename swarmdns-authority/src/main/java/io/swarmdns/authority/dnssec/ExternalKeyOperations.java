@@ -30,7 +30,8 @@ public record ExternalKeyOperations(DnssecOperations zones) {
         origin,
         before -> {
           var policy = cluster().signingPolicy(before);
-          return new KeyPregenerator(zones.keys(), origin, policy).generateUntil(before, until, online);
+          return new KeyPregenerator(zones.keys(), origin, policy)
+              .generateUntil(before, until, online);
         });
     var signed = signed(origin);
     // What is signed by now may have another TTL than the policy wants.
@@ -80,7 +81,8 @@ public record ExternalKeyOperations(DnssecOperations zones) {
   /// Takes what was signed outside.
   ///
   /// @return false when the zone is not signed here
-  public boolean importKskResponse(String author, DomainName origin, String text) throws InterruptedException {
+  public boolean importKskResponse(String author, DomainName origin, String text)
+      throws InterruptedException {
     var response = new KskResponseImport(origin, KeyResponse.read(text), now());
     return zones.change(
         author, origin, before -> response.applyTo(before, cluster().signingPolicy(before)));

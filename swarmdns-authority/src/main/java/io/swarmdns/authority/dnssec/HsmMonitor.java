@@ -44,10 +44,7 @@ public final class HsmMonitor {
   /// @param timer for delays; nothing that blocks runs there
   /// @param workers run what blocks
   public HsmMonitor(
-      Supplier<Settings> cluster,
-      Hsm hsm,
-      ScheduledExecutorService timer,
-      Executor workers) {
+      Supplier<Settings> cluster, Hsm hsm, ScheduledExecutorService timer, Executor workers) {
     this.cluster = cluster;
     this.hsm = hsm;
     this.timer = timer;
@@ -80,7 +77,8 @@ public final class HsmMonitor {
     if (!zones.isEmpty() && !started.getAndSet(true)) {
       try {
         var _ =
-            timer.scheduleWithFixedDelay(this::schedulePoll, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+            timer.scheduleWithFixedDelay(
+                this::schedulePoll, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
       } catch (RejectedExecutionException e) {
         LOG.debug("the node is closing");
       }

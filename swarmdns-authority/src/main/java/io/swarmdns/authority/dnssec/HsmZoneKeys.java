@@ -1,8 +1,8 @@
 package io.swarmdns.authority.dnssec;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.dnssec.hsm.HsmException;
 import io.swarmdns.authority.dnssec.hsm.Hsm;
+import io.swarmdns.authority.dnssec.hsm.HsmException;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedZone;
@@ -29,7 +29,8 @@ public final class HsmZoneKeys {
   }
 
   /// A key that is in the device already, and has no duties yet.
-  static SigningKey reference(String name, SigningAlgorithm algorithm, byte[] publicKey, long nowMillis) {
+  static SigningKey reference(
+      String name, SigningAlgorithm algorithm, byte[] publicKey, long nowMillis) {
     return SigningKey.newBuilder()
         .setAlgorithm(algorithm.number())
         .setPublicKey(ByteString.copyFrom(publicKey))
@@ -42,11 +43,7 @@ public final class HsmZoneKeys {
   ///
   /// @throws HsmException when the device makes none, with the reason
   static SigningKey generate(
-      DomainName zone,
-      SigningAlgorithm algorithm,
-      Hsm hsm,
-      SecureRandom random,
-      long nowMillis) {
+      DomainName zone, SigningAlgorithm algorithm, Hsm hsm, SecureRandom random, long nowMillis) {
     var made = hsm.generateKey(zone, algorithm, random);
     return reference(made.name(), algorithm, made.publicKey(), nowMillis);
   }

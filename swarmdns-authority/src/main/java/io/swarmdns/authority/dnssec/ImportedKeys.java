@@ -21,7 +21,8 @@ import java.util.Optional;
 ///
 /// @param policy that goes on with all of it
 /// @param offlineKsks KSKs without private halves
-public record ImportedKeys(List<ZoneKeyPair> pairs, SigningPolicy policy, ImportedOfflineKsks offlineKsks) {
+public record ImportedKeys(
+    List<ZoneKeyPair> pairs, SigningPolicy policy, ImportedOfflineKsks offlineKsks) {
   private static final byte[] TEST_MESSAGE = new byte[32];
 
   /// Takes the keys of a zone that is signed by them alone.

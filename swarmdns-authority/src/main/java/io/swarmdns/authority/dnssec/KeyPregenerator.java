@@ -42,7 +42,9 @@ record KeyPregenerator(ZoneKeyGenerator keys, DomainName origin, SigningPolicy p
         .filter(key -> key.getZone().getStage() == Stage.COMING)
         .forEach(key -> key.getZoneBuilder().setSinceMillis(0));
     var next = hurried.build();
-    return atOnce && !next.equals(zone) ? next : withPlannedKey(zone, KeyRole.ZSK, keys.clock().millis());
+    return atOnce && !next.equals(zone)
+        ? next
+        : withPlannedKey(zone, KeyRole.ZSK, keys.clock().millis());
   }
 
   private static SignedZone withoutKsks(SignedZone zone) {

@@ -66,7 +66,8 @@ final class KeyRollover {
   /// The same once it is known what the parent has.
   ///
   /// @param tags of the keys that it leads to
-  static SignedZone withParentDs(SignedZone zone, Set<Integer> tags, int ttlSeconds, long nowMillis) {
+  static SignedZone withParentDs(
+      SignedZone zone, Set<Integer> tags, int ttlSeconds, long nowMillis) {
     return zone.getParentMillis() > 0 && Set.copyOf(zone.getParentKeysList()).equals(tags)
         ? zone
         : zone.toBuilder()

@@ -26,7 +26,11 @@ import java.util.stream.Stream;
 /// @param minValiditySeconds for which signatures have to hold at any moment
 /// @param rolloverSeconds from when a ZSK comes until the former is gone
 record KskRequestBuilder(
-    DomainName origin, SignedZone zone, long nowSeconds, long minValiditySeconds, long rolloverSeconds) {
+    DomainName origin,
+    SignedZone zone,
+    long nowSeconds,
+    long minValiditySeconds,
+    long rolloverSeconds) {
   private static final long STEP_SECONDS = Duration.ofDays(14).toSeconds();
 
   /// A time with the ZSKs that come, and those that stay.
@@ -52,7 +56,8 @@ record KskRequestBuilder(
           var numbers = new TreeSet<Integer>();
           Stream.concat(keys.stream(), more.stream())
               .forEach(key -> numbers.add(ours.indexOf(key)));
-          periods.add(new Period(from, from + STEP_SECONDS + minValiditySeconds, List.copyOf(numbers)));
+          periods.add(
+              new Period(from, from + STEP_SECONDS + minValiditySeconds, List.copyOf(numbers)));
         }
       }
     }

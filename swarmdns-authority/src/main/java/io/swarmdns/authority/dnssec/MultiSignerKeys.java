@@ -58,7 +58,8 @@ final class MultiSignerKeys {
               + tag
               + " is of another algorithm than the zone's: all who sign it have to use one");
     }
-    if (zone.getKeysList().stream().anyMatch(own -> Arrays.equals(ZoneKeys.dnskeyRdata(own), key))) {
+    if (zone.getKeysList().stream()
+        .anyMatch(own -> Arrays.equals(ZoneKeys.dnskeyRdata(own), key))) {
       throw new IllegalArgumentException("key " + tag + " is the swarm's own");
     }
   }

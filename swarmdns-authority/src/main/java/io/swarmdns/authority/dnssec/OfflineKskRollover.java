@@ -9,8 +9,8 @@ import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.zone.name.DomainName;
 import java.util.Optional;
 
-/// The [KeyRollover] of a zone with a KSK outside the swarm: goes on only where that has signed what
-/// the zone is to have then, and has keys come that were made in advance.
+/// The [KeyRollover] of a zone with a KSK outside the swarm: goes on only where that has signed
+/// what the zone is to have then, and has keys come that were made in advance.
 record OfflineKskRollover(DomainName origin, SigningPolicy policy, Inputs inputs) {
   /// What the zone's keys are to be now.
   SignedZone next(SignedZone zone) {

@@ -97,7 +97,8 @@ final class OfflineKsks {
             each.getKey() != RrType.DNSKEY
                 && signers(zone)
                     .anyMatch(key ->
-                        findSignature(zone, key, each.getKey(), each.getValue(), nowMillis).isEmpty()));
+                        findSignature(zone, key, each.getKey(), each.getValue(), nowMillis)
+                            .isEmpty()));
     return signed;
   }
 
@@ -126,7 +127,8 @@ final class OfflineKsks {
   /// For how long that holds; 0 where it does not.
   static int secondsLeft(DomainName origin, SignedZone zone, SigningPolicy policy, long nowMillis) {
     int ttl = zone.getOffline().getTtlSeconds();
-    var apex = ClusterSigner.keyRRsets(origin, zone, policy.toBuilder().setKeyTtlSeconds(ttl).build());
+    var apex =
+        ClusterSigner.keyRRsets(origin, zone, policy.toBuilder().setKeyTtlSeconds(ttl).build());
     int now = (int) (nowMillis / 1_000);
     return signers(zone)
         .flatMap(key ->

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.dnssec;
 
-import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.RRsetClient;
+import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.proto.ZoneKeyPair;
 import io.swarmdns.zone.name.DomainName;

@@ -26,7 +26,8 @@ record RolloverTiming(SignedZone zone, SigningPolicy policy, int zoneTtlSeconds)
     return since == 0
         ? 0
         : Math.max(
-            since + MILLIS * (ttl + SigningPolicyValues.propagationSeconds(policy)), known.getUntilMillis());
+            since + MILLIS * (ttl + SigningPolicyValues.propagationSeconds(policy)),
+            known.getUntilMillis());
   }
 
   /// Of the keys.
@@ -69,7 +70,9 @@ record RolloverTiming(SignedZone zone, SigningPolicy policy, int zoneTtlSeconds)
     }
     // For the first key of a zone that is until nobody has the zone without signatures, too.
     long shown =
-        hasKskIn(Stage.ACTIVE) ? dnskeyExpiry(since) : Math.max(dnskeyExpiry(since), zoneExpiry(since));
+        hasKskIn(Stage.ACTIVE)
+            ? dnskeyExpiry(since)
+            : Math.max(dnskeyExpiry(since), zoneExpiry(since));
     return Math.max(shown, dsExpiry());
   }
 

@@ -45,7 +45,8 @@ final class RrsigRenewals {
         due.isRoutine() && !policy.getZonemd()
             ? ZONE_PASS_MAX.toMillis() * BATCH_SIZE / zone.recordCount()
             : 0;
-    var pause = Duration.ofMillis(Math.clamp(millis, URGENT_PAUSE.toMillis(), ROUTINE_PAUSE.toMillis()));
+    var pause =
+        Duration.ofMillis(Math.clamp(millis, URGENT_PAUSE.toMillis(), ROUTINE_PAUSE.toMillis()));
     waiting.put(zone.origin(), new Batch(due.names(), pause));
   }
 

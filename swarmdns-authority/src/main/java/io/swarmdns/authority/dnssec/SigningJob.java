@@ -1,15 +1,15 @@
 package io.swarmdns.authority.dnssec;
 
+import io.swarmdns.authority.client.RRsetClient;
+import io.swarmdns.authority.client.ServerAddress;
+import io.swarmdns.authority.client.TransferFailed;
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.state.Resigning;
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.SigningSubmitter;
-import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.client.ServerAddress;
-import io.swarmdns.authority.state.Resigning;
-import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.client.RRsetClient;
-import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
@@ -101,7 +101,8 @@ record SigningJob(
     try (var held = lease.get()) {
       if (setting.get().getStripping()) {
         renewals.forget(origin);
-        bootstrapping.updateSignals(held.get(), setting.get(), cluster.get().signingPolicy(setting.get()));
+        bootstrapping.updateSignals(
+            held.get(), setting.get(), cluster.get().signingPolicy(setting.get()));
         return strip(held.get(), setting.get(), submitter);
       }
       if (HsmZoneKeys.warning(setting.get(), keys.sealer().hsm()).isPresent()) {
@@ -115,7 +116,8 @@ record SigningJob(
     }
   }
 
-  private Duration maintain(ZoneVersion zone, SignedZone setting, SigningPlan plan, SigningSubmitter submitter)
+  private Duration maintain(
+      ZoneVersion zone, SignedZone setting, SigningPlan plan, SigningSubmitter submitter)
       throws InterruptedException {
     if (!plan.isOf(zone)) {
       return zone.isSigned() || restartTimers(zone.origin(), setting)
@@ -225,7 +227,10 @@ record SigningJob(
   private Duration signZone(ZoneVersion zone, SigningPlan plan, SigningSubmitter submitter)
       throws InterruptedException {
     if (zone.recordCount() <= RECORDS_SMALL) {
-      return delayAfter(submitter.sign(zone.origin(), Resigning.FULL_SIGNING_COMMENT, List.of(), /* isAnew= */ true), zone);
+      return delayAfter(
+          submitter.sign(
+              zone.origin(), Resigning.FULL_SIGNING_COMMENT, List.of(), /* isAnew= */ true),
+          zone);
     }
     try {
       return delayAfter(submitter.signZone(zone, plan, workers), zone);
@@ -245,7 +250,8 @@ record SigningJob(
     try {
       for (var address : policy.getParentsList()) {
         var delegation = parentClient.query(ServerAddress.parse(address), origin);
-        dsTags.add(delegation.records().stream().map(KeyData::namedTag).collect(Collectors.toSet()));
+        dsTags.add(
+            delegation.records().stream().map(KeyData::namedTag).collect(Collectors.toSet()));
         ttl = Math.max(ttl, delegation.ttlSeconds());
       }
     } catch (TransferFailed e) {

@@ -21,7 +21,8 @@ final class SigningPolicyValues {
   /// How a zone is signed that comes with its keys.
   ///
   /// @param dnskeys its DNSKEY records
-  static SigningPolicy inferFrom(ZoneVersion zone, List<ZoneKeyPair> keys, @Nullable RRsetData dnskeys) {
+  static SigningPolicy inferFrom(
+      ZoneVersion zone, List<ZoneKeyPair> keys, @Nullable RRsetData dnskeys) {
     var known = SigningPlan.Denial.of(zone).map(Enum::name);
     return SigningPolicy.newBuilder()
         .setAlgorithm(keys.getFirst().getAlgorithm())

@@ -1,12 +1,12 @@
 package io.swarmdns.authority.dnssec;
 
+import io.swarmdns.authority.client.RRsetClient;
+import io.swarmdns.authority.jobs.ZoneDeadlineQueue;
+import io.swarmdns.authority.jobs.ZoneLocks;
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.authority.jobs.ZoneLocks;
-import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.client.RRsetClient;
-import io.swarmdns.authority.jobs.ZoneDeadlineQueue;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;
@@ -80,7 +80,8 @@ public final class SigningScheduler {
     this.context = context;
     this.locks = locks;
     locator = new ZoneLocator(this::cluster, context.rootGroup().store());
-    digests = new ZonemdJob(this::cluster, context.workers(), keys.random(), new ZoneDeadlineQueue());
+    digests =
+        new ZonemdJob(this::cluster, context.workers(), keys.random(), new ZoneDeadlineQueue());
     signer.onZonemdDeferred(digests::schedule);
     job =
         new SigningJob(
@@ -183,7 +184,9 @@ public final class SigningScheduler {
           inFlight.add(zone);
           context.workers().execute(() -> run(zone, group.get()));
         } else if (number.isEmpty()) {
-          schedule(zone, MISSING_ZONE_RETRY.toMillis()); // it is being made, or gone with its setting soon
+          schedule(
+              zone,
+              MISSING_ZONE_RETRY.toMillis()); // it is being made, or gone with its setting soon
         } // else its leader does
       }
     } catch (RuntimeException e) {

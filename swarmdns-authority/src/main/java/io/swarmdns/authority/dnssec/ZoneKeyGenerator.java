@@ -51,7 +51,8 @@ public record ZoneKeyGenerator(
   /// The keys that a zone is signed with already, all of which go on.
   ///
   /// @throws IllegalArgumentException when one cannot be used
-  SignedZone importKeys(DomainName zone, String policy, ImportedKeys imported, Optional<Setting> seal) {
+  SignedZone importKeys(
+      DomainName zone, String policy, ImportedKeys imported, Optional<Setting> seal) {
     var signed = SignedZone.newBuilder().setPolicy(policy);
     if (policy.isEmpty()) {
       signed.setOwnPolicy(imported.policy());
@@ -98,7 +99,8 @@ public record ZoneKeyGenerator(
     return key.build();
   }
 
-  private SigningKey generateSealed(DomainName zone, SigningAlgorithm algorithm, Optional<Setting> seal) {
+  private SigningKey generateSealed(
+      DomainName zone, SigningAlgorithm algorithm, Optional<Setting> seal) {
     var pair = algorithm.generate(random);
     return ZoneKeys.seal(
         zone,

@@ -38,8 +38,8 @@ public final class ZoneKeySealer {
   private final SecureRandom random;
   private final Hsm hsm;
 
-  /// @param primarySecret what primaries alone have, 32 bytes or a multiple, the newest first; empty
-  ///   elsewhere
+  /// @param primarySecret what primaries alone have, 32 bytes or a multiple, the newest first;
+  ///   empty elsewhere
   public ZoneKeySealer(Supplier<Optional<byte[]>> primarySecret, SecureRandom random) {
     this(primarySecret, random, new Hsm(Optional.empty()));
   }

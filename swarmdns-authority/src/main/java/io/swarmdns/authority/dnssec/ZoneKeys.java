@@ -121,7 +121,8 @@ public final class ZoneKeys {
 
   /// Whether the zone has its DNSKEY record.
   static boolean isPublished(SigningKey key) {
-    return isInState(key.hasZone(), key.getZone(), PUBLISHED) || isInState(key.hasEntry(), key.getEntry(), PUBLISHED);
+    return isInState(key.hasZone(), key.getZone(), PUBLISHED)
+        || isInState(key.hasEntry(), key.getEntry(), PUBLISHED);
   }
 
   static boolean signsZone(SigningKey key) {

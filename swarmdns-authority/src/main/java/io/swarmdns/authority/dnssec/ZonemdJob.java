@@ -1,10 +1,10 @@
 package io.swarmdns.authority.dnssec;
 
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.jobs.ZoneDeadlineQueue;
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SigningSubmitter;
-import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.jobs.ZoneDeadlineQueue;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.OwnerNode;
@@ -25,7 +25,10 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param workers run what blocks
 record ZonemdJob(
-    Supplier<Settings> cluster, ExecutorService workers, RandomGenerator random, ZoneDeadlineQueue due) {
+    Supplier<Settings> cluster,
+    ExecutorService workers,
+    RandomGenerator random,
+    ZoneDeadlineQueue due) {
   private static final Logger LOG = LoggerFactory.getLogger(ZonemdJob.class);
   private static final Duration QUIET_PERIOD = Duration.ofSeconds(5);
 

@@ -48,7 +48,9 @@ record ChangeUndo(GroupState state, DomainName origin) {
   }
 
   private List<RRsetChange> data(HistoryRecord step) {
-    return state.withoutDnssec(origin, ZoneMessages.changes(step.getChanges().getChangesList())).stream()
+    return state
+        .withoutDnssec(origin, ZoneMessages.changes(step.getChanges().getChangesList()))
+        .stream()
         .filter(change -> !Soa.isOfSerialAlone(change))
         .toList();
   }

@@ -197,13 +197,12 @@ public final class Editor {
   /// Why a request, if it is not known, is refused for its age; empty: it is not. What takes long
   /// to be prepared asks before, and submits the request without its time.
   public Optional<EditOutcome> tooOld(EditRequest request) {
-    return state.outcome(request.requestId()).isPresent()
-        ? Optional.empty()
-        : checkAge(request);
+    return state.outcome(request.requestId()).isPresent() ? Optional.empty() : checkAge(request);
   }
 
   private Optional<EditOutcome> checkAge(EditRequest request) {
-    return RequestAge.rejection(request.createdMillis(), state.forgottenUntilMillis(), clock.millis())
+    return RequestAge.rejection(
+            request.createdMillis(), state.forgottenUntilMillis(), clock.millis())
         .map(EditOutcome.Rejected::new);
   }
 
@@ -277,7 +276,8 @@ public final class Editor {
   /// wait for the editor's thread.
   public OptionalLong progress() {
     synchronized (lock) {
-      boolean idle = scheduledTasks.get() == 0 && queue.isEmpty() && waiting.isEmpty() && !isFailing();
+      boolean idle =
+          scheduledTasks.get() == 0 && queue.isEmpty() && waiting.isEmpty() && !isFailing();
       return idle ? OptionalLong.empty() : OptionalLong.of(progressCount.get());
     }
   }
@@ -365,7 +365,8 @@ public final class Editor {
 
   private static EditOutcome outcome(ApplyResult applied, boolean repeated) {
     return switch (applied) {
-      case ApplyResult.Done(long index, var zones) -> new EditOutcome.Committed(index, zones, repeated);
+      case ApplyResult.Done(long index, var zones) ->
+          new EditOutcome.Committed(index, zones, repeated);
       case ApplyResult.Denied(long _, var refused) ->
           refused.getKind() == Refused.Kind.STALE
               ? new EditOutcome.Unknown("the leader changed meanwhile")
@@ -576,7 +577,9 @@ public final class Editor {
     var _ =
         confirmed.whenComplete((_, failure) ->
             decided.forEach(refusal ->
-                finish(refusal.task(), failure == null ? refusal.outcome() : unconfirmedOutcome(failure))));
+                finish(
+                    refusal.task(),
+                    failure == null ? refusal.outcome() : unconfirmedOutcome(failure))));
   }
 
   /// What became of an attempt of which nothing was proposed.
@@ -628,7 +631,8 @@ public final class Editor {
       committed = CompletableFuture.failedFuture(e);
     }
     var _ =
-        committed.whenComplete((index, failure) -> runSerially(() -> onProposalDone(batch, index, failure)));
+        committed.whenComplete(
+            (index, failure) -> runSerially(() -> onProposalDone(batch, index, failure)));
   }
 
   private void onProposalDone(Batch batch, @Nullable Long index, @Nullable Throwable failure) {

@@ -16,7 +16,8 @@ import java.util.stream.IntStream;
 /// The steps that a patch of an RRset comes to: on its records, and on its notes.
 ///
 /// @param data of the patch's records, then of its disabled ones
-record PatchOperations(RRsetPatch patch, DomainName owner, int type, int ttlSeconds, List<byte[]> data) {
+record PatchOperations(
+    RRsetPatch patch, DomainName owner, int type, int ttlSeconds, List<byte[]> data) {
 
   /// Types whose data programs write in several ways, and compare as text.
   private static final Set<String> SPELLED =

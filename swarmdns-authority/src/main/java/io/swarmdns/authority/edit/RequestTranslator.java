@@ -73,7 +73,8 @@ record RequestTranslator(GroupState state) {
         case ZoneEditRequest.Undo(var _, int serial) -> {
           try {
             changes.add(
-                new ZoneChange.Update(origin, operations(new ChangeUndo(state, origin).inverseOf(serial))));
+                new ZoneChange.Update(
+                    origin, operations(new ChangeUndo(state, origin).inverseOf(serial))));
           } catch (ChangesetRefused e) {
             return new Denied(e.refused());
           }
@@ -134,7 +135,8 @@ record RequestTranslator(GroupState state) {
         .map(each ->
             each instanceof Precondition.SerialIs(var origin, int serial)
                     && survivesResigning(request, each)
-                ? new Precondition.SerialIs(origin, Resigning.equivalentSerial(state, origin, serial))
+                ? new Precondition.SerialIs(
+                    origin, Resigning.equivalentSerial(state, origin, serial))
                 : each)
         .toList();
   }
@@ -176,8 +178,8 @@ record RequestTranslator(GroupState state) {
                 .or(() -> checkPrimarySource(source, zone))
                 .or(() -> checkNotSigning(zone.origin()))
                 .or(() -> checkNotesSupported(zone));
-    return other.or(
-        () -> checkPlacement(zone, source instanceof EditSource.Move(var id) ? id : ByteString.EMPTY));
+    return other.or(() ->
+        checkPlacement(zone, source instanceof EditSource.Move(var id) ? id : ByteString.EMPTY));
   }
 
   private Optional<Denied> checkNotesSupported(ZoneEditRequest zone) {
@@ -209,7 +211,8 @@ record RequestTranslator(GroupState state) {
 
   private Optional<Denied> checkFileSource(EditSource source, ZoneEditRequest zone) {
     var origin = zone.origin();
-    if (zone instanceof ZoneEditRequest.DnsUpdate) { // what updates write lives beside the text, too
+    if (zone
+        instanceof ZoneEditRequest.DnsUpdate) { // what updates write lives beside the text, too
       return state.isFromFile(origin)
           ? Optional.of(
               denied(
@@ -389,7 +392,8 @@ record RequestTranslator(GroupState state) {
     return finished.build();
   }
 
-  private static Optional<ZoneEditRequest.FullZone> findFullZone(EditRequest request, DomainName origin) {
+  private static Optional<ZoneEditRequest.FullZone> findFullZone(
+      EditRequest request, DomainName origin) {
     return request.zones().stream()
         .filter(ZoneEditRequest.FullZone.class::isInstance)
         .map(ZoneEditRequest.FullZone.class::cast)

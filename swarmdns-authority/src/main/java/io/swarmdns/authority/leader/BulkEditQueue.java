@@ -84,7 +84,8 @@ final class BulkEditQueue {
 
   private synchronized void scheduleBatch(long pauseNanos) {
     long nanos = Math.max(pauseNanos, queue.size() < BATCH_WHEN_IDLE ? LINGER_NANOS : 0);
-    CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, workers).execute(this::submitBatch);
+    CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, workers)
+        .execute(this::submitBatch);
   }
 
   private synchronized List<Waiting> takeBatch(int usual) {

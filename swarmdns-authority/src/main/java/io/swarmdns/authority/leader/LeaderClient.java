@@ -40,8 +40,8 @@ public final class LeaderClient {
   /// How long one leader is waited for before it is asked again, or another one is.
   private static final Duration TRY_TIMEOUT = Duration.ofMillis(2_500);
 
-  /// The same for one edit of many, which waits in the [BulkEditQueue]: asked for again, it would wait
-  /// there twice.
+  /// The same for one edit of many, which waits in the [BulkEditQueue]: asked for again, it would
+  /// wait there twice.
   private static final Duration BULK_TRY_TIMEOUT = Duration.ofSeconds(8);
 
   /// How long somebody is looked for who takes an upload.
@@ -184,7 +184,8 @@ public final class LeaderClient {
             TRY_TIMEOUT,
             () -> localLeader(now -> now.service().change(taken)),
             (_, stub, millis) ->
-                callUnary(millis, stub, (timed, observer) -> timed.changeSettings(change, observer)))
+                callUnary(
+                    millis, stub, (timed, observer) -> timed.changeSettings(change, observer)))
         .begin();
   }
 
@@ -222,8 +223,10 @@ public final class LeaderClient {
         .begin();
   }
 
-  private CompletableFuture<EditOutcome> localLeader(Function<LocalLeader, CompletableFuture<EditOutcome>> call) {
-    return localLeader.map(call)
+  private CompletableFuture<EditOutcome> localLeader(
+      Function<LocalLeader, CompletableFuture<EditOutcome>> call) {
+    return localLeader
+        .map(call)
         .orElseGet(
             () -> CompletableFuture.completedFuture(new EditOutcome.NotLeader(Optional.empty())));
   }
@@ -358,7 +361,8 @@ public final class LeaderClient {
 
     private void onResult(@Nullable EditOutcome result, @Nullable Throwable failure) {
       inFlight.remove(this);
-      if (tryTimeout.compareTo(timeout) > 0 && nanos.getAsLong() - tryStartNanos > timeout.toNanos()) {
+      if (tryTimeout.compareTo(timeout) > 0
+          && nanos.getAsLong() - tryStartNanos > timeout.toNanos()) {
         searchStartNanos = nanos.getAsLong();
       }
       switch (result) {
@@ -387,7 +391,10 @@ public final class LeaderClient {
     }
 
     private void retry(String reason) {
-      long limit = maybeStarted ? timeout.toMillis() : Math.min(timeout.toMillis(), NO_LEADER_TIMEOUT.toMillis());
+      long limit =
+          maybeStarted
+              ? timeout.toMillis()
+              : Math.min(timeout.toMillis(), NO_LEADER_TIMEOUT.toMillis());
       if (searchMillis() + RETRY_MILLIS > limit) {
         outcome.complete(maybeStarted ? new EditOutcome.Unknown(reason) : noLeader(reason));
         return;

@@ -77,7 +77,9 @@ public final class NodePermissions {
             && !zones.isEmpty()
             && zones.stream()
                 .allMatch(zone -> cluster.zoneFileNode(zone.getOrigin()).equals(Optional.of(node)));
-    return isOwn || !isRestricted(cluster, node) ? Optional.empty() : Optional.of(refused(cluster, node));
+    return isOwn || !isRestricted(cluster, node)
+        ? Optional.empty()
+        : Optional.of(refused(cluster, node));
   }
 
   /// Why a change of settings is not taken from a node; empty when it is.
@@ -85,7 +87,9 @@ public final class NodePermissions {
     boolean isOwn =
         change.getSetList().stream().allMatch(setting -> maySet(node, setting, change))
             && change.getRemoveList().stream().allMatch(key -> mayRemove(node, key, change));
-    return isOwn || !isRestricted(cluster, node) ? Optional.empty() : Optional.of(refused(cluster, node));
+    return isOwn || !isRestricted(cluster, node)
+        ? Optional.empty()
+        : Optional.of(refused(cluster, node));
   }
 
   private static boolean maySet(String node, Setting setting, SettingsChange change) {

@@ -13,8 +13,8 @@ import io.swarmdns.authority.edit.Editor;
 import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.ZoneMessages;
-import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.identity.Certificates;
 import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.gossip.identity.ClusterCa;
@@ -97,12 +97,14 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   }
 
   /// Why this node does not do what another one hands on; empty when it does.
-  private Optional<EditOutcome> rejection(Optional<CertifiedSubject> caller, SubmitRequest request) {
+  private Optional<EditOutcome> rejection(
+      Optional<CertifiedSubject> caller, SubmitRequest request) {
     if (!editor.isLeader()) {
       return Optional.of(notLeader());
     }
     return ownsFile(caller, request)
-        ? NodePermissions.rejection(settings.get(), name(caller), request).map(EditOutcome.Rejected::new)
+        ? NodePermissions.rejection(settings.get(), name(caller), request)
+            .map(EditOutcome.Rejected::new)
         : Optional.of(foreignFileRejection());
   }
 
@@ -116,7 +118,8 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   /// one, and is believed that.
   private SubmitRequest withReceiver(Optional<CertifiedSubject> caller, SubmitRequest request) {
     var by = name(caller);
-    boolean isTrusted = !request.getNode().isEmpty() && !NodePermissions.isRestricted(settings.get(), by);
+    boolean isTrusted =
+        !request.getNode().isEmpty() && !NodePermissions.isRestricted(settings.get(), by);
     var node = isTrusted ? request.getNode() : by;
     var author = author(by, request.getAuthor());
     return request.getNode().equals(node) && request.getAuthor().equals(author)
@@ -126,7 +129,9 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
 
   /// Primaries are believed who has asked them.
   private String author(String node, String claimed) {
-    return NodePermissions.isRestricted(settings.get(), node) ? NodePermissions.author(node, claimed) : claimed;
+    return NodePermissions.isRestricted(settings.get(), node)
+        ? NodePermissions.author(node, claimed)
+        : claimed;
   }
 
   private static String name(Optional<CertifiedSubject> caller) {
@@ -267,7 +272,9 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
 
   /// Takes a change of settings, from here or from another node.
   CompletableFuture<EditOutcome> change(SettingsChange change) {
-    return editor.isLeader() ? editor.submit(change) : CompletableFuture.completedFuture(notLeader());
+    return editor.isLeader()
+        ? editor.submit(change)
+        : CompletableFuture.completedFuture(notLeader());
   }
 
   @Override

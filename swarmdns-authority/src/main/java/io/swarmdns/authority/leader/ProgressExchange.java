@@ -105,7 +105,8 @@ public final class ProgressExchange implements AutoCloseable {
       scheduleSend();
     });
     if (state.position().index() >= 0) {
-      tracker.recordLocal(report(state.position())); // what was read from disk, until something changes
+      tracker.recordLocal(
+          report(state.position())); // what was read from disk, until something changes
     }
     log.subscribe(
         new LogListener() {
@@ -225,7 +226,9 @@ public final class ProgressExchange implements AutoCloseable {
     }
     var position = state.position();
     boolean full = HeapGuard.INSTANCE.isFull();
-    if (toLeader != null && toLeader.isReady() && (position.index() != reportedIndex || full != reportedHeapFull)) {
+    if (toLeader != null
+        && toLeader.isReady()
+        && (position.index() != reportedIndex || full != reportedHeapFull)) {
       reportedIndex = position.index();
       reportedHeapFull = full;
       toLeader.onNext(report(position).toBuilder().setHeapFull(full).build());
@@ -299,7 +302,8 @@ public final class ProgressExchange implements AutoCloseable {
   }
 
   /// The leader's side of the stream, here at a follower.
-  private final class LeaderObserver implements ClientResponseObserver<AppliedReport, SwarmProgress> {
+  private final class LeaderObserver
+      implements ClientResponseObserver<AppliedReport, SwarmProgress> {
     private @Nullable ClientCallStreamObserver<AppliedReport> call;
 
     @Override

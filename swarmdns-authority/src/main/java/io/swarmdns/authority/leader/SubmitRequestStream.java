@@ -46,7 +46,8 @@ final class SubmitRequestStream implements StreamObserver<SubmitBatch> {
   private void reply(long number, @Nullable EditOutcome outcome, @Nullable Throwable failure) {
     var result = outcome == null ? new EditOutcome.Unknown(String.valueOf(failure)) : outcome;
     // When the caller is gone, the edit stands, and its request id tells.
-    outbox.add(NumberedReply.newBuilder().setNumber(number).setReply(SubmitReplies.of(result)).build());
+    outbox.add(
+        NumberedReply.newBuilder().setNumber(number).setReply(SubmitReplies.of(result)).build());
   }
 
   private void send(List<NumberedReply> replies) {

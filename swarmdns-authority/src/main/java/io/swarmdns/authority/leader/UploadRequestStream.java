@@ -134,8 +134,7 @@ final class UploadRequestStream implements StreamObserver<UploadRequest> {
               .upload(first, whole, Optional.empty())
               .whenComplete((outcome, failure) -> {
                 close(whole);
-                reply(
-                    outcome == null ? new EditOutcome.Unknown(String.valueOf(failure)) : outcome);
+                reply(outcome == null ? new EditOutcome.Unknown(String.valueOf(failure)) : outcome);
               });
     });
   }

@@ -1,12 +1,12 @@
 package io.swarmdns.authority.notify;
 
+import io.swarmdns.authority.client.ClientSockets;
 import io.swarmdns.authority.client.QueryBuilder;
 import io.swarmdns.authority.client.ServerAddress;
-import io.swarmdns.authority.client.ClientSockets;
 import io.swarmdns.authority.client.TcpFraming;
-import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.authority.tsig.TsigSession;
 import io.swarmdns.authority.tsig.TsigSession.TsigException;
+import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.RRsetData;
 import java.io.IOException;
@@ -36,7 +36,8 @@ public record NotifyClient(
   /// Tells a secondary that a zone has changed, or asks which serial it has. Blocks.
   ///
   /// @param soa the zone's
-  public SecondaryReply send(SecondaryServer server, NotifyAction step, DomainName zone, RRsetData soa, int serial) {
+  public SecondaryReply send(
+      SecondaryServer server, NotifyAction step, DomainName zone, RRsetData soa, int serial) {
     int id = random.nextInt(1 << 16);
     byte[] message =
         switch (step) {
@@ -69,8 +70,7 @@ public record NotifyClient(
     }
   }
 
-  private SecondaryReply exchangeUdp(
-      ServerAddress to, byte[] message, Optional<TsigSession> tsig) {
+  private SecondaryReply exchangeUdp(ServerAddress to, byte[] message, Optional<TsigSession> tsig) {
     byte[] sent = tsig.map(it -> it.sign(message, seconds())).orElse(message);
     try (var socket = sockets.openUdp(to)) {
       socket.send(new DatagramPacket(sent, sent.length));
@@ -84,8 +84,7 @@ public record NotifyClient(
 
   /// Waits for the answer. What does not fit, or is signed by nobody who may, could be anybody's:
   /// the right one may come after it.
-  private SecondaryReply await(
-      DatagramSocket socket, byte[] query, Optional<TsigSession> tsig)
+  private SecondaryReply await(DatagramSocket socket, byte[] query, Optional<TsigSession> tsig)
       throws IOException {
     SecondaryReply otherwise = new SecondaryReply.NoResponse("does not answer");
     long end = System.nanoTime() + TIMEOUT_MILLIS * 1_000_000L;
@@ -107,8 +106,7 @@ public record NotifyClient(
         continue;
       }
       try {
-        byte[] plain =
-            tsig.isPresent() ? tsig.get().verifyResponse(answer, seconds()) : answer;
+        byte[] plain = tsig.isPresent() ? tsig.get().verifyResponse(answer, seconds()) : answer;
         var reply = NotifyMessage.parseReply(query, plain);
         if (reply.isPresent()) {
           return reply.get();

@@ -66,7 +66,9 @@ final class NotifyMessage {
     }
     var serial = (flags & AUTHORITATIVE) == 0 ? Optional.<Integer>empty() : serial(in);
     return Optional.of(
-        serial.<SecondaryReply>map(SecondaryReply.Serial::new).orElseGet(() -> new SecondaryReply.Refused("lacks the zone")));
+        serial
+            .<SecondaryReply>map(SecondaryReply.Serial::new)
+            .orElseGet(() -> new SecondaryReply.Refused("lacks the zone")));
   }
 
   private static Optional<Integer> serial(ByteBuffer in) {

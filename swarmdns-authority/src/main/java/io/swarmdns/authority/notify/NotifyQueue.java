@@ -197,7 +197,8 @@ final class NotifyQueue {
         unanswered++;
         if (isDown()) {
           int failures = Math.min(unanswered - UNANSWERED_MAX, 20);
-          readyMillis = nowMillis + Math.min(PendingNotify.BACKOFF_MAX.toMillis(), 1_000L << failures);
+          readyMillis =
+              nowMillis + Math.min(PendingNotify.BACKOFF_MAX.toMillis(), 1_000L << failures);
         }
       }
       case SecondaryReply.Refused(String reason) -> {

@@ -97,10 +97,7 @@ final class NotifySchedule {
 
   /// When to ask for what is [#due] again; the largest number: not before something happens.
   long nextMillis() {
-    return queues.values().stream()
-        .mapToLong(NotifyQueue::nextMillis)
-        .min()
-        .orElse(Long.MAX_VALUE);
+    return queues.values().stream().mapToLong(NotifyQueue::nextMillis).min().orElse(Long.MAX_VALUE);
   }
 
   List<SecondaryState> states(long nowMillis) {

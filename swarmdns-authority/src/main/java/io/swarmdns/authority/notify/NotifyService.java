@@ -1,9 +1,9 @@
 package io.swarmdns.authority.notify;
 
 import io.swarmdns.authority.client.ServerAddress;
-import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;
@@ -106,7 +106,8 @@ public final class NotifyService {
     sender =
         new NotifySender(
             records,
-            new NsTargets(records, network.resolver(), isClusterAddress, network.nameServerPort(), millis),
+            new NsTargets(
+                records, network.resolver(), isClusterAddress, network.nameServerPort(), millis),
             network.client(),
             timer,
             workers,
@@ -187,13 +188,15 @@ public final class NotifyService {
           }
           return !isSame;
         });
-    now.values().forEach(group -> triggers.computeIfAbsent(group.number(), _ -> startTrigger(group)));
+    now.values()
+        .forEach(group -> triggers.computeIfAbsent(group.number(), _ -> startTrigger(group)));
     forgetLostGroups();
   }
 
   private NotifyTrigger startTrigger(GroupContext group) {
     var changes =
-        new NotifyTrigger(group, () -> !notifySet.isEmpty(), sender::changed, clock, timer, workers);
+        new NotifyTrigger(
+            group, () -> !notifySet.isEmpty(), sender::changed, clock, timer, workers);
     changes.start();
     return changes;
   }
@@ -234,7 +237,8 @@ public final class NotifyService {
   /// Sends the same to all secondaries of a zone at once, and waits for their answers.
   ///
   /// @param serial the zone's
-  public Map<SecondaryServer, SecondaryReply> send(NotifyAction step, DomainName zone, int group, int serial) {
+  public Map<SecondaryServer, SecondaryReply> send(
+      NotifyAction step, DomainName zone, int group, int serial) {
     var about = new ChangedZone(zone, group, serial, true);
     var replies = new LinkedHashMap<SecondaryServer, CompletableFuture<SecondaryReply>>();
     for (var server : sender.notifySet(zone)) {

@@ -125,7 +125,9 @@ final class NotifyTrigger {
     if (group.state().isFromFile(origin)) {
       scheduleBatch(); // there is no entry of the log that would bring it on
     } else if (isFirst) {
-      schedule(this::scheduleBatch, LIVE_TIMEOUT.toMillis()); // nor for a file that is read the first time
+      schedule(
+          this::scheduleBatch,
+          LIVE_TIMEOUT.toMillis()); // nor for a file that is read the first time
     }
   }
 

@@ -35,7 +35,8 @@ final class SecondaryLagMonitor {
     fresh.forEach(LOG::warn);
     var back =
         now.stream()
-            .filter(state -> state.zonesBehind() == 0 && reported.contains(state.server().address()))
+            .filter(
+                state -> state.zonesBehind() == 0 && reported.contains(state.server().address()))
             .map(state -> "secondary " + state.server().address() + " has all zones again")
             .toList();
     back.forEach(LOG::info);

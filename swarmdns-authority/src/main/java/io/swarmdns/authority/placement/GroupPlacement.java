@@ -51,7 +51,8 @@ public final class GroupPlacement {
   /// The next change; empty when all is as it should be, or has to settle first.
   ///
   /// @param places all enrolled nodes
-  public static Optional<SettingsChange.Builder> next(Settings settings, Collection<NodePlacement> places) {
+  public static Optional<SettingsChange.Builder> next(
+      Settings settings, Collection<NodePlacement> places) {
     var placement = new GroupPlacement(settings, places);
     return placement.foundGroups().or(placement::nextMove);
   }
@@ -126,7 +127,8 @@ public final class GroupPlacement {
     }
     // Who is not available keeps what it has; only who is gone loses it.
     var wanted =
-        targetNodes(number, place -> place.available() || (now.contains(place.node()) && !place.gone()));
+        targetNodes(
+            number, place -> place.available() || (now.contains(place.node()) && !place.gone()));
     var joining = wanted.stream().filter(node -> !now.contains(node)).findFirst();
     var leaving =
         now.stream()
@@ -173,7 +175,8 @@ public final class GroupPlacement {
   /// of one; among equals that with the highest weight for the group.
   ///
   /// @param from at least one
-  public static NodePlacement farthest(int group, List<NodePlacement> from, List<NodePlacement> chosen) {
+  public static NodePlacement farthest(
+      int group, List<NodePlacement> from, List<NodePlacement> chosen) {
     return from.stream()
         .min(
             Comparator.comparingLong((NodePlacement place) -> countInRegion(place, chosen))
@@ -248,7 +251,8 @@ public final class GroupPlacement {
     if (!group.getFounded() || group.hasRecovery()) {
       return Optional.of(group.toBuilder().setFounded(true).clearRecovery().build());
     }
-    boolean all = group.getNodesList().stream().filter(alive).allMatch(node -> hasCaughtUp(node, log));
+    boolean all =
+        group.getNodesList().stream().filter(alive).allMatch(node -> hasCaughtUp(node, log));
     var stay =
         group.getLeavingList().stream()
             .filter(node -> !all || votes(node, log) || isLeader(node, log))

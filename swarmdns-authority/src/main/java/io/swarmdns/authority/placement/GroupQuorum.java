@@ -198,10 +198,7 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
             .filter(holder -> placed.getNodesList().contains(holder.name()))
             .filter(holder ->
                 !holder.alive()
-                    || holder
-                        .metadata()
-                        .filter(node -> GossipGroups.serves(node, group))
-                        .isEmpty())
+                    || holder.metadata().filter(node -> GossipGroups.serves(node, group)).isEmpty())
             .map(Holder::name)
             .toList();
     return Optional.of(

@@ -14,7 +14,8 @@ import java.util.TreeMap;
 /// @param nodes by name; one that is to leave counts as draining
 /// @param wantedVoters 1, 3, 5 or 7; or 2 while a third voter leaves without a replacement
 /// @param followsAddresses whether all nodes follow a member to a new address by themselves
-public record GroupRoster(Map<String, EnrolledNode> nodes, int wantedVoters, boolean followsAddresses) {
+public record GroupRoster(
+    Map<String, EnrolledNode> nodes, int wantedVoters, boolean followsAddresses) {
   /// Voters of a group that not all nodes hold: its edits survive the loss of one.
   private static final int PLACED_VOTERS = 3;
 

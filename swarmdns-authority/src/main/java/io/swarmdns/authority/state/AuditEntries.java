@@ -173,7 +173,8 @@ final class AuditEntries {
     return switch (key.getPurpose()) {
       case LINK -> "a link to the page made";
       case SESSION -> "signed in to the page as " + lowerCase(key.getLevel());
-      case PROGRAM, UNRECOGNIZED -> "API key " + key.getName() + " made: " + lowerCase(key.getLevel());
+      case PROGRAM, UNRECOGNIZED ->
+          "API key " + key.getName() + " made: " + lowerCase(key.getLevel());
     };
   }
 

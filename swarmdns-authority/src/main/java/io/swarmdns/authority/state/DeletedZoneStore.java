@@ -94,7 +94,8 @@ final class DeletedZoneStore {
   /// @param nowMillis the time of the log's newest entry
   void expire(long nowMillis) {
     while (!zones.isEmpty()
-        && nowMillis - zones.values().iterator().next().deletion().getTimeMillis() > RETENTION_MILLIS) {
+        && nowMillis - zones.values().iterator().next().deletion().getTimeMillis()
+            > RETENTION_MILLIS) {
       removeFirst();
     }
   }

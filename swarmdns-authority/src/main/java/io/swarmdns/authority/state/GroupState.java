@@ -261,7 +261,9 @@ public final class GroupState implements LogStateMachine {
 
   /// The node whose file a zone follows, if it follows one.
   public Optional<String> followedAt(DomainName origin) {
-    return isFromFile(origin) ? files.map(ZoneFiles::node) : settings.zoneFileNode(origin.toString());
+    return isFromFile(origin)
+        ? files.map(ZoneFiles::node)
+        : settings.zoneFileNode(origin.toString());
   }
 
   /// Whether the log has a zone.
@@ -672,7 +674,8 @@ public final class GroupState implements LogStateMachine {
     LOG.info("the state is that of a snapshot at index {}", index);
   }
 
-  private void restoreWhileServing(SnapshotPartSource parts, long index, long term, EarlyZonePublisher zones)
+  private void restoreWhileServing(
+      SnapshotPartSource parts, long index, long term, EarlyZonePublisher zones)
       throws IOException {
     early = Optional.empty();
     try {
@@ -689,7 +692,8 @@ public final class GroupState implements LogStateMachine {
     restore(parts, index, term, SnapshotReader.NO_LISTENER);
   }
 
-  private void restore(SnapshotPartSource parts, long index, long term, SnapshotReader.RestoreListener arrivals)
+  private void restore(
+      SnapshotPartSource parts, long index, long term, SnapshotReader.RestoreListener arrivals)
       throws IOException {
     proposedVersions.discard();
     try (var restored = SnapshotReader.read(parts, store.hasher(), arrivals)) {

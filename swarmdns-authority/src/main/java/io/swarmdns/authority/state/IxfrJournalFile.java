@@ -32,7 +32,8 @@ record IxfrJournalFile(Path path) {
   /// A snapshot after which this file is written.
   ///
   /// @param steps of each zone, the oldest first
-  record SnapshotWithJournal(LogSnapshot snapshot, IxfrJournalFile file, Map<DomainName, List<byte[]>> steps)
+  record SnapshotWithJournal(
+      LogSnapshot snapshot, IxfrJournalFile file, Map<DomainName, List<byte[]>> steps)
       implements LogSnapshot {
     @Override
     public void writeTo(OutputStream out) throws IOException {

@@ -28,7 +28,9 @@ public final class JournalledEdits {
     var shortened = entry.toBuilder();
     for (var changeset : shortened.getChangesetsBuilder().getChangesetsBuilderList()) {
       for (var zone : changeset.getZonesBuilderList()) {
-        if (hasFullDigest(zone.getBefore()) && zone.hasChanges() && hasFullDigest(zone.getAfter())) {
+        if (hasFullDigest(zone.getBefore())
+            && zone.hasChanges()
+            && hasFullDigest(zone.getAfter())) {
           zone.getBeforeBuilder().clearDigest();
           var after = zone.getAfterBuilder();
           after.setDigest(after.getDigest().substring(0, DIGEST_BYTES));

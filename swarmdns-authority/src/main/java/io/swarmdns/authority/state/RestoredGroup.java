@@ -81,7 +81,8 @@ public final class RestoredGroup implements AutoCloseable {
 
   /// @param touched the zones that [#apply] will be about
   /// @throws IOException when the snapshot is damaged
-  public RestoredGroup(SavedStreams saved, Set<DomainName> touched, Extent extent) throws IOException {
+  public RestoredGroup(SavedStreams saved, Set<DomainName> touched, Extent extent)
+      throws IOException {
     this.saved = saved;
     if (extent == Extent.EVERYTHING) {
       state.audit(this::keepAudit);

@@ -202,7 +202,9 @@ public final class Settings {
 
   /// What nodes may write: see [FeatureLevel].
   public int featureLevel() {
-    return get(Kind.FEATURE_LEVEL, SINGLETON).map(Setting::getFeatureLevel).orElse(FeatureLevel.FIRST);
+    return get(Kind.FEATURE_LEVEL, SINGLETON)
+        .map(Setting::getFeatureLevel)
+        .orElse(FeatureLevel.FIRST);
   }
 
   /// How many voters there should be: 1, 3, 5 or 7.
@@ -215,12 +217,16 @@ public final class Settings {
 
   /// The number of founders that a new cluster waits for before it accepts changes; 0 afterwards.
   public int awaitedFounders() {
-    return get(Kind.SWARM, SINGLETON).map(setting -> setting.getSwarm().getAwaitedFounders()).orElse(0);
+    return get(Kind.SWARM, SINGLETON)
+        .map(setting -> setting.getSwarm().getAwaitedFounders())
+        .orElse(0);
   }
 
   /// How many groups new zones are spread over; 0: none, they are in group 0, on every node.
   public int placedGroups() {
-    return get(Kind.SWARM, SINGLETON).map(setting -> setting.getSwarm().getPlacedGroups()).orElse(0);
+    return get(Kind.SWARM, SINGLETON)
+        .map(setting -> setting.getSwarm().getPlacedGroups())
+        .orElse(0);
   }
 
   /// How many primaries hold each placement group but group 0.
@@ -245,7 +251,9 @@ public final class Settings {
 
   /// How often administrators asked for a backup without waiting for its time.
   public int backupsRequested() {
-    return get(Kind.SWARM, SINGLETON).map(setting -> setting.getSwarm().getBackupsAsked()).orElse(0);
+    return get(Kind.SWARM, SINGLETON)
+        .map(setting -> setting.getSwarm().getBackupsAsked())
+        .orElse(0);
   }
 
   /// The newest backup of a placement group; empty when there is none.
@@ -320,8 +328,7 @@ public final class Settings {
     for (var admin : all(Kind.ADMIN)) {
       ends.put(
           admin.getKey().getName(),
-          Instant.ofEpochMilli(admin.getAdmin().getCreatedMillis())
-              .plus(ClusterCa.ADMIN_VALIDITY));
+          Instant.ofEpochMilli(admin.getAdmin().getCreatedMillis()).plus(ClusterCa.ADMIN_VALIDITY));
     }
     return ends;
   }

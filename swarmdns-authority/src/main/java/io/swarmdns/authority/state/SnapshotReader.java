@@ -99,7 +99,8 @@ final class SnapshotReader {
         public void arrived(List<ZoneVersion> versions) {}
       };
 
-  private SnapshotReader(SnapshotPartSource source, NameHash hasher, RestoreListener listener) throws IOException {
+  private SnapshotReader(SnapshotPartSource source, NameHash hasher, RestoreListener listener)
+      throws IOException {
     this.source = source;
     this.hasher = hasher;
     this.listener = listener;
@@ -112,7 +113,8 @@ final class SnapshotReader {
   }
 
   /// @throws IOException naming what is wrong with it
-  static Restored read(SnapshotPartSource source, NameHash hasher, RestoreListener arrivals) throws IOException {
+  static Restored read(SnapshotPartSource source, NameHash hasher, RestoreListener arrivals)
+      throws IOException {
     var reader = new SnapshotReader(source, hasher, arrivals);
     try {
       return reader.read();
@@ -123,7 +125,8 @@ final class SnapshotReader {
   }
 
   /// Reads zones alone, one after the other, and forgets each once it has told what it is.
-  static void forEachZone(SnapshotPartSource zones, NameHash hasher, BiConsumer<DomainName, VersionStamp> visitor)
+  static void forEachZone(
+      SnapshotPartSource zones, NameHash hasher, BiConsumer<DomainName, VersionStamp> visitor)
       throws IOException {
     var reader = new SnapshotReader(zones, hasher, NO_LISTENER);
     while (reader.next.hasZone()) {

@@ -124,7 +124,8 @@ record SnapshotWriter(
     for (var zone : deleted) {
       var content = zone.content.map(Lease::get);
       content.ifPresent(ZoneVersion::retain);
-      copies.put(zone.origin, new Tombstone(zone.history.snapshot(), zone.stamp, content.orElse(null)));
+      copies.put(
+          zone.origin, new Tombstone(zone.history.snapshot(), zone.stamp, content.orElse(null)));
     }
     return copies;
   }
@@ -139,7 +140,8 @@ record SnapshotWriter(
     }
   }
 
-  private static void write(FrozenZone zone, SnapshotPartSink frames, ChunkOutput pieces) throws IOException {
+  private static void write(FrozenZone zone, SnapshotPartSink frames, ChunkOutput pieces)
+      throws IOException {
     var version = zone.version.get();
     frames.write(
         SnapshotPart.newBuilder()
@@ -154,7 +156,8 @@ record SnapshotWriter(
   }
 
   /// Writes deleted zones whose contents the caller holds.
-  static void writeDeleted(Map<DomainName, Tombstone> zones, SnapshotPartSink to) throws IOException {
+  static void writeDeleted(Map<DomainName, Tombstone> zones, SnapshotPartSink to)
+      throws IOException {
     var pieces = new ChunkOutput(to);
     for (var zone : zones.entrySet()) {
       var left = zone.getValue();

@@ -58,7 +58,8 @@ final class ZoneLedger {
   ///
   /// @param before the history of a new zone in the placement group that it comes from, the oldest
   ///   step first
-  synchronized void recordChange(DomainName origin, List<HistoryRecord> before, HistoryRecord step) {
+  synchronized void recordChange(
+      DomainName origin, List<HistoryRecord> before, HistoryRecord step) {
     var stamp = ZoneMessages.stamp(step.getAfter());
     var zone = zones.get(origin);
     if (zone == null) {

@@ -23,7 +23,8 @@ final class EditOutcomes {
   }
 
   /// Waits for an upload, which may take as long as the leader's client lets it. Blocks.
-  static EditOutcome awaitUpload(CompletableFuture<EditOutcome> upload) throws InterruptedException {
+  static EditOutcome awaitUpload(CompletableFuture<EditOutcome> upload)
+      throws InterruptedException {
     try {
       return upload.get();
     } catch (ExecutionException e) {

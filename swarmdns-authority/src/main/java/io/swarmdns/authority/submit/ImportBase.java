@@ -100,7 +100,8 @@ public final class ImportBase implements AutoCloseable {
   /// What stands against the header's conditions.
   public Optional<Refused> rejection(ImportHeader header) {
     if (header.getMustBeNew() && !isNew()) {
-      return refused(Refused.Kind.ZONE_EXISTS, "the zone exists, at serial " + serialText(serial()));
+      return refused(
+          Refused.Kind.ZONE_EXISTS, "the zone exists, at serial " + serialText(serial()));
     }
     if (!header.hasExpectedSerial() || serialIs(header.getExpectedSerial())) {
       return Optional.empty();

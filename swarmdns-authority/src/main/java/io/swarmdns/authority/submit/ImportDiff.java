@@ -35,14 +35,17 @@ final class ImportDiff {
   /// What a text makes different; empty when that is more than `rrsetsMax` RRsets.
   static Optional<List<RRsetChange>> between(ImportBase base, ZoneVersion text, int rrsetsMax) {
     var before = base.version().orElseThrow();
-    return base.isSignedHere() ? withoutDnssec(before, text, rrsetsMax) : between(before, text, rrsetsMax);
+    return base.isSignedHere()
+        ? withoutDnssec(before, text, rrsetsMax)
+        : between(before, text, rrsetsMax);
   }
 
   /// What differs in a zone that the swarm signs, without what signs it.
   ///
   /// @param before held by a lease meanwhile, as `after`
   /// @return empty when more than `rrsetsMax` RRsets differ
-  static Optional<List<RRsetChange>> withoutDnssec(ZoneVersion before, ZoneVersion after, int rrsetsMax) {
+  static Optional<List<RRsetChange>> withoutDnssec(
+      ZoneVersion before, ZoneVersion after, int rrsetsMax) {
     var changes = new ArrayList<RRsetChange>();
     ZoneDiff.each(
         before,

@@ -39,7 +39,8 @@ public final class LoadedZoneText implements AutoCloseable {
   /// @param base what it is compared with
   /// @throws IOException when the text cannot be had
   public static LoadedZoneText load(
-      ZoneSource source, DomainName origin, ImportBase base, ImportTracker stage) throws IOException {
+      ZoneSource source, DomainName origin, ImportBase base, ImportTracker stage)
+      throws IOException {
     boolean[] otherSerial = new boolean[1];
     LoadedZone loaded =
         source.load(

@@ -68,11 +68,14 @@ public final class OrphanCleaner {
       case Orphans.UnusedName(var origin, var placed) ->
           clusterSettings.tryChange(author, now -> without(now, origin, placed));
       case Orphans.UnpublishedZone(var origin, var placed) ->
-          clusterSettings.tryChange(author, now -> ZoneNameRegistry.publishChange(now, List.of(origin), placed::equals));
+          clusterSettings.tryChange(
+              author, now -> ZoneNameRegistry.publishChange(now, List.of(origin), placed::equals));
       case Orphans.StaleMoveMark(var origin, var mark) ->
           groupSettings.tryChange(author, now -> without(now, origin, mark));
-      case Orphans.UnregisteredZone(var origin) -> clusterSettings.tryChange(author, now -> reserveName(now, origin));
-      case Orphans.StaleCopy(var origin, PlacedZone _) -> moves.removeCopy(author, origin, group.number());
+      case Orphans.UnregisteredZone(var origin) ->
+          clusterSettings.tryChange(author, now -> reserveName(now, origin));
+      case Orphans.StaleCopy(var origin, PlacedZone _) ->
+          moves.removeCopy(author, origin, group.number());
       case Orphans.StalledMove(var origin, PlacedZone _) -> moves.resume(author, origin);
     }
   }

@@ -86,8 +86,8 @@ final class Orphans {
     sinceMillis.keySet().retainAll(now);
     now.forEach(orphan -> sinceMillis.putIfAbsent(orphan, nowMillis));
     return now.stream()
-        .filter(
-            orphan -> nowMillis - sinceMillis.getOrDefault(orphan, nowMillis) >= GRACE_PERIOD.toMillis())
+        .filter(orphan ->
+            nowMillis - sinceMillis.getOrDefault(orphan, nowMillis) >= GRACE_PERIOD.toMillis())
         .toList();
   }
 }

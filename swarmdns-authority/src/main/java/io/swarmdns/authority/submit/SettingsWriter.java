@@ -100,7 +100,8 @@ public record SettingsWriter(
   }
 
   /// Makes a change. The outcome may be unknown, which a retry of the same decision clears up.
-  public Outcome tryChange(String author, Function<Settings, Optional<SettingsChange.Builder>> decide)
+  public Outcome tryChange(
+      String author, Function<Settings, Optional<SettingsChange.Builder>> decide)
       throws InterruptedException {
     return tryChange(author, decide, _ -> {});
   }
@@ -118,8 +119,7 @@ public record SettingsWriter(
       }
       var request = change.get().setAuthor(author).setRequestId(EditRequest.newId(random)).build();
       last = submit(request);
-      if (!(last instanceof Outcome.Failed(var kind, var _))
-          || kind != Refused.Kind.PRECONDITION) {
+      if (!(last instanceof Outcome.Failed(var kind, var _)) || kind != Refused.Kind.PRECONDITION) {
         return last;
       }
       conflicted.accept(request);

@@ -23,7 +23,8 @@ import java.util.random.RandomGenerator;
 ///
 /// @param group that the zones are in
 /// @param names the group's
-public record TransferSubmitter(GroupContext group, ZoneNameRegistry names, RandomGenerator random) {
+public record TransferSubmitter(
+    GroupContext group, ZoneNameRegistry names, RandomGenerator random) {
 
   /// Makes these changes, the SOA's among them; empty when they are too many for one edit.
   ///

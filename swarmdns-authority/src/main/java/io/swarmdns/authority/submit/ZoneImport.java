@@ -118,8 +118,7 @@ public final class ZoneImport {
         };
   }
 
-  private EditOutcome attempt(Job job, ImportBase base)
-      throws IOException, InterruptedException {
+  private EditOutcome attempt(Job job, ImportBase base) throws IOException, InterruptedException {
     var rejection = base.rejection(job.header()).or(() -> checkFileSource(job));
     if (rejection.isPresent()) {
       // An earlier attempt of this very request may be visible a moment before it is remembered.
@@ -141,8 +140,7 @@ public final class ZoneImport {
 
   private EditOutcome create(Job job, LoadedZoneText loaded) throws InterruptedException {
     var zone = ZoneEdit.newBuilder().setOrigin(job.origin().toString());
-    var absent =
-        Precondition.newBuilder().setOrigin(job.origin().toString()).setZoneExists(false);
+    var absent = Precondition.newBuilder().setOrigin(job.origin().toString()).setZoneExists(false);
     zone.setCreate(ZoneText.getDefaultInstance());
     var submission = submission(job, absent, zone);
     return names.withNames(submission.build(), () -> send(job, submission, loaded));
@@ -185,8 +183,7 @@ public final class ZoneImport {
 
   private static SubmitRequest.Builder submission(
       Job job, Precondition.Builder precondition, ZoneEdit.Builder zone) {
-    return job
-        .author()
+    return job.author()
         .submission(
             Changeset.newBuilder()
                 .setRequestId(job.header().getRequestId())
@@ -215,8 +212,7 @@ public final class ZoneImport {
     }
   }
 
-  private static EditOutcome notMade(
-      Refused.Kind kind, Job job, String problem, String advice) {
+  private static EditOutcome notMade(Refused.Kind kind, Job job, String problem, String advice) {
     return new EditOutcome.Rejected(Refusals.of(kind, job.origin(), problem, advice));
   }
 }

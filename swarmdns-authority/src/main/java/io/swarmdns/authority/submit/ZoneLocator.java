@@ -59,8 +59,8 @@ public record ZoneLocator(Supplier<Settings> settings, ZoneStore rootStore) {
     if (known.isPresent()) {
       return known.getAsInt();
     }
-    return wanted.orElseGet(
-        () -> GroupPlacement.groupFor(settings.get(), parseOrigin(origin).orElseThrow().toString()));
+    return wanted.orElseGet(() ->
+        GroupPlacement.groupFor(settings.get(), parseOrigin(origin).orElseThrow().toString()));
   }
 
   /// The group that a zone is in, or 0: who asks there is told that there is no such zone.
@@ -79,7 +79,8 @@ public record ZoneLocator(Supplier<Settings> settings, ZoneStore rootStore) {
     var ofZones =
         changeset.getZonesList().stream()
             .flatMap(zone ->
-                rejectOtherGroup(zone.getOrigin(), zone.hasGroup() ? zone.getGroup() : group, group));
+                rejectOtherGroup(
+                    zone.getOrigin(), zone.hasGroup() ? zone.getGroup() : group, group));
     var ofConditions =
         changeset.getPreconditionsList().stream()
             .flatMap(condition -> rejectOtherGroup(condition.getOrigin(), group, group));

@@ -136,7 +136,10 @@ public final class ZoneMove {
             author,
             origin,
             now,
-            now.toBuilder().setMovesTo(target).setMove(EditRequest.newId(context.random())).build());
+            now.toBuilder()
+                .setMovesTo(target)
+                .setMove(EditRequest.newId(context.random()))
+                .build());
   }
 
   private static PlacedZone arrived(PlacedZone now) {
@@ -165,7 +168,8 @@ public final class ZoneMove {
       reason = "no zone " + origin + " here; see swarmctl zone list";
     } else if (!cluster.group(target).getFounded()) {
       kind = Refused.Kind.OTHER_GROUP;
-      reason = "no placement group " + Integer.toUnsignedString(target) + "; see swarmctl group list";
+      reason =
+          "no placement group " + Integer.toUnsignedString(target) + "; see swarmctl group list";
     } else if (cluster.zoneFileNode(origin.toString()).isPresent()) {
       kind = Refused.Kind.FOLLOWS_FILE;
       reason =

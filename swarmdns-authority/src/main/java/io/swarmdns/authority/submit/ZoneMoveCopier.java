@@ -86,7 +86,8 @@ record ZoneMoveCopier(ZoneMove.MoveContext context) {
       }
       // What exists there is this move's copy, of an earlier attempt: if it is the same.
       var digest = ByteString.copyFrom(held.get().digest().bytes());
-      boolean all = await(() -> context.replicas().coverage(to, origin, digest) == ZoneMove.Coverage.ALL);
+      boolean all =
+          await(() -> context.replicas().coverage(to, origin, digest) == ZoneMove.Coverage.ALL);
       return all || context.replicas().coverage(to, origin, digest) != ZoneMove.Coverage.NONE
           ? Optional.empty()
           : refused(Refused.Kind.NO_LEADER, origin, "the new group has no copy yet: try again");
@@ -137,8 +138,8 @@ record ZoneMoveCopier(ZoneMove.MoveContext context) {
 
   /// What a move that is over, or a mark that has gone, refuses was done before.
   private static Optional<Refused> ignoreIfDone(Optional<Refused> refused) {
-    return refused.filter(
-        reason -> reason.getKind() != Refused.Kind.STALE && reason.getKind() != Refused.Kind.PRECONDITION);
+    return refused.filter(reason ->
+        reason.getKind() != Refused.Kind.STALE && reason.getKind() != Refused.Kind.PRECONDITION);
   }
 
   /// Whether all living nodes have the swarm's settings as this one has them.

@@ -29,7 +29,8 @@ import java.util.function.Predicate;
 ///
 /// @param rootGroup group 0
 /// @param settings the swarm's
-public record ZoneNameRegistry(GroupContext group, GroupContext rootGroup, SettingsWriter settings) {
+public record ZoneNameRegistry(
+    GroupContext group, GroupContext rootGroup, SettingsWriter settings) {
 
   /// Makes an edit.
   @FunctionalInterface
@@ -110,7 +111,10 @@ public record ZoneNameRegistry(GroupContext group, GroupContext rootGroup, Setti
       case EditOutcome.Committed(long _, var zones, boolean repeated) -> {
         // When it comes again, a zone that it removed may have been made anew.
         if (!repeated) {
-          release(change.author(), removedZones(zones), (origin, now) -> now.equals(before.get(origin)));
+          release(
+              change.author(),
+              removedZones(zones),
+              (origin, now) -> now.equals(before.get(origin)));
         }
         return publish(change).<EditOutcome>map(EditOutcome.Unknown::new).orElse(outcome);
       }
@@ -134,7 +138,8 @@ public record ZoneNameRegistry(GroupContext group, GroupContext rootGroup, Setti
 
   /// Tells all nodes where the new zones are; says what went wrong: the request is to come again.
   private Optional<String> publish(NameChange change) throws InterruptedException {
-    return settings.tryChange(change.author(), now -> publishChange(now, change.created(), change::owns))
+    return settings.tryChange(
+                change.author(), now -> publishChange(now, change.created(), change::owns))
             instanceof SettingsWriter.Outcome.Failed(var _, var reason)
         ? Optional.of("the zone is made, and other nodes do not know of it yet: " + reason)
         : Optional.empty();

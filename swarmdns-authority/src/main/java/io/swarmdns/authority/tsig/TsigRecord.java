@@ -143,7 +143,8 @@ record TsigRecord(
   }
 
   TsigRecord withMac(byte[] signature) {
-    return new TsigRecord(key, algorithm, timeSigned, fudge, signature, originalId, error, otherData, offset);
+    return new TsigRecord(
+        key, algorithm, timeSigned, fudge, signature, originalId, error, otherData, offset);
   }
 
   /// What the first signature of each side covers beside the message (RFC 8945 §4.3.3).
@@ -177,7 +178,8 @@ record TsigRecord(
     data.writeBytes(algorithm.wire());
     data.writeBytes(timers());
     data.writeBytes(withLength(mac));
-    data.writeBytes(ByteBuffer.allocate(4).putShort((short) originalId).putShort((short) error).array());
+    data.writeBytes(
+        ByteBuffer.allocate(4).putShort((short) originalId).putShort((short) error).array());
     data.writeBytes(withLength(otherData));
     byte[] name = key.wire();
     var out = ByteBuffer.allocate(message.length + name.length + 10 + data.size());

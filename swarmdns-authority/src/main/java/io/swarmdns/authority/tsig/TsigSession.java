@@ -52,8 +52,7 @@ public final class TsigSession {
     record Unsigned(byte[] message) implements Received {}
 
     /// A message that the key's owner has signed, here without the signature.
-    record Signed(byte[] message, TsigSharedKey key, TsigSession session)
-        implements Received {}
+    record Signed(byte[] message, TsigSharedKey key, TsigSession session) implements Received {}
 
     /// A signature that counts for nothing.
     ///

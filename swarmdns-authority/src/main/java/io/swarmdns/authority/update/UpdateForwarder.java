@@ -1,10 +1,10 @@
 package io.swarmdns.authority.update;
 
-import io.swarmdns.authority.client.PrimaryServer;
 import io.swarmdns.authority.client.DnsClient;
-import io.swarmdns.authority.client.XotAuthentication;
+import io.swarmdns.authority.client.PrimaryServer;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.TcpFraming;
+import io.swarmdns.authority.client.XotAuthentication;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.zone.message.RecordReader;
 import java.io.IOException;
@@ -23,7 +23,9 @@ public record UpdateForwarder(DnsClient client) {
     }
     var primary =
         new PrimaryServer(
-            ServerAddress.parse(source.getAddresses(0)), Optional.empty(), XotAuthentication.of(source));
+            ServerAddress.parse(source.getAddresses(0)),
+            Optional.empty(),
+            XotAuthentication.of(source));
     try (var socket = client.sendDirect(primary, message)) {
       socket.setSoTimeout(Math.toIntExact(client.limits().responseTimeout().toMillis()));
       byte[] answer = TcpFraming.receive(socket);

@@ -166,7 +166,9 @@ public record UpdateMessage(
       }
       switch (rr.rrClass()) {
         case CLASS_IN ->
-            valueDependent.computeIfAbsent(new Key(owner, type), _ -> new ArrayList<>()).add(rr.data());
+            valueDependent
+                .computeIfAbsent(new Key(owner, type), _ -> new ArrayList<>())
+                .add(rr.data());
         case CLASS_ANY -> {
           requireNoRdata(rr);
           valueIndependent.add(

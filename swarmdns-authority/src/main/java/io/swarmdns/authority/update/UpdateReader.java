@@ -69,6 +69,7 @@ final class UpdateReader {
     } catch (RecordReader.Malformed e) {
       throw malformed(e);
     }
-    return new UpdateRecord(in.ownerName(), in.type(), in.rrClass(), in.ttlSeconds(), in.dataCopy());
+    return new UpdateRecord(
+        in.ownerName(), in.type(), in.rrClass(), in.ttlSeconds(), in.dataCopy());
   }
 }

@@ -1,13 +1,13 @@
 package io.swarmdns.authority.xfrin;
 
+import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.client.RRsetClient;
+import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.TransferFailed;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.authority.acl.Requester;
-import io.swarmdns.authority.client.ServerAddress;
-import io.swarmdns.authority.state.ZoneMetadataView;
-import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.AutoPrimary;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.Setting;

@@ -1,9 +1,9 @@
 package io.swarmdns.authority.xfrin;
 
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.TransferSubmitter;
-import io.swarmdns.authority.jobs.ZoneLocks;
-import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.zone.canonical.ZoneDiff;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.sign.SigningPlan;
@@ -28,7 +28,8 @@ record InlineSignedZone(OptionalInt primarySerial, GroupContext group, ZoneLocks
   /// Makes the zone's data what a primary has; what signs the zone stays.
   ///
   /// @param local held by a lease meanwhile, as `theirs`
-  EditOutcome replace(TransferSubmitter submitter, String author, ZoneVersion local, ZoneVersion remote)
+  EditOutcome replace(
+      TransferSubmitter submitter, String author, ZoneVersion local, ZoneVersion remote)
       throws InterruptedException {
     return withLatest(
         local,
@@ -85,7 +86,8 @@ record InlineSignedZone(OptionalInt primarySerial, GroupContext group, ZoneLocks
   private List<RRsetChange> changes(ZoneVersion local, List<RRsetChange> remote) {
     return remote.stream()
         .filter(change -> !SigningPlan.isOurs(change, local.origin()))
-        .map(change -> change.type() == RrType.SOA ? Soa.withSerial(change, nextSerial(local)) : change)
+        .map(change ->
+            change.type() == RrType.SOA ? Soa.withSerial(change, nextSerial(local)) : change)
         .toList();
   }
 }

@@ -1,11 +1,11 @@
 package io.swarmdns.authority.xfrin;
 
+import io.grpc.Channel;
+import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.NoResponseException;
 import io.swarmdns.authority.client.PrimaryServer;
-import io.swarmdns.authority.client.DnsClient;
-import io.swarmdns.authority.client.TransferFailed;
-import io.grpc.Channel;
 import io.swarmdns.authority.client.ServerAddress;
+import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.zone.name.DomainName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,7 +56,8 @@ final class PrimaryProxies {
   /// Asks which version of a zone the primary has.
   ///
   /// @throws NoResponseException when no node gets an answer
-  RoutedAnswer querySoa(PrimaryServer primary, DomainName origin) throws TransferFailed, InterruptedException {
+  RoutedAnswer querySoa(PrimaryServer primary, DomainName origin)
+      throws TransferFailed, InterruptedException {
     var usual = withLastRoute(primary);
     try {
       return tryRoute(usual, origin);
@@ -71,7 +72,8 @@ final class PrimaryProxies {
   }
 
   /// All at once: a primary that is down keeps each of them waiting.
-  private RoutedAnswer findProxy(PrimaryServer primary, DomainName origin, NoResponseException silence)
+  private RoutedAnswer findProxy(
+      PrimaryServer primary, DomainName origin, NoResponseException silence)
       throws NoResponseException, InterruptedException {
     var attempts = new ArrayList<Callable<Map.Entry<String, RoutedAnswer>>>();
     nodes

@@ -1,13 +1,13 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.client.PrimaryServer;
 import io.swarmdns.authority.client.DnsClient;
-import io.swarmdns.authority.client.XotAuthentication;
-import io.swarmdns.authority.submit.TransferSubmitter;
-import io.swarmdns.authority.jobs.ZoneLocks;
-import io.swarmdns.authority.tsig.TsigSharedKey;
+import io.swarmdns.authority.client.PrimaryServer;
 import io.swarmdns.authority.client.ServerAddress;
+import io.swarmdns.authority.client.XotAuthentication;
+import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.TransferSubmitter;
+import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.authority.xfrin.ZoneRefresh.Outcome;
 import io.swarmdns.proto.PrimaryContact;
 import io.swarmdns.proto.PrimarySource;
@@ -37,8 +37,15 @@ record RefreshJob(
   /// Zones that are on their way at the same time.
   private static final int TRANSFERS_MAX = 32;
 
-  RefreshJob(DnsClient client, PrimaryProxies proxies, PrimaryReachability reachability, ZoneLocks locks) {
-    this(client, proxies, reachability, locks, new Semaphore(TRANSFERS_MAX), new ConcurrentHashMap<>());
+  RefreshJob(
+      DnsClient client, PrimaryProxies proxies, PrimaryReachability reachability, ZoneLocks locks) {
+    this(
+        client,
+        proxies,
+        reachability,
+        locks,
+        new Semaphore(TRANSFERS_MAX),
+        new ConcurrentHashMap<>());
   }
 
   /// @param before how the zone stood
@@ -111,7 +118,8 @@ record RefreshJob(
 
   private static List<PrimaryServer> primaries(PrimarySource source, Optional<TsigSharedKey> key) {
     return source.getAddressesList().stream()
-        .map(address -> new PrimaryServer(ServerAddress.parse(address), key, XotAuthentication.of(source)))
+        .map(address ->
+            new PrimaryServer(ServerAddress.parse(address), key, XotAuthentication.of(source)))
         .toList();
   }
 

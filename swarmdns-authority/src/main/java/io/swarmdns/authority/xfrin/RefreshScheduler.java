@@ -1,19 +1,19 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.client.DnsClient;
-import io.swarmdns.authority.jobs.ZoneDeadlineQueue;
 import io.grpc.Channel;
-import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.authority.submit.TransferSubmitter;
-import io.swarmdns.authority.submit.SettingsWriter;
-import io.swarmdns.authority.submit.ZoneNameRegistry;
-import io.swarmdns.authority.submit.ZoneLocator;
+import io.swarmdns.authority.acl.Acl;
+import io.swarmdns.authority.acl.Requester;
+import io.swarmdns.authority.client.DnsClient;
+import io.swarmdns.authority.client.ServerAddress;
+import io.swarmdns.authority.jobs.ZoneDeadlineQueue;
 import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.authority.acl.Requester;
-import io.swarmdns.authority.acl.Acl;
-import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.submit.TransferSubmitter;
+import io.swarmdns.authority.submit.ZoneLocator;
+import io.swarmdns.authority.submit.ZoneNameRegistry;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.proto.PrimaryContact;
 import io.swarmdns.proto.PrimarySource;
@@ -284,7 +284,8 @@ public final class RefreshScheduler {
     boolean isAsked =
         cluster().primarySource(origin).map(PrimarySource::getAsked).orElse(0L)
             != contact.getAnswered();
-    schedule.put(origin, isAsked ? 0 : isInherited ? now() : zones.nextRefreshMillis(origin, contact));
+    schedule.put(
+        origin, isAsked ? 0 : isInherited ? now() : zones.nextRefreshMillis(origin, contact));
   }
 
   /// What primaries have said leads to a question at once, by the node that leads the zone's group.

@@ -1,10 +1,10 @@
 package io.swarmdns.authority.xfrin;
 
 import io.swarmdns.authority.client.DnsClient;
-import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.PrimaryContact;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.zone.name.DomainName;

@@ -1,9 +1,9 @@
 package io.swarmdns.authority.xfrin;
 
 import io.swarmdns.authority.jobs.ZoneDeadlineQueue;
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.PrimaryContact;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
@@ -97,7 +97,8 @@ final class SoaExpiryMonitor {
     long wait = end - nowMillis;
     var expiry = Optional.of(Instant.ofEpochMilli(end));
     boolean isUnexplained = wait <= 0 && reason.isEmpty();
-    recordStatus(origin, isUnexplained ? "none was asked in time, by this node's clock" : reason, expiry);
+    recordStatus(
+        origin, isUnexplained ? "none was asked in time, by this node's clock" : reason, expiry);
     due.put(origin, nowMillis + (wait > 0 ? Math.min(wait, POLL_MILLIS) : POLL_MILLIS));
     if (wait > 0) {
       return;

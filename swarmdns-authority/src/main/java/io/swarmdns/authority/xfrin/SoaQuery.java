@@ -1,11 +1,11 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.client.DnsResponseReader;
-import io.swarmdns.authority.client.NoResponseException;
-import io.swarmdns.authority.client.PrimaryServer;
 import io.swarmdns.authority.client.DnsClient;
+import io.swarmdns.authority.client.DnsResponseReader;
 import io.swarmdns.authority.client.DnsTcpExchange;
+import io.swarmdns.authority.client.NoResponseException;
 import io.swarmdns.authority.client.OutboundQuery;
+import io.swarmdns.authority.client.PrimaryServer;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.authority.tsig.TsigSession;
@@ -144,7 +144,8 @@ record SoaQuery(DnsClient client) {
     return Optional.of(answer(primary, question, reader));
   }
 
-  private static Answer answer(PrimaryServer primary, OutboundQuery question, DnsResponseReader reader)
+  private static Answer answer(
+      PrimaryServer primary, OutboundQuery question, DnsResponseReader reader)
       throws TransferFailed {
     var serial = OptionalInt.empty();
     var signatures = new ArrayList<byte[]>();

@@ -1,10 +1,10 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.client.DnsResponseReader;
-import io.swarmdns.authority.client.PrimaryServer;
 import io.swarmdns.authority.client.DnsClient;
+import io.swarmdns.authority.client.DnsResponseReader;
 import io.swarmdns.authority.client.DnsTcpExchange;
 import io.swarmdns.authority.client.OutboundQuery;
+import io.swarmdns.authority.client.PrimaryServer;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;

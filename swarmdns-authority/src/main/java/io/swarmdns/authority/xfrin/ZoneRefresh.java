@@ -3,9 +3,9 @@ package io.swarmdns.authority.xfrin;
 import io.swarmdns.authority.client.NoResponseException;
 import io.swarmdns.authority.client.PrimaryServer;
 import io.swarmdns.authority.client.TransferFailed;
-import io.swarmdns.authority.submit.TransferSubmitter;
-import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.submit.Refusals;
+import io.swarmdns.authority.submit.TransferSubmitter;
 import io.swarmdns.authority.xfrin.XfrClient.Received;
 import io.swarmdns.zone.canonical.ZonemdCheck;
 import io.swarmdns.zone.memory.Lease;
@@ -26,7 +26,11 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param reachability are not asked
 /// @param transfers permits to fetch a zone
-record ZoneRefresh(PrimaryProxies proxies, XfrClient transfer, PrimaryReachability reachability, Semaphore transfers) {
+record ZoneRefresh(
+    PrimaryProxies proxies,
+    XfrClient transfer,
+    PrimaryReachability reachability,
+    Semaphore transfers) {
   private static final Logger LOG = LoggerFactory.getLogger(ZoneRefresh.class);
 
   /// What came of it.
@@ -35,7 +39,8 @@ record ZoneRefresh(PrimaryProxies proxies, XfrClient transfer, PrimaryReachabili
     ///
     /// @param warning what is odd about it; empty: nothing is known
     /// @param serial that the primary has for it
-    record Current(PrimaryServer primary, int serial, RefreshResult result, String warning) implements Outcome {}
+    record Current(PrimaryServer primary, int serial, RefreshResult result, String warning)
+        implements Outcome {}
 
     /// No primary could be asked, or none had anything that could be taken.
     record Failed(String reason) implements Outcome {}
@@ -62,7 +67,9 @@ record ZoneRefresh(PrimaryProxies proxies, XfrClient transfer, PrimaryReachabili
       if (local.isEmpty() || forced) {
         return OptionalInt.empty();
       }
-      return inlineSigned.map(InlineSignedZone::primarySerial).orElse(OptionalInt.of(local.get().serial()));
+      return inlineSigned
+          .map(InlineSignedZone::primarySerial)
+          .orElse(OptionalInt.of(local.get().serial()));
     }
   }
 
@@ -89,7 +96,10 @@ record ZoneRefresh(PrimaryProxies proxies, XfrClient transfer, PrimaryReachabili
 
   private boolean isAhead(PrimaryServer primary, DomainName origin, int knownSerial) {
     try {
-      int remote = new SoaQuery(transfer.client()).queryOnce(proxies.withLastRoute(primary), origin).serial();
+      int remote =
+          new SoaQuery(transfer.client())
+              .queryOnce(proxies.withLastRoute(primary), origin)
+              .serial();
       return SerialArithmetic.isAbove(remote, knownSerial);
     } catch (NoResponseException _) {
       reachability.skip(primary.address());
@@ -127,7 +137,8 @@ record ZoneRefresh(PrimaryProxies proxies, XfrClient transfer, PrimaryReachabili
     if (knownSerial.isPresent()) {
       rejectOlder(job, primary, remote.serial(), knownSerial.getAsInt());
       boolean isRenewed =
-          job.inlineSigned().isEmpty() && SoaRrsigs.of(local.orElseThrow()).isRenewedBy(remote.signing());
+          job.inlineSigned().isEmpty()
+              && SoaRrsigs.of(local.orElseThrow()).isRenewedBy(remote.signing());
       if (remote.serial() == knownSerial.getAsInt() && !isRenewed) {
         return new Outcome.Current(primary, remote.serial(), RefreshResult.UP_TO_DATE, "");
       }
@@ -177,7 +188,8 @@ record ZoneRefresh(PrimaryProxies proxies, XfrClient transfer, PrimaryReachabili
     }
   }
 
-  private static TransferFailed olderSerialError(DomainName origin, PrimaryServer primary, int serial, int knownSerial) {
+  private static TransferFailed olderSerialError(
+      DomainName origin, PrimaryServer primary, int serial, int knownSerial) {
     return new TransferFailed(
         primary
             + " has serial "
@@ -189,7 +201,8 @@ record ZoneRefresh(PrimaryProxies proxies, XfrClient transfer, PrimaryReachabili
   }
 
   /// Empty when the whole zone has to be asked for.
-  private Optional<Outcome> tryIxfr(Job job, PrimaryServer primary, ZoneVersion local, int knownSerial)
+  private Optional<Outcome> tryIxfr(
+      Job job, PrimaryServer primary, ZoneVersion local, int knownSerial)
       throws TransferFailed, InterruptedException {
     Received received;
     try {
@@ -215,7 +228,8 @@ record ZoneRefresh(PrimaryProxies proxies, XfrClient transfer, PrimaryReachabili
         yield outcome.isEmpty()
             ? Optional.empty()
             : Optional.of(
-                requireCommitted(outcome.get(), new Outcome.Current(primary, serial, RefreshResult.IXFR, "")));
+                requireCommitted(
+                    outcome.get(), new Outcome.Current(primary, serial, RefreshResult.IXFR, "")));
       }
     };
   }
@@ -239,7 +253,9 @@ record ZoneRefresh(PrimaryProxies proxies, XfrClient transfer, PrimaryReachabili
       }
       var outcome =
           local.isPresent() && job.inlineSigned().isPresent()
-              ? job.inlineSigned().get().replace(job.submitter(), author(primary), local.get(), next)
+              ? job.inlineSigned()
+                  .get()
+                  .replace(job.submitter(), author(primary), local.get(), next)
               : job.submitter().replace(author(primary), "AXFR", local, next);
       return requireCommitted(
           outcome, new Outcome.Current(primary, serial, RefreshResult.AXFR, whole.warning()));

@@ -103,7 +103,8 @@ public final class XfrResponder {
             .flatMap(changes -> IxfrWriter.of(zone, changes, hasher))
             .filter(difference -> difference.size() < zone.recordCount());
     made.filter(difference -> difference.size() <= CACHED_RECORDS_MAX)
-        .ifPresent(difference -> cached = new CachedIxfr(new WeakReference<>(zone), serial, difference));
+        .ifPresent(
+            difference -> cached = new CachedIxfr(new WeakReference<>(zone), serial, difference));
     return made;
   }
 

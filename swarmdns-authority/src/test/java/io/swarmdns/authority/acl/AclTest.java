@@ -95,8 +95,7 @@ class AclTest {
     grant(transfer().setException(true).addNetworks("192.0.2.7").addZones("secret.example."));
 
     assertEquals(
-        new Acl.Decision(
-            false, "exception 2 forbids 192.0.2.7/32 to transfer a.secret.example."),
+        new Acl.Decision(false, "exception 2 forbids 192.0.2.7/32 to transfer a.secret.example."),
         decide(Verb.TRANSFER, "a.secret.example", "192.0.2.7", "k"));
     assertTrue(transfers("a.secret.example", "192.0.2.8"));
     assertTrue(transfers("example", "192.0.2.7"));
@@ -137,7 +136,8 @@ class AclTest {
       var zone = DomainName.parse("x." + zone(random.nextInt(40)));
       var key =
           Optional.of(DomainName.parse("k" + random.nextInt(20))).filter(_ -> random.nextBoolean());
-      var requester = new Requester(InetAddress.ofLiteral("10.0." + random.nextInt(30) + ".9"), key);
+      var requester =
+          new Requester(InetAddress.ofLiteral("10.0." + random.nextInt(30) + ".9"), key);
       var request = AclRequest.of(zone, requester, List.of(25, 24));
       var fitting = rules.stream().filter(rule -> rule.matches(request)).toList();
       boolean expected = !fitting.isEmpty() && fitting.stream().noneMatch(AclRule::isException);
@@ -160,7 +160,8 @@ class AclTest {
       grant(transfer().addNetworks("10." + i / 250 + "." + i % 250 + ".0/24").addKeys("k."));
     }
     var acl = new Acl(Settings.of(grants));
-    var requester = new Requester(InetAddress.ofLiteral("10.39.249.1"), Optional.of(DomainName.parse("k")));
+    var requester =
+        new Requester(InetAddress.ofLiteral("10.39.249.1"), Optional.of(DomainName.parse("k")));
     var zone = DomainName.parse("example.org");
     assertTrue(acl.decide(Verb.TRANSFER, zone, requester).allowed());
     var threads = ManagementFactory.getThreadMXBean();

@@ -146,7 +146,8 @@ class UpdateAclTest {
     assertFalse(updates("k", "a.example.org", "ANY"));
     assertEquals(
         List.of("grant 1 is for A or AAAA of every name"),
-        acl().updateNearMisses(ZONE, requester("k"), DomainName.parse("a.example.org"), RrType.TXT));
+        acl()
+            .updateNearMisses(ZONE, requester("k"), DomainName.parse("a.example.org"), RrType.TXT));
   }
 
   @Test

@@ -3,12 +3,12 @@ package io.swarmdns.authority.dnssec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.authority.client.DnsClient;
+import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.SystemSockets;
-import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.client.RRsetClient;
-import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.TransferLimits;
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.KeysAtServer;
 import io.swarmdns.proto.Secondary;
@@ -73,8 +73,7 @@ class DnskeyCheckTest {
         new DnsClient(
             TransferLimits.SMALL, new SystemSockets(List.of()), clock, new SecureRandom());
     var servers =
-        new DnskeyCheck(
-            () -> settings, Map::<String, ServerAddress>of, new RRsetClient(line));
+        new DnskeyCheck(() -> settings, Map::<String, ServerAddress>of, new RRsetClient(line));
     byte[] bytes = here.getBytes(StandardCharsets.US_ASCII);
     var source = new TextSource("text", bytes.length, () -> new ByteArrayInputStream(bytes));
     var zone =

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.dnssec;
 
-import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.ClientSockets;
+import io.swarmdns.authority.client.ServerAddress;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

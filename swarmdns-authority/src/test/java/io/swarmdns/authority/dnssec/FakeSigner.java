@@ -36,7 +36,8 @@ final class FakeSigner {
   ///
   /// @param key data of a DNSKEY record
   /// @param rrset as the zone has it, in lower case
-  static boolean verifies(byte[] signature, byte[] key, DomainName owner, int type, RRsetData rrset) {
+  static boolean verifies(
+      byte[] signature, byte[] key, DomainName owner, int type, RRsetData rrset) {
     byte[] name = owner.wire();
     int signer = HEADER_BYTES;
     while (signature[signer] != 0) {

@@ -33,9 +33,11 @@ class KeyRolloverTest {
 
   private long nowMillis = Instant.parse("2027-01-01T00:00:00Z").toEpochMilli();
   private final InstantSource clock = () -> Instant.ofEpochMilli(nowMillis);
-  private final ZoneKeySealer sealer = new ZoneKeySealer(() -> Optional.of(new byte[32]), new SecureRandom());
+  private final ZoneKeySealer sealer =
+      new ZoneKeySealer(() -> Optional.of(new byte[32]), new SecureRandom());
   private final Settings settings = TestSettings.of(List.of(sealer.newSeal().orElseThrow()));
-  private final ZoneKeyGenerator generator = new ZoneKeyGenerator(() -> settings, sealer, clock, new SecureRandom());
+  private final ZoneKeyGenerator generator =
+      new ZoneKeyGenerator(() -> settings, sealer, clock, new SecureRandom());
 
   private SigningPolicy policy = policy(HOUR);
   private int zoneTtl = 2 * HOUR;
@@ -289,7 +291,8 @@ class KeyRolloverTest {
     publishDs();
     int former = ZoneKeys.tag(zone.getKeys(0));
     assertEquals(
-        new RolloverStep("key " + former + " goes", nowMillis + 1_000L * (HOUR + PROPAGATION)), nextStep());
+        new RolloverStep("key " + former + " goes", nowMillis + 1_000L * (HOUR + PROPAGATION)),
+        nextStep());
   }
 
   /// DS records and signatures name keys by their tags.

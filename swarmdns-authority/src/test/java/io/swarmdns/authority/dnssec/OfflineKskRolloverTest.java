@@ -44,9 +44,11 @@ class OfflineKskRolloverTest {
 
   private long nowMillis = Instant.parse("2027-01-01T00:00:00Z").toEpochMilli();
   private final InstantSource clock = () -> Instant.ofEpochMilli(nowMillis);
-  private final ZoneKeySealer sealer = new ZoneKeySealer(() -> Optional.of(new byte[32]), new SecureRandom());
+  private final ZoneKeySealer sealer =
+      new ZoneKeySealer(() -> Optional.of(new byte[32]), new SecureRandom());
   private final Settings settings = TestSettings.of(List.of(sealer.newSeal().orElseThrow()));
-  private final ZoneKeyGenerator generator = new ZoneKeyGenerator(() -> settings, sealer, clock, new SecureRandom());
+  private final ZoneKeyGenerator generator =
+      new ZoneKeyGenerator(() -> settings, sealer, clock, new SecureRandom());
   private final Set<Integer> zoneKeys = new HashSet<>();
   private SignedZone zone = generator.initialKeys(ZONE, "", generator.seal());
 

@@ -2,8 +2,8 @@ package io.swarmdns.authority.dnssec;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.dnssec.ServedSnapshot.Answer;
-import io.swarmdns.authority.dnssec.ServedSnapshot.RRsetId;
 import io.swarmdns.authority.dnssec.ServedSnapshot.PublishedKey;
+import io.swarmdns.authority.dnssec.ServedSnapshot.RRsetId;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.RRsetData;
@@ -54,7 +54,8 @@ final class ResolverCaches {
     long untilMillis = STILL_SERVED;
     boolean isExempt;
 
-    KeySet(Set<PublishedKey> published, Set<PublishedKey> signers, long ttlMillis, long fromMillis) {
+    KeySet(
+        Set<PublishedKey> published, Set<PublishedKey> signers, long ttlMillis, long fromMillis) {
       this.published = published;
       this.signers = signers;
       this.ttlMillis = ttlMillis;
@@ -90,7 +91,8 @@ final class ResolverCaches {
   }
 
   /// @param lagMillis how late a server of the zone is at most
-  ResolverCaches(DomainName onZoneChanged, long lagMillis, long parentLagMillis, long parentTtlMillis) {
+  ResolverCaches(
+      DomainName onZoneChanged, long lagMillis, long parentLagMillis, long parentTtlMillis) {
     this.onZoneChanged = onZoneChanged;
     this.lagMillis = lagMillis;
     this.parentLagMillis = parentLagMillis;

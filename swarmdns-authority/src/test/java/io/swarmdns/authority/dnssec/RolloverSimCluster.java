@@ -1,17 +1,17 @@
 package io.swarmdns.authority.dnssec;
 
+import io.swarmdns.authority.client.ClientSockets;
+import io.swarmdns.authority.client.DnsClient;
+import io.swarmdns.authority.client.RRsetClient;
+import io.swarmdns.authority.client.TransferLimits;
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.edit.EditRequest;
+import io.swarmdns.authority.jobs.ZoneDeadlineQueue;
+import io.swarmdns.authority.sim.SimRandom;
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.edit.EditRequest;
-import io.swarmdns.authority.client.ClientSockets;
-import io.swarmdns.authority.sim.SimRandom;
-import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.client.RRsetClient;
-import io.swarmdns.authority.jobs.ZoneDeadlineQueue;
-import io.swarmdns.authority.client.DnsClient;
-import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;
@@ -76,7 +76,10 @@ final class RolloverSimCluster {
               delegations,
               new KeyPropagation(new DnskeyCheck(group.state()::settings, Map::of, delegations)),
               new ZonemdJob(
-                  group.state()::settings, ForkJoinPool.commonPool(), random, new ZoneDeadlineQueue()),
+                  group.state()::settings,
+                  ForkJoinPool.commonPool(),
+                  random,
+                  new ZoneDeadlineQueue()),
               new DnssecBootstrapping(
                   group.state()::settings,
                   new ZoneLocator(group.state()::settings, group.store()),

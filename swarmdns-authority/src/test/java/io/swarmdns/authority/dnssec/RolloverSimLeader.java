@@ -86,7 +86,8 @@ final class RolloverSimLeader {
       long at = announced.get().atMillis();
       boolean isTime = at > 0 && now >= at;
       if (isChanged
-          ? !isTime && !announced.get().text().isEmpty() || isTime && !announced.get().hasHappened(world.setting)
+          ? !isTime && !announced.get().text().isEmpty()
+              || isTime && !announced.get().hasHappened(world.setting)
           : isTime && !isNew) {
         throw new AssertionError(
             "%s, in %d s".formatted(announced.get(), (at - now) / RolloverSimWorld.SECOND));
@@ -106,7 +107,8 @@ final class RolloverSimLeader {
     long left = served.expirySeconds() - world.now() / RolloverSimWorld.SECOND;
     if (left < expire + world.lagSeconds) {
       throw new AssertionError(
-          "signatures end in %d s, EXPIRE is %d: %s".formatted(left, expire, served.firstToExpire()));
+          "signatures end in %d s, EXPIRE is %d: %s"
+              .formatted(left, expire, served.firstToExpire()));
     }
   }
 

@@ -88,7 +88,9 @@ final class RolloverSimOperator {
       return;
     }
     world.after(
-        world.oneIn(4) ? world.between(0, RolloverSimWorld.HOUR) : world.between(0, 14 * RolloverSimWorld.DAY),
+        world.oneIn(4)
+            ? world.between(0, RolloverSimWorld.HOUR)
+            : world.between(0, 14 * RolloverSimWorld.DAY),
         this::act);
     if (world.hasLeader()) {
       switch (world.below(14)) {

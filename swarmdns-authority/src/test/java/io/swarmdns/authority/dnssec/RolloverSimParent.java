@@ -56,12 +56,17 @@ final class RolloverSimParent {
   /// Reads what the zone wants, and does that some time later.
   void pollCds() {
     long pause =
-        world.isQuiet ? 6 * RolloverSimWorld.HOUR : world.between(RolloverSimWorld.HOUR, 4 * RolloverSimWorld.DAY);
+        world.isQuiet
+            ? 6 * RolloverSimWorld.HOUR
+            : world.between(RolloverSimWorld.HOUR, 4 * RolloverSimWorld.DAY);
     var order = new DsRequest(wanted(), world.setting.getEnding(), world.now());
     boolean isWaitedFor = isWaitedFor();
     long later = 0;
     if (!has(order.records())) {
-      later = world.between(RolloverSimWorld.MINUTE, world.isQuiet ? RolloverSimWorld.HOUR : 2 * RolloverSimWorld.DAY);
+      later =
+          world.between(
+              RolloverSimWorld.MINUTE,
+              world.isQuiet ? RolloverSimWorld.HOUR : 2 * RolloverSimWorld.DAY);
       world.after(later, () -> publishDs(order));
     }
     if (isWaitedFor && !world.parentIsPolled) {

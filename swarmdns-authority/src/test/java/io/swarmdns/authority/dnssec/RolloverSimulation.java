@@ -60,7 +60,9 @@ final class RolloverSimulation {
   private void changeLeader() {
     if (!world.isQuiet) {
       long millis =
-          world.oneIn(3) ? world.between(0, 5 * RolloverSimWorld.DAY) : world.between(0, RolloverSimWorld.MINUTE);
+          world.oneIn(3)
+              ? world.between(0, 5 * RolloverSimWorld.DAY)
+              : world.between(0, RolloverSimWorld.MINUTE);
       world.log("nobody leads for %d s".formatted(millis / RolloverSimWorld.SECOND));
       world.leaderlessUntilMillis = world.now() + millis;
       world.nextPollMillis = world.leaderlessUntilMillis;

@@ -52,7 +52,8 @@ record ServedSnapshot(Map<RRsetId, Answer> answers) {
   ///
   /// @param signers whose signatures prove it
   /// @param expirySeconds when the first of these ends, since 1970
-  record Answer(RRsetData rrset, List<byte[]> signatures, Set<PublishedKey> signers, long expirySeconds) {
+  record Answer(
+      RRsetData rrset, List<byte[]> signatures, Set<PublishedKey> signers, long expirySeconds) {
     boolean isSame(RRsetData now, List<byte[]> signedNow) {
       return rrset.equals(now) && new RRsetData(0, signatures).equals(new RRsetData(0, signedNow));
     }
@@ -62,7 +63,8 @@ record ServedSnapshot(Map<RRsetId, Answer> answers) {
   ///
   /// @param zone held meanwhile, in lower case
   /// @param keys that may sign
-  static ServedSnapshot read(ZoneVersion zone, ServedSnapshot before, Set<PublishedKey> keys, long nowSeconds) {
+  static ServedSnapshot read(
+      ZoneVersion zone, ServedSnapshot before, Set<PublishedKey> keys, long nowSeconds) {
     var answers = new HashMap<RRsetId, Answer>();
     var rrsets = new NodeRRsets(zone.origin());
     var nodes = zone.nodes();
@@ -96,7 +98,11 @@ record ServedSnapshot(Map<RRsetId, Answer> answers) {
   }
 
   private static Answer answer(
-      RRsetId place, RRsetData rrset, List<byte[]> signatures, Set<PublishedKey> keys, long nowSeconds) {
+      RRsetId place,
+      RRsetData rrset,
+      List<byte[]> signatures,
+      Set<PublishedKey> keys,
+      long nowSeconds) {
     var signers = new HashSet<PublishedKey>();
     long end = Long.MAX_VALUE;
     for (byte[] signature : signatures) {

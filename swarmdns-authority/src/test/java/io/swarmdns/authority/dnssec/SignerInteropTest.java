@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SignerInteropTest {
   private static final int MESSAGES = 50;
 
-  private static void check(SigningAlgorithm algorithm, PublicKey publicKey, ZoneKey.PrivateHalf privateKey)
+  private static void check(
+      SigningAlgorithm algorithm, PublicKey publicKey, ZoneKey.PrivateHalf privateKey)
       throws GeneralSecurityException {
     var random = new SecureRandom();
     var messages = new ArrayList<byte[]>();

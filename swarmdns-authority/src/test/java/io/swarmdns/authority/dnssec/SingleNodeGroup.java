@@ -1,6 +1,5 @@
 package io.swarmdns.authority.dnssec;
 
-import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditPreview;
 import io.swarmdns.authority.edit.Editor;
@@ -13,6 +12,7 @@ import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.zone.check.ZoneChecks;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.NameHash;
@@ -58,7 +58,8 @@ final class SingleNodeGroup {
         new ChangesetParser(
             new ZoneTextLoader(hasher, clock), state::deletedZone, store::serialAfter);
     var editor =
-        new Editor(state, own, log, new SerialExecutor(), clock, () -> number, () -> FeatureLevel.CURRENT);
+        new Editor(
+            state, own, log, new SerialExecutor(), clock, () -> number, () -> FeatureLevel.CURRENT);
     var uploader = new Uploader(editor, parser, state, hasher, Runnable::run);
     var board = new ProgressTracker();
     // Nobody else is there to be told, or to be waited for.

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.gossip.identity.Identity;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -25,7 +25,8 @@ class ZoneKeySealerTest {
   private final ZoneKeySealer after = sealer(next());
 
   private static ZoneKeySealer sealer(Identity.IssuerKey issuing) {
-    return new ZoneKeySealer(() -> Optional.of(issuing.secret(ZoneKeySealer.PURPOSE)), new SecureRandom());
+    return new ZoneKeySealer(
+        () -> Optional.of(issuing.secret(ZoneKeySealer.PURPOSE)), new SecureRandom());
   }
 
   private Identity.IssuerKey next() {

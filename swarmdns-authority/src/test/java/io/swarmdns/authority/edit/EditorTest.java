@@ -59,7 +59,14 @@ final class EditorTest {
           store::serialAfter);
   private Instant now = Instant.parse("2026-03-01T12:00:00Z");
   private final Editor editor =
-      new Editor(state, proposedVersions, log, Runnable::run, () -> now, () -> 7, () -> FeatureLevel.CURRENT);
+      new Editor(
+          state,
+          proposedVersions,
+          log,
+          Runnable::run,
+          () -> now,
+          () -> 7,
+          () -> FeatureLevel.CURRENT);
   private long requests;
   private long nanos;
   private final StallDetector detector = new StallDetector(editor, () -> nanos);
@@ -222,7 +229,8 @@ final class EditorTest {
     now = now.plus(Duration.ofMinutes(2));
     assertCommitted(setAddress(requestId(), "192.0.2.2", now));
     assertExpired(setAddress(request, "192.0.2.1", made));
-    assertCommitted(setAddress(request, "192.0.2.1", Instant.EPOCH)); // as clients do that tell no time
+    assertCommitted(
+        setAddress(request, "192.0.2.1", Instant.EPOCH)); // as clients do that tell no time
   }
 
   /// A clock that is ahead makes a request look young for longer than it is remembered.

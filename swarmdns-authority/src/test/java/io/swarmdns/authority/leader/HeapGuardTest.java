@@ -28,7 +28,8 @@ final class HeapGuardTest {
           () -> nanos);
 
   private boolean accepts(ZoneEdit.Builder zone, boolean bulk) {
-    return guard.rejection(
+    return guard
+        .rejection(
             SubmitRequest.newBuilder()
                 .setBulk(bulk)
                 .setChangeset(Changeset.newBuilder().addZones(zone))

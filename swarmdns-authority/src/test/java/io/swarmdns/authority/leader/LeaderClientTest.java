@@ -155,9 +155,7 @@ final class LeaderClientTest {
 
   private EditOutcome outcome(EditOutcome... leaderSays) throws Exception {
     script.outcomes.addAll(List.of(leaderSays));
-    return client
-        .submit(SubmitRequest.getDefaultInstance())
-        .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    return client.submit(SubmitRequest.getDefaultInstance()).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   @Test

@@ -94,7 +94,8 @@ class NodePermissionsTest {
     for (var node : List.of("b", "w", "nobody")) {
       assertFalse(accepts(GUARDED, node, edit("example.org.", "")), node);
       assertFalse(accepts(GUARDED, node, set(token)), node);
-      assertTrue(accepts(OPEN, node, edit("example.org.", "")), "as in swarms of the first version");
+      assertTrue(
+          accepts(OPEN, node, edit("example.org.", "")), "as in swarms of the first version");
       assertTrue(accepts(OPEN, node, set(token)));
     }
     assertTrue(accepts(GUARDED, "p", edit("example.org.", "")));

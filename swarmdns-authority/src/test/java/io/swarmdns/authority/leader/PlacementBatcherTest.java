@@ -63,7 +63,8 @@ final class PlacementBatcherTest {
   @Test
   void aRejectedChangeDoesNotFailItsBatch() {
     assertEquals(
-        List.of(COMMITTED, COMMITTED, COMMITTED, COMMITTED, REFUSED), submit("1:a", "1:b", "1:c", "1:d", "1:x"));
+        List.of(COMMITTED, COMMITTED, COMMITTED, COMMITTED, REFUSED),
+        submit("1:a", "1:b", "1:c", "1:d", "1:x"));
     assertEquals(List.of("1:a", "1:bcdx", "1:bc", "1:dx", "1:d", "1:x"), sent);
   }
 }

@@ -114,7 +114,8 @@ final class UploadStreamTest {
     var parser =
         new ChangesetParser(
             new ZoneTextLoader(hasher, clock), state::deletedZone, store::serialAfter);
-    var editor = new Editor(state, proposedVersions, log, serial, clock, () -> 7, () -> FeatureLevel.FIRST);
+    var editor =
+        new Editor(state, proposedVersions, log, serial, clock, () -> 7, () -> FeatureLevel.FIRST);
     uploader = new Uploader(editor, parser, state, hasher, workers);
     server =
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
@@ -215,8 +216,7 @@ final class UploadStreamTest {
     try (var stream = stream(version)) {
       var outcome = uploader.upload(header(), stream, Optional.of(version));
       version.release();
-      assertInstanceOf(
-          EditOutcome.Committed.class, outcome.get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
+      assertInstanceOf(EditOutcome.Committed.class, outcome.get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
     }
     try (var zone = store.lease(ORIGIN).orElseThrow()) {
       assertSame(version, zone.get());

@@ -1,9 +1,9 @@
 package io.swarmdns.authority.notify;
 
-import io.swarmdns.authority.client.QueryBuilder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.authority.client.QueryBuilder;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.RRsetData;
 import java.io.ByteArrayOutputStream;
@@ -56,7 +56,8 @@ class NotifyMessageTest {
   void responsesAreParsed() throws IOException {
     byte[] notify = notification();
     assertEquals(
-        Optional.of(new SecondaryReply.Acknowledged()), NotifyMessage.parseReply(notify, answer(notify, 0).toWire()));
+        Optional.of(new SecondaryReply.Acknowledged()),
+        NotifyMessage.parseReply(notify, answer(notify, 0).toWire()));
     assertEquals(
         Optional.of(new SecondaryReply.Refused("answers NOTAUTH")),
         NotifyMessage.parseReply(notify, answer(notify, Rcode.NOTAUTH).toWire()));
@@ -64,10 +65,12 @@ class NotifyMessageTest {
     byte[] query = QueryBuilder.soa(7, ZONE);
     var has = answer(query, 0);
     has.addRecord(new Message(notify).getSection(Section.ANSWER).getFirst(), Section.ANSWER);
-    assertEquals(Optional.of(new SecondaryReply.Serial(42)), NotifyMessage.parseReply(query, has.toWire()));
+    assertEquals(
+        Optional.of(new SecondaryReply.Serial(42)), NotifyMessage.parseReply(query, has.toWire()));
     has.getHeader().unsetFlag(Flags.AA); // a resolver's
     assertEquals(
-        Optional.of(new SecondaryReply.Refused("lacks the zone")), NotifyMessage.parseReply(query, has.toWire()));
+        Optional.of(new SecondaryReply.Refused("lacks the zone")),
+        NotifyMessage.parseReply(query, has.toWire()));
   }
 
   @Test

@@ -1,9 +1,9 @@
 package io.swarmdns.authority.notify;
 
-import io.swarmdns.authority.client.ServerAddress;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.notify.SecondaryState.Reachability;
 import io.swarmdns.zone.name.DomainName;
 import java.time.Duration;
@@ -68,7 +68,11 @@ class NotifyQueueTest {
 
   @Test
   void aSecondaryGetsOneNotifyAndThenASoaQuery() {
-    secondary = task -> task.type() == NotifyAction.TELL ? new SecondaryReply.Acknowledged() : new SecondaryReply.Serial(7);
+    secondary =
+        task ->
+            task.type() == NotifyAction.TELL
+                ? new SecondaryReply.Acknowledged()
+                : new SecondaryReply.Serial(7);
     queue.changed(changed(7), now);
     advance(Duration.ofHours(3));
     assertEquals(List.of("0 TELL 7", "1 ASK 7"), sent);
@@ -79,7 +83,11 @@ class NotifyQueueTest {
 
   @Test
   void notifyIsSentAtMostOnceASecond() {
-    secondary = task -> task.type() == NotifyAction.TELL ? new SecondaryReply.Acknowledged() : new SecondaryReply.Serial(1_000_000);
+    secondary =
+        task ->
+            task.type() == NotifyAction.TELL
+                ? new SecondaryReply.Acknowledged()
+                : new SecondaryReply.Serial(1_000_000);
     for (int serial = 1; serial <= 5_000; serial++) {
       queue.changed(changed(serial), now);
       advance(Duration.ofMillis(1));
@@ -127,7 +135,11 @@ class NotifyQueueTest {
 
   @Test
   void aLaggingSecondaryIsNotifiedAgain() {
-    secondary = task -> task.type() == NotifyAction.TELL ? new SecondaryReply.Acknowledged() : new SecondaryReply.Serial(6);
+    secondary =
+        task ->
+            task.type() == NotifyAction.TELL
+                ? new SecondaryReply.Acknowledged()
+                : new SecondaryReply.Serial(6);
     queue.changed(changed(7), now);
     advance(Duration.ofMinutes(3));
     assertEquals(
@@ -158,7 +170,9 @@ class NotifyQueueTest {
     sent.clear();
     secondary =
         task ->
-            task.type() == NotifyAction.TELL ? new SecondaryReply.Acknowledged() : new SecondaryReply.Refused("answers REFUSED");
+            task.type() == NotifyAction.TELL
+                ? new SecondaryReply.Acknowledged()
+                : new SecondaryReply.Refused("answers REFUSED");
     queue.changed(new ChangedZone(ZONE, 0, 8, false), now);
     advance(Duration.ofMillis(900));
     assertEquals(2, sent.size(), sent.toString());
@@ -178,7 +192,11 @@ class NotifyQueueTest {
 
   @Test
   void aChangeDuringAPendingNotifyIsNotLost() {
-    secondary = task -> task.type() == NotifyAction.TELL ? new SecondaryReply.Acknowledged() : new SecondaryReply.Serial(7);
+    secondary =
+        task ->
+            task.type() == NotifyAction.TELL
+                ? new SecondaryReply.Acknowledged()
+                : new SecondaryReply.Serial(7);
     queue.changed(changed(7), now);
     var first = queue.due(now).getFirst();
     queue.changed(changed(8), now);
@@ -189,7 +207,11 @@ class NotifyQueueTest {
 
   @Test
   void serialsWrapAround() {
-    secondary = task -> task.type() == NotifyAction.TELL ? new SecondaryReply.Acknowledged() : new SecondaryReply.Serial(-1);
+    secondary =
+        task ->
+            task.type() == NotifyAction.TELL
+                ? new SecondaryReply.Acknowledged()
+                : new SecondaryReply.Serial(-1);
     queue.changed(changed(1), now);
     advance(Duration.ofSeconds(5));
     assertEquals(1, queue.state(now).zonesBehind(), "4294967295 comes before 1");
@@ -214,7 +236,9 @@ class NotifyQueueTest {
             has.put(name, 1);
             return new SecondaryReply.Acknowledged();
           }
-          return has.containsKey(name) ? new SecondaryReply.Serial(1) : new SecondaryReply.Refused("answers REFUSED");
+          return has.containsKey(name)
+              ? new SecondaryReply.Serial(1)
+              : new SecondaryReply.Refused("answers REFUSED");
         };
     advance(Duration.ofMinutes(20));
     assertEquals(0, queue.state(now).zonesBehind(), "all have followed");

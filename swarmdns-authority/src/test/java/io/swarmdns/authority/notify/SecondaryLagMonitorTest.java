@@ -1,8 +1,8 @@
 package io.swarmdns.authority.notify;
 
-import io.swarmdns.authority.client.ServerAddress;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.notify.SecondaryState.Reachability;
 import io.swarmdns.zone.name.DomainName;
 import java.time.Duration;
@@ -22,7 +22,12 @@ class SecondaryLagMonitorTest {
     return monitor.check(
         List.of(
             new SecondaryState(
-                server, Reachability.UNREACHABLE, behind, since.toMillis(), examples, "does not answer")));
+                server,
+                Reachability.UNREACHABLE,
+                behind,
+                since.toMillis(),
+                examples,
+                "does not answer")));
   }
 
   @Test

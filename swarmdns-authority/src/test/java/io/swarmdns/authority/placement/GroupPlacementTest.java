@@ -297,7 +297,8 @@ class GroupPlacementTest {
         5_000,
         -1,
         new TreeSet<>(members),
-        Map.of("n2.1", new FollowerProgress(matchOfNew, 0), "old.1", new FollowerProgress(5_000, 0)),
+        Map.of(
+            "n2.1", new FollowerProgress(matchOfNew, 0), "old.1", new FollowerProgress(5_000, 0)),
         new LogHealth.Ok());
   }
 
@@ -370,7 +371,8 @@ class GroupPlacementTest {
     spread(1, 2);
     converge();
     var holders = settings().group(1).getNodesList();
-    holders.forEach(name -> places.put(name, new NodePlacement(name, Role.PRIMARY, "", "", false, false)));
+    holders.forEach(
+        name -> places.put(name, new NodePlacement(name, Role.PRIMARY, "", "", false, false)));
     assertFalse(step());
     holders.forEach(this::gone);
     assertFalse(step());

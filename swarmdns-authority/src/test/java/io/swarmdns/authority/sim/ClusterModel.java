@@ -60,7 +60,8 @@ final class ClusterModel {
       var before = zones.get(zone.origin());
       var after = after(zone, before);
       boolean changed =
-          zone instanceof SimEdit.FullZone whole && (before == null || !whole.content().isSame(before))
+          zone instanceof SimEdit.FullZone whole
+                  && (before == null || !whole.content().isSame(before))
               || !(zone instanceof SimEdit.FullZone)
                   && after.filter(it -> it.equals(before)).isEmpty();
       if (before == null && after.isEmpty()) {
@@ -147,7 +148,8 @@ final class ClusterModel {
         var now = requireZone(op, before);
         var was = versions.getOrDefault(origin, Map.of()).get(serial);
         if (was == null) {
-          throw new InvariantViolation("zone " + origin + " went back to " + serial + ", never its serial");
+          throw new InvariantViolation(
+              "zone " + origin + " went back to " + serial + ", never its serial");
         }
         yield Optional.of(
             serial == now.serial()

@@ -370,7 +370,9 @@ final class ClusterSimulation {
   private String notLive(SimNode node, SimNode leader, long index) {
     var told =
         node.live(
-            index, (long) LIVE_SECONDS_MAX * SECOND, live -> oracle.onLiveReport(index, List.of(live)));
+            index,
+            (long) LIVE_SECONDS_MAX * SECOND,
+            live -> oracle.onLiveReport(index, List.of(live)));
     long until = queue.nowMicros() + (long) LIVE_SECONDS_MAX * SECOND / 2;
     while (!told.isDone() && queue.nowMicros() < until) {
       queue.runUntil(queue.nowMicros() + SECOND / 100);
@@ -483,7 +485,8 @@ final class ClusterSimulation {
       oracle.checkReportedLive(node);
       external.ifPresent(world -> world.check(node));
       if (node.staleLeaderChecks() >= STALE_LEADER_CHECKS_MAX) {
-        throw new InvariantViolation(node.name() + " does not lead, and takes edits or keeps proposals");
+        throw new InvariantViolation(
+            node.name() + " does not lead, and takes edits or keeps proposals");
       }
       var reason = node.log().stopReason();
       if (reason.isPresent() && !machine.disk().isFull() && !isRecoverable(reason.get())) {
@@ -578,7 +581,8 @@ final class ClusterSimulation {
       return;
     }
     boolean oneIsLost =
-        RaftPeer.voters(leader.log().members()).stream().anyMatch(voter -> !isCurrentIncarnation(voter));
+        RaftPeer.voters(leader.log().members()).stream()
+            .anyMatch(voter -> !isCurrentIncarnation(voter));
     if (left <= 3 || oneIsLost) {
       return;
     }

@@ -25,7 +25,8 @@ final class ExternalServers {
   private final List<SimSecondary> secondaries = new ArrayList<>();
   private final Map<ServerAddress, ExternalServer> servers = new HashMap<>();
 
-  ExternalServers(ClusterSimulation cluster, EventQueue queue, RandomGenerator random, Trace trace) {
+  ExternalServers(
+      ClusterSimulation cluster, EventQueue queue, RandomGenerator random, Trace trace) {
     this.cluster = cluster;
     this.queue = queue;
     for (int i = random.nextInt(1, 3); i > 0; i--) {

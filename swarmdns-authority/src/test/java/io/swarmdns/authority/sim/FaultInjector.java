@@ -17,7 +17,11 @@ final class FaultInjector {
 
   /// @param pauseMicrosMax between two faults at most
   FaultInjector(
-      ClusterSimulation cluster, EventQueue queue, RandomGenerator random, Trace trace, int pauseMicrosMax) {
+      ClusterSimulation cluster,
+      EventQueue queue,
+      RandomGenerator random,
+      Trace trace,
+      int pauseMicrosMax) {
     this.cluster = cluster;
     this.queue = queue;
     this.random = random;

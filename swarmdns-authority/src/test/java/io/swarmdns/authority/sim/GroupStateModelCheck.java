@@ -4,8 +4,8 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.edit.Editor;
-import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.edit.ZoneEditRequest;
+import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.state.ApplyResult;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
@@ -154,7 +154,8 @@ final class GroupStateModelCheck {
 
   private void edit(Editor editor, ZoneEditRequest zone) {
     var outcome =
-        editor.submit(new EditRequest(requestId(), "a", ZoneScope.ALL, "", List.of(), List.of(zone)));
+        editor.submit(
+            new EditRequest(requestId(), "a", ZoneScope.ALL, "", List.of(), List.of(zone)));
     now += random.nextInt(3);
     runTasks();
     if (!(outcome.getNow(new EditOutcome.Unknown("it waits")) instanceof EditOutcome.Committed)) {
@@ -178,7 +179,8 @@ final class GroupStateModelCheck {
     model.check(who, side.state);
     if (!side.state.position().equals(leader.state.position())
         || !content(side).equals(content(leader))) {
-      throw new InvariantViolation(who + " has other zones than the leader: " + side.state.position());
+      throw new InvariantViolation(
+          who + " has other zones than the leader: " + side.state.position());
     }
   }
 
@@ -211,7 +213,8 @@ final class GroupStateModelCheck {
   /// A node whose log begins anew comes to the same.
   private void checkReplay() {
     follower.state.clear();
-    FinalChecks.checkEmpty("the follower", follower.state, follower.store, List.of(ORIGIN), log.requests);
+    FinalChecks.checkEmpty(
+        "the follower", follower.state, follower.store, List.of(ORIGIN), log.requests);
     for (int i = 0; i < log.entries.size(); i++) {
       follower.state.apply(1, i, log.entries.get(i));
     }
@@ -283,7 +286,8 @@ final class GroupStateModelCheck {
         var entry = LogEntry.parseFrom(bytes);
         for (var changeset : entry.getChangesets().getChangesetsList()) {
           requests.add(changeset.getRequestId());
-          if (leader.state.outcome(changeset.getRequestId()).orElse(null) instanceof ApplyResult.Done) {
+          if (leader.state.outcome(changeset.getRequestId()).orElse(null)
+              instanceof ApplyResult.Done) {
             model.onCommitted(entry, changeset);
           }
         }

@@ -6,7 +6,8 @@ import io.swarmdns.gossip.log.ReplicatedLog;
 import java.util.List;
 
 /// A log that remembers who listens to it.
-record ListenerCapturingLog(ReplicatedLog log, List<LogListener> listeners) implements ForwardingLog {
+record ListenerCapturingLog(ReplicatedLog log, List<LogListener> listeners)
+    implements ForwardingLog {
 
   @Override
   public void subscribe(LogListener listener) {

@@ -43,7 +43,8 @@ final class LiveWaitsModelCheck {
   /// Somebody who waits.
   ///
   /// @param reported of which nodes it was told, in that order
-  private record Wait(long index, List<String> reported, CompletableFuture<List<NodeLive>> outcome) {}
+  private record Wait(
+      long index, List<String> reported, CompletableFuture<List<NodeLive>> outcome) {}
 
   /// @param isLong whether more is applied than digests are kept
   LiveWaitsModelCheck(long seed, boolean isLong) {
@@ -231,7 +232,8 @@ final class LiveWaitsModelCheck {
       tracker.forget(node);
       reports.remove(node);
       diverged.remove(node);
-      recordPeer(report(node, index).toBuilder().setDigest(ByteString.copyFromUtf8("other")).build());
+      recordPeer(
+          report(node, index).toBuilder().setDigest(ByteString.copyFromUtf8("other")).build());
       compare();
     }
   }

@@ -108,7 +108,8 @@ record MembershipCheckingLog(
 
   private void require(boolean holds, String wrong, Object what) {
     if (!holds) {
-      throw new InvariantViolation(self + " " + wrong + ": " + what + " of " + log.status().members());
+      throw new InvariantViolation(
+          self + " " + wrong + ": " + what + " of " + log.status().members());
     }
   }
 
@@ -152,8 +153,8 @@ record MembershipCheckingLog(
         || gossip.lastPeerId(node).filter(now -> !now.equals(peer)).isPresent()
         || log.status().members().stream()
             .map(LogMember::peerId)
-            .anyMatch(
-                member -> PeerIds.node(member).equals(node) && incarnation(member) > incarnation(peer));
+            .anyMatch(member ->
+                PeerIds.node(member).equals(node) && incarnation(member) > incarnation(peer));
   }
 
   private static int incarnation(String peer) {

@@ -104,7 +104,8 @@ final class MembershipModel {
   private long silentMillis(String name, Observation now) {
     long since = now.millis();
     for (var observation : observations.reversed()) {
-      boolean isDead = observation.enrolled().containsKey(name) && !observation.alive().containsKey(name);
+      boolean isDead =
+          observation.enrolled().containsKey(name) && !observation.alive().containsKey(name);
       if (!observation.isLeader() || observation.decides() && !isDead) {
         break;
       }

@@ -1,9 +1,9 @@
 package io.swarmdns.authority.sim;
 
 import io.swarmdns.authority.placement.GossipNode;
+import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.placement.MembershipReconciler;
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogMember.Vote;
@@ -25,8 +25,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// A [MembershipReconciler] lives through what is made up from a seed, over a log that does what it is
-/// told: each time it looks, it must ask for what [MembershipModel] allows, and for nothing else.
+/// A [MembershipReconciler] lives through what is made up from a seed, over a log that does what it
+/// is told: each time it looks, it must ask for what [MembershipModel] allows, and for nothing
+/// else.
 final class MembershipModelCheck {
   private static final int TICKS = 60;
   private static final int FIRST_PORT = 7_000;
@@ -213,7 +214,9 @@ final class MembershipModelCheck {
 
   private Map<String, GossipNode> alive() {
     var alive = new TreeMap<String, GossipNode>();
-    nodes.stream().filter(node -> node.alive).forEach(node -> alive.put(node.name, node.gossipNode()));
+    nodes.stream()
+        .filter(node -> node.alive)
+        .forEach(node -> alive.put(node.name, node.gossipNode()));
     return alive;
   }
 

@@ -250,7 +250,8 @@ final class Oracle {
 
   private void checkResult(long index, ByteString request, Map<ByteString, ApplyResult> results) {
     switch (results.get(request)) {
-      case null -> throw new InvariantViolation("entry " + index + " has no result for its request");
+      case null ->
+          throw new InvariantViolation("entry " + index + " has no result for its request");
       case ApplyResult.Denied denied ->
           trace.add("", "denied", ClusterModel.idText(request), denied.refused().getKind());
       case ApplyResult.Done now -> {
@@ -264,14 +265,18 @@ final class Oracle {
                   + now.index());
         }
         if (refused.contains(request)) {
-          throw new InvariantViolation(ClusterModel.idText(request) + " was done after it was refused");
+          throw new InvariantViolation(
+              ClusterModel.idText(request) + " was done after it was refused");
         }
       }
     }
   }
 
   private void updateModels(
-      long index, LogEntry entry, FinishedChangeset changeset, Map<ByteString, ApplyResult> results) {
+      long index,
+      LogEntry entry,
+      FinishedChangeset changeset,
+      Map<ByteString, ApplyResult> results) {
     if (!(results.get(changeset.getRequestId()) instanceof ApplyResult.Done now)
         || now.index() != index) {
       return;
@@ -288,7 +293,8 @@ final class Oracle {
     var known = configs.putIfAbsent(index, members);
     if (known != null) {
       if (!known.equals(members)) {
-        throw new InvariantViolation("other members at " + index + ": " + known + " and " + members);
+        throw new InvariantViolation(
+            "other members at " + index + ": " + known + " and " + members);
       }
       return;
     }
@@ -302,7 +308,8 @@ final class Oracle {
       if (member.vote().isVoting()
           && (role == Role.WITNESS) != (member.vote() == Vote.WITNESS)
           && !(role == Role.PRIMARY && leaving.contains(PeerIds.node(member.peerId())))) {
-        throw new InvariantViolation("a " + role + " has another vote than its role says: " + member);
+        throw new InvariantViolation(
+            "a " + role + " has another vote than its role says: " + member);
       }
     }
     var before = configs.lowerEntry(index);
@@ -345,7 +352,8 @@ final class Oracle {
       case EditOutcome.Rejected _ -> {
         refused.add(edit.id());
         if (done.containsKey(edit.id())) {
-          throw new InvariantViolation(ClusterModel.idText(edit.id()) + " was refused after it was done");
+          throw new InvariantViolation(
+              ClusterModel.idText(edit.id()) + " was refused after it was done");
         }
       }
       case EditOutcome.NotLeader _, EditOutcome.Unknown _ -> {}
@@ -386,7 +394,8 @@ final class Oracle {
     for (var request : acknowledged.keySet()) {
       if (!done.containsKey(request)
           || !state.outcome(request).filter(ApplyResult.Done.class::isInstance).isPresent()) {
-        throw new InvariantViolation(ClusterModel.idText(request) + " was acknowledged and is lost");
+        throw new InvariantViolation(
+            ClusterModel.idText(request) + " was acknowledged and is lost");
       }
     }
   }

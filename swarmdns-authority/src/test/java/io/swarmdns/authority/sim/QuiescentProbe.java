@@ -49,10 +49,12 @@ final class QuiescentProbe {
     settings();
     var first = content(FIRST_SERIAL);
     assertCommitted(upload(first), 1);
-    assertRejected(zones(List.of(), new SimEdit.FullZone(ORIGIN, first, true)), Refused.Kind.ZONE_EXISTS);
+    assertRejected(
+        zones(List.of(), new SimEdit.FullZone(ORIGIN, first, true)), Refused.Kind.ZONE_EXISTS);
     assertCommitted(zones(satisfied(FIRST_SERIAL), steps(set(PRESENT, "new"))), 1);
     for (var condition : violated()) {
-      var outcome = cluster.submitWhenQuiet(zones(List.of(condition), steps(set(PRESENT, "never"))));
+      var outcome =
+          cluster.submitWhenQuiet(zones(List.of(condition), steps(set(PRESENT, "never"))));
       if (!(outcome instanceof EditOutcome.Rejected(var reason))
           || !BY_PRECONDITION.contains(reason.getKind())) {
         throw new InvariantViolation("at rest, against " + condition + ": " + outcome);
@@ -72,7 +74,8 @@ final class QuiescentProbe {
     assertRejected(zones(List.of(), steps(set(PRESENT, "x"))), Refused.Kind.NO_SUCH_ZONE);
     assertRejected(
         zones(List.of(), new SimEdit.RollBack(ORIGIN, FIRST_SERIAL)), Refused.Kind.NO_SUCH_ZONE);
-    cluster.requireLive(assertCommitted(zones(List.of(), new SimEdit.FullZone(ORIGIN, first, true)), 1));
+    cluster.requireLive(
+        assertCommitted(zones(List.of(), new SimEdit.FullZone(ORIGIN, first, true)), 1));
   }
 
   /// One more edit, which all nodes have in the end.
@@ -93,7 +96,8 @@ final class QuiescentProbe {
     assertCommitted(settings(change.clone().addAbsent(key).addSet(one)), 0);
     assertRejected(settings(change.clone().addAbsent(key).addSet(one)), Refused.Kind.PRECONDITION);
     assertCommitted(settings(change.clone().addExpected(one).addSet(setting("two"))), 0);
-    assertRejected(settings(change.clone().addExpected(one).addRemove(key)), Refused.Kind.PRECONDITION);
+    assertRejected(
+        settings(change.clone().addExpected(one).addRemove(key)), Refused.Kind.PRECONDITION);
     assertCommitted(settings(change.clone().addRemove(key)), 0);
     var all = change.clone();
     ofEachKind().forEach(all::addSet);
@@ -155,7 +159,8 @@ final class QuiescentProbe {
   private void assertRejected(SimEdit edit, Refused.Kind kind) {
     var outcome = cluster.submitWhenQuiet(edit);
     if (!(outcome instanceof EditOutcome.Rejected(var reason)) || reason.getKind() != kind) {
-      throw new InvariantViolation("at rest, not refused as " + kind + ": " + edit.text() + ": " + outcome);
+      throw new InvariantViolation(
+          "at rest, not refused as " + kind + ": " + edit.text() + ": " + outcome);
     }
   }
 
@@ -165,7 +170,8 @@ final class QuiescentProbe {
 
   private SimEdit upload(ModelZone content) {
     var id = workload.nextId();
-    return new SimEdit.Zones(id, List.of(new SimEdit.FullZone(ORIGIN, content, false)), List.of(), id);
+    return new SimEdit.Zones(
+        id, List.of(new SimEdit.FullZone(ORIGIN, content, false)), List.of(), id);
   }
 
   private static SimEdit.Incremental steps(EditOperation operation) {

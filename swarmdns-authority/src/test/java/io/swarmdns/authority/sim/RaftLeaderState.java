@@ -153,7 +153,8 @@ final class RaftLeaderState {
       return;
     }
     var entries = store.from(follower.next, ENTRIES_MAX);
-    send.accept(new AppendEntries(id, peer, term, previous, previousTerm, entries, committed, round));
+    send.accept(
+        new AppendEntries(id, peer, term, previous, previousTerm, entries, committed, round));
   }
 
   void handle(AppendReply reply) {

@@ -25,7 +25,8 @@ sealed interface RaftMessage {
       implements RaftMessage {}
 
   /// @param requestedTerm the term that was asked for
-  record VoteReply(String from, String to, long term, long requestedTerm, boolean preVote, boolean granted)
+  record VoteReply(
+      String from, String to, long term, long requestedTerm, boolean preVote, boolean granted)
       implements RaftMessage {}
 
   /// @param round counts what a leader sends, so that it knows which the reply is to

@@ -4,9 +4,9 @@ import io.swarmdns.authority.sim.RaftEntry.Config;
 import io.swarmdns.authority.sim.RaftEntry.Payload;
 import io.swarmdns.authority.sim.RaftMessage.AppendEntries;
 import io.swarmdns.authority.sim.RaftMessage.AppendReply;
-import io.swarmdns.authority.sim.RaftMessage.Removed;
-import io.swarmdns.authority.sim.RaftMessage.InstallSnapshot;
 import io.swarmdns.authority.sim.RaftMessage.HardState;
+import io.swarmdns.authority.sim.RaftMessage.InstallSnapshot;
+import io.swarmdns.authority.sim.RaftMessage.Removed;
 import io.swarmdns.authority.sim.RaftMessage.TimeoutNow;
 import io.swarmdns.authority.sim.RaftMessage.VoteReply;
 import io.swarmdns.gossip.log.LogMember;
@@ -378,7 +378,8 @@ final class RaftPeer {
       stepDown(reply.term());
       return;
     }
-    boolean current = reply.preVote() ? reply.requestedTerm() == term() + 1 : reply.requestedTerm() == term();
+    boolean current =
+        reply.preVote() ? reply.requestedTerm() == term() + 1 : reply.requestedTerm() == term();
     if (reply.granted() && current) {
       countVote(reply.from(), reply.preVote());
     }

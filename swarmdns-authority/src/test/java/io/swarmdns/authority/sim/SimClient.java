@@ -103,7 +103,8 @@ final class SimClient {
     queue.after(50_000 + random.nextInt(250_000), () -> attempt(edit, live, then));
   }
 
-  private void onOutcome(SimNode node, SimEdit edit, EditOutcome outcome, boolean live, Runnable then) {
+  private void onOutcome(
+      SimNode node, SimEdit edit, EditOutcome outcome, boolean live, Runnable then) {
     trace.add(name, "told", ClusterModel.idText(edit.id()), node.name(), outcome);
     cluster.onOutcome(edit, outcome);
     switch (outcome) {

@@ -4,13 +4,13 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.edit.Editor;
-import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.edit.ZoneEditRequest;
+import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.live.ProgressTracker;
+import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.placement.MembershipReconciler;
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
@@ -148,7 +148,11 @@ final class SimNode {
             log, peerId, state::settings, gossip, machine.clock(), machine.clock().millis());
     reconciler =
         new MembershipReconciler(
-            judged, () -> GroupRoster.of(state.settings(), 0), gossip::aliveNodes, peerId, machine.clock());
+            judged,
+            () -> GroupRoster.of(state.settings(), 0),
+            gossip::aliveNodes,
+            peerId,
+            machine.clock());
     state.subscribe((position, _) -> applied());
     log.subscribe(new LeadershipListener());
     process.setReceiver(this::receive);
@@ -252,7 +256,8 @@ final class SimNode {
   }
 
   GossipView.Metadata metadata() {
-    return new GossipView.Metadata(machine.name(), peerId, machine.logPort(), machine.region(), ready);
+    return new GossipView.Metadata(
+        machine.name(), peerId, machine.logPort(), machine.region(), ready);
   }
 
   private void reconcile() {
@@ -330,8 +335,8 @@ final class SimNode {
             .setLeader(peerId)
             .addAllNodes(tracker.all())
             .build();
-    sessions.forEach(
-        (node, theirs) -> network.send(process, node, new ClusterMessage.Progress(progress, theirs)));
+    sessions.forEach((node, theirs) ->
+        network.send(process, node, new ClusterMessage.Progress(progress, theirs)));
   }
 
   /// Once a second: what was lost on the way is said again.

@@ -215,7 +215,8 @@ final class SimSecondary implements ExternalServer {
     var serial = copy == null ? OptionalInt.empty() : OptionalInt.of(copy.serial());
     int bytesMax =
         byDatagram ? DATAGRAM_BYTES : MESSAGE_BYTES[random.nextInt(MESSAGE_BYTES.length)];
-    int messagesMax = faultsStopped || random.nextInt(6) > 0 ? Integer.MAX_VALUE : random.nextInt(3);
+    int messagesMax =
+        faultsStopped || random.nextInt(6) > 0 ? Integer.MAX_VALUE : random.nextInt(3);
     var messages = new ArrayList<byte[]>();
     var sent =
         node.transfers()

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.sim;
 
-import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.ClientSockets;
+import io.swarmdns.authority.client.ServerAddress;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -81,7 +81,8 @@ record SimSockets(
               if (server.isUp()) {
                 server
                     .answer(query, true)
-                    .forEach(answer -> sockets.process.after(sockets.latency(), () -> deliver(answer)));
+                    .forEach(
+                        answer -> sockets.process.after(sockets.latency(), () -> deliver(answer)));
               }
             });
       }

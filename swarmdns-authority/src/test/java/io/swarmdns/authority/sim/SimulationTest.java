@@ -82,6 +82,7 @@ class SimulationTest {
   @ValueSource(longs = {1, 2, 3})
   void theSameSeedIsTheSameRun(long seed) {
     assertEquals(ClusterSimulation.run(seed), ClusterSimulation.run(seed));
-    assertNotEquals(ClusterSimulation.run(seed).traceHash(), ClusterSimulation.run(seed + 1).traceHash());
+    assertNotEquals(
+        ClusterSimulation.run(seed).traceHash(), ClusterSimulation.run(seed + 1).traceHash());
   }
 }

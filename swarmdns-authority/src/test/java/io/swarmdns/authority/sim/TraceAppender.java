@@ -9,7 +9,8 @@ import org.slf4j.LoggerFactory;
 /// What simulated nodes log while this is open: lines of the trace, if somebody reads it. It must
 /// not go to a console, whose lock other threads of the JVM take, too: a simulated thread that
 /// waited there would go on in a later event, which the whole simulation could then wait for.
-final class TraceAppender extends UnsynchronizedAppenderBase<ILoggingEvent> implements AutoCloseable {
+final class TraceAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
+    implements AutoCloseable {
   private static final Logger LOGGER = (Logger) LoggerFactory.getLogger("io.swarmdns");
 
   private final Trace trace;

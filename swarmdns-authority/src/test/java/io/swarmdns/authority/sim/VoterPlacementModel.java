@@ -244,7 +244,8 @@ record VoterPlacementModel(
 
   private static void move(String peer, Set<String> from, Set<String> to) {
     if (!from.isEmpty() && !from.remove(peer) || !to.add(peer)) {
-      throw new InvariantViolation("a step that cannot be made: " + peer + " from " + from + " to " + to);
+      throw new InvariantViolation(
+          "a step that cannot be made: " + peer + " from " + from + " to " + to);
     }
   }
 

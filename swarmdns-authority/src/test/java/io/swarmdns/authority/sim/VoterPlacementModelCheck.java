@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /// Asks [VoterPlacement] what to do in situations that are made up from a seed, and follows it
-/// until it has nothing more to do: each step must be one that [VoterPlacementModel] allows, and the
-/// voters must be spread over as many regions as can be in the end.
+/// until it has nothing more to do: each step must be one that [VoterPlacementModel] allows, and
+/// the voters must be spread over as many regions as can be in the end.
 final class VoterPlacementModelCheck {
   private static final int SITUATIONS = 60;
   private static final int STEPS_MAX = 40;

@@ -122,7 +122,8 @@ final class Workload {
   private SimEdit.FullZone whole(DomainName origin) {
     var zone = model.zone(origin);
     int serial = zone == null ? 1 : zone.serial() + random.nextInt(10) - 1;
-    return new SimEdit.FullZone(origin, content(origin, serial), zone == null && random.nextBoolean());
+    return new SimEdit.FullZone(
+        origin, content(origin, serial), zone == null && random.nextBoolean());
   }
 
   private ModelZone content(DomainName origin, int serial) {

@@ -14,7 +14,8 @@ class RequestLedgerTest {
 
   private void put(int request, long timeMillis) {
     ledger.put(
-        id(request), new RequestLedger.Outcome(timeMillis, new ApplyResult.Done(request, List.of())));
+        id(request),
+        new RequestLedger.Outcome(timeMillis, new ApplyResult.Done(request, List.of())));
   }
 
   private static ByteString id(int request) {

@@ -43,7 +43,8 @@ class OrphansTest {
   void anUnpublishedZoneIsAnOrphan() {
     var untold = HERE.toBuilder().setMaker(MOVE).build();
     assertEquals(
-        Set.of(new Orphans.UnpublishedZone(A, untold)), orphans(Map.of(A, untold), List.of(A), Map.of()));
+        Set.of(new Orphans.UnpublishedZone(A, untold)),
+        orphans(Map.of(A, untold), List.of(A), Map.of()));
   }
 
   /// A copy of a zone that is elsewhere is its move's affair.
@@ -51,7 +52,8 @@ class OrphansTest {
   void theOwningGroupResumesAMove() {
     var leaves = HERE.toBuilder().setMovesTo(3).setMove(MOVE).build();
     assertEquals(
-        Set.of(new Orphans.StalledMove(A, leaves)), orphans(Map.of(A, leaves), List.of(A), Map.of(A, MARK)));
+        Set.of(new Orphans.StalledMove(A, leaves)),
+        orphans(Map.of(A, leaves), List.of(A), Map.of(A, MARK)));
     var comes = ELSEWHERE.toBuilder().setMovesTo(2).setMove(MOVE).build();
     assertEquals(Set.of(), orphans(Map.of(A, comes), List.of(A), Map.of(A, MARK)));
   }
@@ -59,7 +61,8 @@ class OrphansTest {
   @Test
   void aCopyWithoutAMoveIsAnOrphan() {
     assertEquals(
-        Set.of(new Orphans.StaleCopy(A, ELSEWHERE)), orphans(Map.of(A, ELSEWHERE), List.of(A), Map.of()));
+        Set.of(new Orphans.StaleCopy(A, ELSEWHERE)),
+        orphans(Map.of(A, ELSEWHERE), List.of(A), Map.of()));
     var coming = ELSEWHERE.toBuilder().setMaker(MOVE).build();
     assertEquals(Set.of(), orphans(Map.of(A, coming), List.of(A), Map.of()));
   }
@@ -67,7 +70,8 @@ class OrphansTest {
   @Test
   void theMarkOfAFinishedMoveIsAnOrphan() {
     assertEquals(
-        Set.of(new Orphans.StaleMoveMark(A, MARK)), orphans(Map.of(A, HERE), List.of(A), Map.of(A, MARK)));
+        Set.of(new Orphans.StaleMoveMark(A, MARK)),
+        orphans(Map.of(A, HERE), List.of(A), Map.of(A, MARK)));
   }
 
   @Test

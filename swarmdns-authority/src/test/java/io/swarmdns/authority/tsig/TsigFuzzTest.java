@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.swarmdns.authority.tsig.TsigSession.TsigException;
 import io.swarmdns.authority.tsig.TsigSession.Received;
+import io.swarmdns.authority.tsig.TsigSession.TsigException;
 import io.swarmdns.zone.name.DomainName;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -78,8 +78,7 @@ final class TsigFuzzTest {
       found = TsigRecord.find(bytes);
     } catch (IllegalArgumentException e) {
       assertTrue(
-          TsigSession.verifyRequest(bytes, TsigFuzzTest::key, NOW)
-              instanceof Received.Malformed);
+          TsigSession.verifyRequest(bytes, TsigFuzzTest::key, NOW) instanceof Received.Malformed);
       return;
     }
     switch (TsigSession.verifyRequest(bytes, TsigFuzzTest::key, NOW)) {
@@ -125,8 +124,7 @@ final class TsigFuzzTest {
     byte[] changed = changed(query, at, bytes[2]);
     assertEquals(
         isHarmless(query, plain.length, at, bytes[2]),
-        TsigSession.verifyRequest(changed, TsigFuzzTest::key, NOW)
-            instanceof Received.Signed);
+        TsigSession.verifyRequest(changed, TsigFuzzTest::key, NOW) instanceof Received.Signed);
 
     plain[2] |= (byte) 0x80;
     byte[] answer = server.sign(plain, NOW);

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.authority.tsig.TsigSession.TsigException;
 import io.swarmdns.authority.tsig.TsigSession.Received;
+import io.swarmdns.authority.tsig.TsigSession.TsigException;
 import io.swarmdns.zone.name.DomainName;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -295,7 +295,8 @@ class TsigSessionTest {
     byte[] asked = new TsigSession(key).sign(query().toWire(), NOW);
 
     assertInstanceOf(
-        Received.Signed.class, TsigSession.verifyRequest(truncateMac(asked, 16), keyring(key), NOW));
+        Received.Signed.class,
+        TsigSession.verifyRequest(truncateMac(asked, 16), keyring(key), NOW));
     for (int bytes : new int[] {0, 1, 15, 33}) {
       assertInstanceOf(
           Received.Malformed.class,
@@ -311,7 +312,8 @@ class TsigSessionTest {
     asked[0] ^= 5; // as those do who hand queries on
 
     var received =
-        assertInstanceOf(Received.Signed.class, TsigSession.verifyRequest(asked, keyring(key), NOW));
+        assertInstanceOf(
+            Received.Signed.class, TsigSession.verifyRequest(asked, keyring(key), NOW));
 
     assertEquals(asked[0], received.message()[0]);
   }

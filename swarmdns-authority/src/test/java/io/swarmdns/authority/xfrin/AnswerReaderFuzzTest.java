@@ -1,12 +1,12 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.client.DnsResponseReader;
-import io.swarmdns.authority.client.OutboundQuery;
-import io.swarmdns.authority.client.TransferFailed;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.swarmdns.authority.client.DnsResponseReader;
+import io.swarmdns.authority.client.OutboundQuery;
+import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.authority.xfrout.IxfrSource;
 import io.swarmdns.authority.xfrout.XfrRequest;
 import io.swarmdns.authority.xfrout.XfrResponder;
@@ -133,7 +133,9 @@ final class AnswerReaderFuzzTest {
   private static byte[] message(List<ParsedRecord> records) {
     var out = new ByteArrayOutputStream();
     out.writeBytes(
-        ByteBuffer.allocate(DnsResponseReader.HEADER_BYTES).putShort(6, (short) records.size()).array());
+        ByteBuffer.allocate(DnsResponseReader.HEADER_BYTES)
+            .putShort(6, (short) records.size())
+            .array());
     for (var record : records) {
       byte[] data = HexFormat.of().parseHex(record.data());
       out.writeBytes(HexFormat.of().parseHex(record.owner()));

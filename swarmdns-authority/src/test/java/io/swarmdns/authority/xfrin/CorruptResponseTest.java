@@ -1,9 +1,9 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.client.DnsResponseReader;
-import io.swarmdns.authority.client.TransferFailed;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.authority.client.DnsResponseReader;
+import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import java.io.ByteArrayInputStream;

@@ -1,10 +1,10 @@
 package io.swarmdns.authority.xfrin;
 
 import io.swarmdns.authority.client.PrimaryServer;
-import io.swarmdns.authority.tsig.TsigSharedKey;
+import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.tsig.TsigSession;
 import io.swarmdns.authority.tsig.TsigSession.Received;
-import io.swarmdns.authority.client.ServerAddress;
+import io.swarmdns.authority.tsig.TsigSharedKey;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.client.DnsClient;
-import io.swarmdns.authority.client.TransferLimits;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.SystemSockets;
+import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.zone.name.DomainName;
 import java.io.IOException;
 import java.net.DatagramPacket;

@@ -1,16 +1,16 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.client.DnsClient;
-import io.swarmdns.authority.client.TransferFailed;
-import io.swarmdns.authority.client.TransferLimits;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.authority.client.DnsClient;
+import io.swarmdns.authority.client.SystemSockets;
+import io.swarmdns.authority.client.TransferFailed;
+import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.authority.tsig.TsigAlgorithm;
 import io.swarmdns.authority.tsig.TsigSharedKey;
-import io.swarmdns.authority.client.SystemSockets;
 import io.swarmdns.authority.xfrin.ScriptedPrimary.Script;
 import io.swarmdns.authority.xfrin.XfrClient.Received;
 import io.swarmdns.zone.name.DomainName;
@@ -45,8 +45,7 @@ class XfrClientTest {
     var limits = new TransferLimits(100, 100_000, timeout, timeout.multipliedBy(2));
     return new XfrClient(
         HASHER,
-        new DnsClient(
-            limits, new SystemSockets(List.of()), InstantSource.system(), new Random(1)));
+        new DnsClient(limits, new SystemSockets(List.of()), InstantSource.system(), new Random(1)));
   }
 
   private Received.Axfr axfr(Script script) throws Exception {
@@ -54,7 +53,8 @@ class XfrClientTest {
   }
 
   /// @param theirs key of the primary
-  private Received.Axfr axfr(Optional<TsigSharedKey> ours, Optional<TsigSharedKey> theirs, Script script)
+  private Received.Axfr axfr(
+      Optional<TsigSharedKey> ours, Optional<TsigSharedKey> theirs, Script script)
       throws Exception {
     try (var primary = new ScriptedPrimary(theirs, script)) {
       return transfer().axfr(primary.as(ours), ZONE);
@@ -203,8 +203,7 @@ class XfrClientTest {
     assertEquals(3, records(axfr(key, key, answer -> signed(answer, -1))));
     for (int wrong : new int[] {0, 49, 99}) {
       var failure =
-          assertThrows(
-              TransferFailed.class, () -> axfr(key, key, answer -> signed(answer, wrong)));
+          assertThrows(TransferFailed.class, () -> axfr(key, key, answer -> signed(answer, wrong)));
       assertTrue(failure.reason().contains("secrets of"), failure.reason());
     }
   }
@@ -255,8 +254,7 @@ class XfrClientTest {
   void ixfrAppliesToTheLocalVersion() throws Exception {
     var received =
         assertInstanceOf(
-            Received.Ixfr.class,
-            ixfr(answer -> answer.send(SOA, OLD_SOA, WWW, SOA, OTHER, SOA)));
+            Received.Ixfr.class, ixfr(answer -> answer.send(SOA, OLD_SOA, WWW, SOA, OTHER, SOA)));
     assertEquals(7, received.serial());
     assertEquals(
         List.of("z.example.", "www.z.example.", "other.z.example."),

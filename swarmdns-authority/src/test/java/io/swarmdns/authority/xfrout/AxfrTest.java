@@ -42,7 +42,8 @@ final class AxfrTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void anAxfrContainsTheWholeZone(long seed) throws Exception {
-    for (TestZone zone : ZoneGenerator.family(seed, XfrTestClient.name(DomainName.parse("Top.test.")))) {
+    for (TestZone zone :
+        ZoneGenerator.family(seed, XfrTestClient.name(DomainName.parse("Top.test.")))) {
       var version = load(zone.origin().toString(), zone.text());
       int bytesMax = seed % 3 == 0 ? 65_535 : 4_096 + (int) seed;
       client.transfer(XfrTestClient.axfr(version.origin(), bytesMax), version);

@@ -93,7 +93,8 @@ final class IxfrTest {
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
   void ixfrFromAnySerialReproducesTheZone(long seed) throws Exception {
     var random = new Random(seed);
-    var made = ZoneGenerator.family(seed, XfrTestClient.name(DomainName.parse("top.test."))).getFirst();
+    var made =
+        ZoneGenerator.family(seed, XfrTestClient.name(DomainName.parse("top.test."))).getFirst();
     var zone = new EditedZone("top.test.", made.text(), List.of());
     var client = new XfrTestClient(zone.responder());
     var versions = new ArrayList<Set<String>>();
@@ -215,7 +216,8 @@ final class IxfrTest {
     var first = axfr(zone);
     zone.edit(List.of(address("host3", 8)));
     var client = new XfrTestClient(zone.responder());
-    assertEquals(Kind.IXFR, transfer(zone, client, XfrTestClient.udpIxfr(zone.origin, 1, 512)).kind());
+    assertEquals(
+        Kind.IXFR, transfer(zone, client, XfrTestClient.udpIxfr(zone.origin, 1, 512)).kind());
     assertEquals(axfr(zone), client.applied(first));
 
     var edits = new ArrayList<RRsetEdit>();
@@ -223,7 +225,8 @@ final class IxfrTest {
       edits.add(address("host" + i, 9));
     }
     zone.edit(edits);
-    assertEquals(Kind.SOA_ONLY, transfer(zone, client, XfrTestClient.udpIxfr(zone.origin, 1, 512)).kind());
+    assertEquals(
+        Kind.SOA_ONLY, transfer(zone, client, XfrTestClient.udpIxfr(zone.origin, 1, 512)).kind());
     assertEquals(List.of(1, 1), List.of(client.messages.size(), client.records.size()));
     assertEquals(
         Kind.IXFR, transfer(zone, client, XfrTestClient.udpIxfr(zone.origin, 1, 4_096)).kind());

@@ -120,9 +120,7 @@ final class XfrTestServer implements AutoCloseable {
           };
       return zone.responder()
           .send(
-              new XfrRequest(message, zone.origin, serial, single, bytesMax),
-              version.get(),
-              sink);
+              new XfrRequest(message, zone.origin, serial, single, bytesMax), version.get(), sink);
     }
   }
 

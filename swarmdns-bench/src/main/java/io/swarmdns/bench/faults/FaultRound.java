@@ -2,11 +2,11 @@ package io.swarmdns.bench.faults;
 
 import io.grpc.StatusException;
 import io.swarmdns.bench.swarm.Await;
+import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.bench.swarm.BenchNode;
-import io.swarmdns.bench.swarm.RecordEdits;
 import io.swarmdns.bench.swarm.EditChainCheck;
 import io.swarmdns.bench.swarm.EditChainWriter;
-import io.swarmdns.bench.swarm.BenchCluster;
+import io.swarmdns.bench.swarm.RecordEdits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -54,7 +54,11 @@ final class FaultRound {
       List<String> problems) {
     boolean passed() {
       return problems.isEmpty()
-          && lostEdits + doubledEdits + queries.unanswered() + queries.wrong() + queries.serialRegressions()
+          && lostEdits
+                  + doubledEdits
+                  + queries.unanswered()
+                  + queries.wrong()
+                  + queries.serialRegressions()
               == 0;
     }
   }
@@ -69,7 +73,11 @@ final class FaultRound {
   /// @param number names the zones, and must be another one each time
   /// @throws IOException when the swarm does not become whole and equal again
   static Outcome run(
-      SoakCluster cluster, SoakNode victim, NodeDisruption incident, SplittableRandom random, int number)
+      SoakCluster cluster,
+      SoakNode victim,
+      NodeDisruption incident,
+      SplittableRandom random,
+      int number)
       throws IOException, InterruptedException {
     return new FaultRound(cluster, number).run(victim, incident, random);
   }
@@ -149,7 +157,8 @@ final class FaultRound {
     }
   }
 
-  private String awaitEqual(List<EditChainWriter> writers) throws IOException, InterruptedException {
+  private String awaitEqual(List<EditChainWriter> writers)
+      throws IOException, InterruptedException {
     long begun = System.nanoTime();
     for (EditChainWriter writer : writers) {
       cluster.processes().awaitEqual(writer.origin());
@@ -195,7 +204,10 @@ final class FaultRound {
   /// The longest time without an acknowledgement in any placement group, of those that do not end
   /// before the fault. A group's zones have one leader.
   private static double gapMillis(
-      List<EditChainWriter> writers, Map<String, Integer> groups, long injectedNanos, long endNanos) {
+      List<EditChainWriter> writers,
+      Map<String, Integer> groups,
+      long injectedNanos,
+      long endNanos) {
     long longest = 0;
     for (Integer group : groups.values().stream().distinct().toList()) {
       long[] times =

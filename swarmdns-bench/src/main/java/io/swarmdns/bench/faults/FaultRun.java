@@ -1,7 +1,7 @@
 package io.swarmdns.bench.faults;
 
-import io.swarmdns.bench.swarm.NetworkNamespaces;
 import io.swarmdns.bench.swarm.BenchNodeConfig;
+import io.swarmdns.bench.swarm.NetworkNamespaces;
 import io.swarmdns.bench.swarm.NodeLauncher;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,7 +22,11 @@ import java.util.SplittableRandom;
 /// @param directory for the nodes' homes, and below `kept` for what broken swarms leave
 /// @param groups that zones are spread over
 public record FaultRun(
-    NodeLauncher program, NetworkNamespaces network, BenchNodeConfig.Ports ports, Path directory, int groups) {
+    NodeLauncher program,
+    NetworkNamespaces network,
+    BenchNodeConfig.Ports ports,
+    Path directory,
+    int groups) {
   private static final int BROKEN_MAX = 10;
 
   /// Runs so many faults and prints each.
@@ -61,7 +65,10 @@ public record FaultRun(
 
   /// @return whether the swarm has stood up again after each
   private static boolean injectAll(
-      SoakCluster cluster, ArrayDeque<NodeFault> faults, SplittableRandom random, FaultTotals result)
+      SoakCluster cluster,
+      ArrayDeque<NodeFault> faults,
+      SplittableRandom random,
+      FaultTotals result)
       throws IOException, InterruptedException {
     while (!faults.isEmpty()) {
       var fault = faults.removeFirst();

@@ -72,7 +72,11 @@ final class QueryChecker implements AutoCloseable {
     }
   }
 
-  private QueryChecker(String node, InetSocketAddress address, ExpectedAvailability availability, ExpectedNames names) {
+  private QueryChecker(
+      String node,
+      InetSocketAddress address,
+      ExpectedAvailability availability,
+      ExpectedNames names) {
     this.node = node;
     this.address = address;
     this.availability = availability;
@@ -80,7 +84,11 @@ final class QueryChecker implements AutoCloseable {
     thread = Thread.ofPlatform().daemon().name("asker of " + node).unstarted(this::work);
   }
 
-  static QueryChecker start(String node, InetSocketAddress address, ExpectedAvailability availability, ExpectedNames names) {
+  static QueryChecker start(
+      String node,
+      InetSocketAddress address,
+      ExpectedAvailability availability,
+      ExpectedNames names) {
     var checker = new QueryChecker(node, address, availability, names);
     checker.thread.start();
     return checker;
@@ -121,7 +129,8 @@ final class QueryChecker implements AutoCloseable {
     newest.forEach((origin, serial) -> serials.merge(origin, serial, Math::max));
   }
 
-  private void check(SoakQuery question, Optional<SoakResponse> reply, boolean wasRequired, long sentNanos) {
+  private void check(
+      SoakQuery question, Optional<SoakResponse> reply, boolean wasRequired, long sentNanos) {
     if (reply.isEmpty() || reply.get().rcode() == SoakResponse.SERVFAIL) {
       addFindings(new Findings(1, wasRequired ? 1 : 0, 0, 0));
       if (wasRequired) {
@@ -148,8 +157,7 @@ final class QueryChecker implements AutoCloseable {
       String since =
           started == 0
               ? ""
-              : String.format(
-                  Locale.ROOT, ", %.1f s after its start", (sentNanos - started) / 1e9);
+              : String.format(Locale.ROOT, ", %.1f s after its start", (sentNanos - started) / 1e9);
       String time = String.format(Locale.ROOT, "%tT.%<tL", LocalTime.now(ZoneId.systemDefault()));
       examples.add(time + " " + node + since + ": " + question + ": " + what);
     }

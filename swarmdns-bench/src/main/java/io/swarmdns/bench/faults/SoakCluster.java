@@ -2,13 +2,13 @@ package io.swarmdns.bench.faults;
 
 import io.grpc.StatusException;
 import io.swarmdns.bench.swarm.Await;
-import io.swarmdns.bench.swarm.NetworkNamespaces;
+import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.bench.swarm.BenchNodeConfig;
-import io.swarmdns.bench.swarm.PlacedZones;
+import io.swarmdns.bench.swarm.NetworkNamespaces;
 import io.swarmdns.bench.swarm.NodeLauncher;
+import io.swarmdns.bench.swarm.PlacedZones;
 import io.swarmdns.bench.swarm.RecordEdits;
 import io.swarmdns.bench.swarm.SmallDisk;
-import io.swarmdns.bench.swarm.BenchCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +43,11 @@ final class SoakCluster implements AutoCloseable {
   /// @param directory for the nodes' homes
   /// @param groups that zones are spread over; with 1 every node has every zone
   static SoakCluster create(
-      NodeLauncher program, NetworkNamespaces network, BenchNodeConfig.Ports ports, Path directory, int groups)
+      NodeLauncher program,
+      NetworkNamespaces network,
+      BenchNodeConfig.Ports ports,
+      Path directory,
+      int groups)
       throws IOException, InterruptedException {
     var cluster = new SoakCluster(network, directory, groups);
     try {
@@ -119,7 +123,8 @@ final class SoakCluster implements AutoCloseable {
         });
   }
 
-  /// Removes the zones that [ExpectedNames] has forgotten a round ago: nobody waits for answers from them.
+  /// Removes the zones that [ExpectedNames] has forgotten a round ago: nobody waits for answers
+  /// from them.
   void removeOldZones() throws IOException, InterruptedException {
     for (String origin : expiredZones) {
       processes.edit(RecordEdits.remove(origin));

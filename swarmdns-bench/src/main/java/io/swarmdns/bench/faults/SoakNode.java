@@ -1,7 +1,7 @@
 package io.swarmdns.bench.faults;
 
-import io.swarmdns.bench.swarm.NetworkNamespaces;
 import io.swarmdns.bench.swarm.BenchNode;
+import io.swarmdns.bench.swarm.NetworkNamespaces;
 import io.swarmdns.bench.swarm.NodeLauncher;
 import io.swarmdns.bench.swarm.SmallDisk;
 import java.io.IOException;
@@ -33,7 +33,12 @@ final class SoakNode implements AutoCloseable {
 
   /// @param process that runs and is READY
   /// @param number in the network, from 1
-  SoakNode(BenchNode process, SmallDisk disk, NetworkNamespaces network, int number, ExpectedNames names) {
+  SoakNode(
+      BenchNode process,
+      SmallDisk disk,
+      NetworkNamespaces network,
+      int number,
+      ExpectedNames names) {
     this.process = process;
     this.disk = disk;
     this.network = network;

@@ -50,6 +50,9 @@ record SoakResponse(int rcode, int records, long serial) {
 
   @Override
   public String toString() {
-    return (rcode < CODES.size() ? CODES.get(rcode) : "code " + rcode) + ", " + records + " records";
+    return (rcode < CODES.size() ? CODES.get(rcode) : "code " + rcode)
+        + ", "
+        + records
+        + " records";
   }
 }

@@ -1,10 +1,10 @@
 package io.swarmdns.bench.faults;
 
 import io.swarmdns.bench.swarm.Await;
-import io.swarmdns.bench.swarm.NetworkNamespaces;
-import io.swarmdns.bench.swarm.BenchNodeConfig;
-import io.swarmdns.bench.swarm.NodeLauncher;
 import io.swarmdns.bench.swarm.BenchCluster;
+import io.swarmdns.bench.swarm.BenchNodeConfig;
+import io.swarmdns.bench.swarm.NetworkNamespaces;
+import io.swarmdns.bench.swarm.NodeLauncher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,11 @@ import java.util.SplittableRandom;
 /// @param after the one that it is upgraded to
 /// @param directory for the nodes' homes
 public record UpgradeRun(
-    NodeLauncher before, NodeLauncher after, NetworkNamespaces network, BenchNodeConfig.Ports ports, Path directory) {
+    NodeLauncher before,
+    NodeLauncher after,
+    NetworkNamespaces network,
+    BenchNodeConfig.Ports ports,
+    Path directory) {
   /// What the leader logs when it raises the level.
   private static final String RAISED = "every node knows feature level";
 
@@ -49,7 +53,8 @@ public record UpgradeRun(
             };
         right &= run(cluster, step.node(), step.upgrade() ? "upgrade" : "back", change, ++number);
       }
-      Await.until("the leader raises the level", BenchCluster.TIMEOUT, () -> isFeatureLevelRaised(cluster));
+      Await.until(
+          "the leader raises the level", BenchCluster.TIMEOUT, () -> isFeatureLevelRaised(cluster));
       right &= run(cluster, 0, "too-late", (node, _) -> tryDowngrade(node), ++number);
       return right;
     }
@@ -90,7 +95,8 @@ public record UpgradeRun(
     return false;
   }
 
-  private static boolean run(SoakCluster cluster, int index, String name, NodeDisruption change, int number)
+  private static boolean run(
+      SoakCluster cluster, int index, String name, NodeDisruption change, int number)
       throws IOException, InterruptedException {
     var node = cluster.nodes().get(index);
     var outcome = FaultRound.run(cluster, node, change, new SplittableRandom(), number);

@@ -5,7 +5,8 @@ package io.swarmdns.bench.oncall;
 /// @param alert its name, without `Swarmdns`
 /// @param logPattern a pattern for a line of some node's log
 /// @param statusPattern a pattern for a line of `swarmctl status`, at a node where nothing was done
-record AlertScenario(String name, String alert, String logPattern, String statusPattern, Trigger cause) {
+record AlertScenario(
+    String name, String alert, String logPattern, String statusPattern, Trigger cause) {
   /// Where log and status have the same words.
   AlertScenario(String name, String alert, String told, Trigger cause) {
     this(name, alert, told, told, cause);

@@ -77,14 +77,17 @@ public final class AlertScenarioRunner {
       begun.put(scenario, Instant.now());
       repairs.add(scenario.cause().inject());
     }
-    var fired = await(scenarios, ALERT_TIMEOUT, scenario -> alert(scenario, prometheus).isPresent());
+    var fired =
+        await(scenarios, ALERT_TIMEOUT, scenario -> alert(scenario, prometheus).isPresent());
     Thread.sleep(STATUS_LAG);
     for (var scenario : scenarios) {
       report("alert Swarmdns" + scenario.alert(), alert(scenario, prometheus));
       if (until != Until.MENDED) {
         report(
             "  log",
-            first(logLines().stream().filter(line -> !earlier.contains(line)), scenario.logPattern()));
+            first(
+                logLines().stream().filter(line -> !earlier.contains(line)),
+                scenario.logPattern()));
         report("  status", first(status().lines(), scenario.statusPattern()));
       }
     }
@@ -95,7 +98,8 @@ public final class AlertScenarioRunner {
       }
     }
     var repaired = Instant.now();
-    var ending = scenarios.stream().filter(scenario -> !scenario.alert().equals(LONG_LIVED_ALERT)).toList();
+    var ending =
+        scenarios.stream().filter(scenario -> !scenario.alert().equals(LONG_LIVED_ALERT)).toList();
     var ended =
         await(
             ending,
@@ -121,7 +125,8 @@ public final class AlertScenarioRunner {
   }
 
   /// When it came to hold for each; without those for which it has not in time.
-  private Map<AlertScenario, Instant> await(List<AlertScenario> scenarios, Duration max, State state)
+  private Map<AlertScenario, Instant> await(
+      List<AlertScenario> scenarios, Duration max, State state)
       throws IOException, InterruptedException {
     var times = new HashMap<AlertScenario, Instant>();
     var end = Instant.now().plus(max);

@@ -1,11 +1,11 @@
 package io.swarmdns.bench.oncall;
 
 import io.swarmdns.bench.swarm.Await;
-import io.swarmdns.bench.swarm.NetworkNamespaces;
+import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.bench.swarm.BenchNode;
+import io.swarmdns.bench.swarm.NetworkNamespaces;
 import io.swarmdns.bench.swarm.PacedQueries;
 import io.swarmdns.bench.swarm.RecordEdits;
-import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.proto.BackupsRequest;
 import io.swarmdns.proto.Wait;
 import io.swarmdns.testkit.peer.FreePort;
@@ -18,7 +18,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// All that is done to a [MonitoredCluster]. Nothing is done to n2 alone: it is asked for the status.
+/// All that is done to a [MonitoredCluster]. Nothing is done to n2 alone: it is asked for the
+/// status.
 record AlertScenarios(MonitoredCluster cluster) {
   private static final Duration WEEKS = Duration.ofDays(14);
 
@@ -38,8 +39,10 @@ record AlertScenarios(MonitoredCluster cluster) {
             "TlsCertificateExpires",
             "certificate for clients ends",
             this::expireCertificate),
-        new AlertScenario("included-file-gone", "BackupFails", "customers.db", this::hideIncludedFile),
-        new AlertScenario("secondary-gone", "SecondaryBehind", "has lacked changes", this::loseSecondary),
+        new AlertScenario(
+            "included-file-gone", "BackupFails", "customers.db", this::hideIncludedFile),
+        new AlertScenario(
+            "secondary-gone", "SecondaryBehind", "has lacked changes", this::loseSecondary),
         new AlertScenario(
             "primary-gone",
             "PrimaryFails",
@@ -52,7 +55,10 @@ record AlertScenarios(MonitoredCluster cluster) {
             () -> losePrimary("soon.test", Duration.ofHours(2))),
         new AlertScenario("disk-low", "DiskLow", "less than 64 MiB", () -> limitFreeSpace(3, 56)),
         new AlertScenario(
-            "flood", "ManyLimited", "a flood of queries", () -> startQueries(3, MonitoredCluster.ZONE, 600)),
+            "flood",
+            "ManyLimited",
+            "a flood of queries",
+            () -> startQueries(3, MonitoredCluster.ZONE, 600)),
         new AlertScenario("zone-deleted", "Refused", "with REFUSED", this::deleteZone));
   }
 
@@ -110,7 +116,11 @@ record AlertScenarios(MonitoredCluster cluster) {
             "no zone can be changed",
             () -> kill(cluster.node(1), cluster.node(3))),
         new AlertScenario(
-            "node-cut-off", "NodeSilent", "no leader of the swarm", "n3 is silent", this::partition),
+            "node-cut-off",
+            "NodeSilent",
+            "no leader of the swarm",
+            "n3 is silent",
+            this::partition),
         new AlertScenario(
             "log-port-closed", "NodeBehind", "may lack edits", "n3 is behind", this::closeLogPort),
         new AlertScenario("disk-full", "LogNotWell", "the disk is full", this::fillDisk),
@@ -159,7 +169,10 @@ record AlertScenarios(MonitoredCluster cluster) {
   }
 
   private void backUp() throws Exception {
-    cluster.node(2).admin().callWhenSupported(admin -> admin.backUpNow(BackupsRequest.getDefaultInstance()));
+    cluster
+        .node(2)
+        .admin()
+        .callWhenSupported(admin -> admin.backUpNow(BackupsRequest.getDefaultInstance()));
   }
 
   private AutoCloseable loseSecondary() throws Exception {

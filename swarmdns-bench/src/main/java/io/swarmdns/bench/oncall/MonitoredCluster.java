@@ -1,14 +1,14 @@
 package io.swarmdns.bench.oncall;
 
 import io.swarmdns.bench.swarm.BenchBackupRecipient;
-import io.swarmdns.bench.swarm.NetworkNamespaces;
-import io.swarmdns.bench.swarm.BenchNodeConfig;
+import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.bench.swarm.BenchNode;
+import io.swarmdns.bench.swarm.BenchNodeConfig;
+import io.swarmdns.bench.swarm.ExternalCommand;
+import io.swarmdns.bench.swarm.NetworkNamespaces;
 import io.swarmdns.bench.swarm.NodeLauncher;
 import io.swarmdns.bench.swarm.RecordEdits;
 import io.swarmdns.bench.swarm.SmallDisk;
-import io.swarmdns.bench.swarm.BenchCluster;
-import io.swarmdns.bench.swarm.ExternalCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,8 +103,10 @@ public final class MonitoredCluster implements AutoCloseable {
         """
             .formatted(number, number == 1, files(number), network.address(number));
     var home =
-        BenchNodeConfig.of("n" + number, network.address(number), PORTS, directory.resolve("n" + number));
-    var _ = processes.add(program(number), home.withData(disk(number).data()).withExtraConfig(more));
+        BenchNodeConfig.of(
+            "n" + number, network.address(number), PORTS, directory.resolve("n" + number));
+    var _ =
+        processes.add(program(number), home.withData(disk(number).data()).withExtraConfig(more));
   }
 
   void remove(int number) throws IOException, InterruptedException {

@@ -68,7 +68,8 @@ public record RoutineOperations(MonitoredCluster cluster, Path next, Path largeZ
         }
       }
       var fired = prometheus.alertsEverIn("firing");
-      System.out.println("fired: " + fired + "; pending at times: " + prometheus.alertsEverIn("pending"));
+      System.out.println(
+          "fired: " + fired + "; pending at times: " + prometheus.alertsEverIn("pending"));
       System.out.printf(
           "RESULT oncall case=ordinary minutes=%d edits=%d alerts=%d%n",
           length.toMinutes(), edits, fired.size());

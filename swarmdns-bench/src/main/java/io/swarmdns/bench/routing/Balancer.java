@@ -40,8 +40,8 @@ public interface Balancer {
   /// Whether a query that has failed or is late may be sent again.
   boolean mayRetry();
 
-  /// The server to probe now, or [#NO_SERVER]; asked after each query until there is none, and every
-  /// [Simulation#TICK_NANOS].
+  /// The server to probe now, or [#NO_SERVER]; asked after each query until there is none, and
+  /// every [Simulation#TICK_NANOS].
   ///
   /// @param candidates the servers that can answer the last query
   default int nextProbe(int[] candidates, long nowNanos) {

@@ -57,7 +57,8 @@ final class OracleBalancer implements Balancer {
   public void sent(int server, long nowNanos) {}
 
   @Override
-  public void answered(int server, long nowNanos, long roundTripNanos, SimulatedLoadReport report) {}
+  public void answered(
+      int server, long nowNanos, long roundTripNanos, SimulatedLoadReport report) {}
 
   @Override
   public void failed(int server, long nowNanos, long roundTripNanos, RelayFailure reason) {}

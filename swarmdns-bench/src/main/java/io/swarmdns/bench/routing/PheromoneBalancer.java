@@ -1,7 +1,7 @@
 package io.swarmdns.bench.routing;
 
-import io.swarmdns.gossip.route.RelayFailure;
 import io.swarmdns.gossip.route.PheromoneRouter;
+import io.swarmdns.gossip.route.RelayFailure;
 import io.swarmdns.gossip.route.RouterConstants;
 import java.util.random.RandomGenerator;
 

@@ -10,7 +10,11 @@ import java.util.function.ToDoubleFunction;
 /// @param name scenario/utilisation in percent
 /// @param baselines those of others; Prequal twice, with either pool
 public record RouterComparison(
-    String name, String description, CaseResult ours, List<CaseResult> baselines, CaseResult oracle) {
+    String name,
+    String description,
+    CaseResult ours,
+    List<CaseResult> baselines,
+    CaseResult oracle) {
   public RouterComparison {
     baselines = List.copyOf(baselines);
   }
@@ -36,7 +40,9 @@ public record RouterComparison(
 
   /// Prequal with the pool that is better here, by its 99th percentile.
   public CaseResult prequal() {
-    var both = List.of(baseline(RouterKind.Baselines.PREQUAL), baseline(RouterKind.Baselines.PREQUAL_NEWEST));
+    var both =
+        List.of(
+            baseline(RouterKind.Baselines.PREQUAL), baseline(RouterKind.Baselines.PREQUAL_NEWEST));
     return least(both, outcome -> outcome.millis(99));
   }
 

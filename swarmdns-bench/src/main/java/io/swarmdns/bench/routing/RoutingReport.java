@@ -24,7 +24,8 @@ public final class RoutingReport {
           new Figures(
               "Load imbalance: how busy the busiest server was, divided by how busy all were",
               result -> result.estimate(SimulationResult::imbalance)),
-          new Figures("Probes per query", result -> result.estimate(SimulationResult::probesPerQuery)),
+          new Figures(
+              "Probes per query", result -> result.estimate(SimulationResult::probesPerQuery)),
           new Figures(
               "Queries sent to a second server, %",
               result -> percent(result, SimulationResult::resentPerQuery)));

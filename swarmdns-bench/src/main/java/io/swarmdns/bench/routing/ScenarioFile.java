@@ -2,8 +2,8 @@ package io.swarmdns.bench.routing;
 
 import io.swarmdns.bench.routing.Scenario.Disturbance;
 import io.swarmdns.bench.routing.Scenario.LoadStep;
-import io.swarmdns.server.config.ConfigurationException;
 import io.swarmdns.server.config.ConfigProblem;
+import io.swarmdns.server.config.ConfigurationException;
 import io.swarmdns.server.config.YamlFile;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -125,7 +125,8 @@ public final class Simulation {
   /// Runs it to its end.
   ///
   /// @param utilisation share of the servers' usual capacity that arrives
-  public static SimulationResult run(Scenario scenario, double utilisation, RouterKind kind, long seed) {
+  public static SimulationResult run(
+      Scenario scenario, double utilisation, RouterKind kind, long seed) {
     return new Simulation(scenario, utilisation, kind, seed).run();
   }
 
@@ -221,7 +222,9 @@ public final class Simulation {
     servers[server].inbound++;
     balancers[forwarder].sent(server, now);
     events.add(
-        now + delayNanos(forwarder, server, requestDelayRandom, 2 * query + tries), AT_SERVER, attempt);
+        now + delayNanos(forwarder, server, requestDelayRandom, 2 * query + tries),
+        AT_SERVER,
+        attempt);
     if (!timeoutScheduled) {
       timeoutScheduled = true;
       events.add(now + timeoutNanos, TIMEOUT, 0);
@@ -333,14 +336,17 @@ public final class Simulation {
   private void reply(long attempt, int kind) {
     int at = attempts.at(attempt);
     long index = 2 * attempts.query[at] + attempts.tries[at];
-    long delay = delayNanos(attempts.forwarder[at], attempts.server[at], responseDelayRandom, index);
+    long delay =
+        delayNanos(attempts.forwarder[at], attempts.server[at], responseDelayRandom, index);
     events.add(now + delay, kind, attempt);
   }
 
   private void work(SimulatedServer server, long attempt) {
     int at = attempts.at(attempt);
     double work =
-        scenario.service() == Scenario.Service.FIXED ? 1 : workRandom.exponential(attempts.query[at]);
+        scenario.service() == Scenario.Service.FIXED
+            ? 1
+            : workRandom.exponential(attempts.query[at]);
     long nanos = (long) (work * scenario.serviceMillis() * 1e6 / server.currentSpeed());
     attempts.workedNanos[at] = nanos;
     int worker = server.begin(attempt, nanos);

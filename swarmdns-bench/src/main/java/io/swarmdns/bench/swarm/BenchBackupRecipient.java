@@ -29,7 +29,8 @@ public record BenchBackupRecipient(Path key) {
   }
 
   /// The same for somebody else.
-  public static BenchBackupRecipient create(Path install, BenchNode node, Path directory, String name)
+  public static BenchBackupRecipient create(
+      Path install, BenchNode node, Path directory, String name)
       throws IOException, InterruptedException {
     Path file = directory.resolve(name);
     run(install, node, "keygen", file.toString());
@@ -61,7 +62,9 @@ public record BenchBackupRecipient(Path key) {
     var arguments = new ArrayList<>(List.of(words));
     arguments.addAll(List.of("--socket", node.home().adminSocket().toString()));
     var process =
-        new ProcessBuilder(withPassphrase(swarmctl).with(arguments)).redirectErrorStream(true).start();
+        new ProcessBuilder(withPassphrase(swarmctl).with(arguments))
+            .redirectErrorStream(true)
+            .start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.waitFor() != 0) {
       throw new IOException("swarmctl backup " + arguments + ": " + output);

@@ -81,7 +81,8 @@ public final class BenchCluster implements AutoCloseable {
 
   /// Adds a node: the first one founds the swarm, each other joins it. Waits until it is READY and
   /// the swarm has found its place for it.
-  public BenchNode add(NodeLauncher program, BenchNodeConfig home) throws IOException, InterruptedException {
+  public BenchNode add(NodeLauncher program, BenchNodeConfig home)
+      throws IOException, InterruptedException {
     var node = prepare(program, home);
     node.start();
     awaitHealthy();
@@ -150,7 +151,8 @@ public final class BenchCluster implements AutoCloseable {
   /// The same, for nodes that have much to catch up with.
   public void awaitHealthy(Duration timeout) throws IOException, InterruptedException {
     try {
-      Await.until("all of " + nodes.size() + " nodes are READY and agree", timeout, this::isHealthy);
+      Await.until(
+          "all of " + nodes.size() + " nodes are READY and agree", timeout, this::isHealthy);
     } catch (IOException e) {
       throw new IOException(e.getMessage() + statuses(), e);
     }

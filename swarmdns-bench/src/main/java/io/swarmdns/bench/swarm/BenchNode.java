@@ -39,7 +39,8 @@ public final class BenchNode implements AutoCloseable {
   }
 
   /// A node that is in no swarm.
-  public static BenchNode standalone(NodeLauncher program, BenchNodeConfig home) throws IOException {
+  public static BenchNode standalone(NodeLauncher program, BenchNodeConfig home)
+      throws IOException {
     return new BenchNode(program, home);
   }
 

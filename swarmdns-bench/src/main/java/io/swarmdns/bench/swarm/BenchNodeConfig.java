@@ -13,10 +13,16 @@ import java.nio.file.Path;
 /// @param ports of the node
 /// @param directory of its own
 /// @param data its data directory, perhaps on a file system of its own
-/// @param extraConfig what the configuration says beside: more lines of its last section, `swarm`, then
-///   other sections; may be empty
+/// @param extraConfig what the configuration says beside: more lines of its last section, `swarm`,
+///   then other sections; may be empty
 public record BenchNodeConfig(
-    String name, String host, String bind, Ports ports, Path directory, Path data, String extraConfig) {
+    String name,
+    String host,
+    String bind,
+    Ports ports,
+    Path directory,
+    Path data,
+    String extraConfig) {
   /// Longest path that a Unix socket may have, with its end.
   private static final int SOCKET_PATH_MAX = 107;
 
@@ -92,6 +98,14 @@ public record BenchNodeConfig(
         %s\
         """
             .formatted(
-                name, data, bind, ports.dns(), host, bind, ports.control(), adminSocket(), extraConfig));
+                name,
+                data,
+                bind,
+                ports.dns(),
+                host,
+                bind,
+                ports.control(),
+                adminSocket(),
+                extraConfig));
   }
 }

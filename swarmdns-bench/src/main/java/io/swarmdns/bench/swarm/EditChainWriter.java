@@ -42,7 +42,8 @@ public final class EditChainWriter {
   /// @param origin of a zone that exists and that nobody else edits
   /// @param nodes asked in this order
   /// @param paceMillis between the end of a step and the next one
-  public static EditChainWriter start(String origin, List<BenchAdminClient> nodes, long paceMillis) {
+  public static EditChainWriter start(
+      String origin, List<BenchAdminClient> nodes, long paceMillis) {
     var writer = new EditChainWriter(origin, nodes, paceMillis);
     writer.thread.start();
     return writer;

@@ -35,7 +35,8 @@ public final class FailureDetectionProbe {
   }
 
   /// Watches nodes that all live, and counts how often one takes another for dead.
-  public static int countFalsePositives(BenchCluster cluster, double seconds) throws InterruptedException {
+  public static int countFalsePositives(BenchCluster cluster, double seconds)
+      throws InterruptedException {
     long end = System.nanoTime() + (long) (seconds * 1e9);
     var before = new HashMap<String, Set<String>>();
     int count = 0;

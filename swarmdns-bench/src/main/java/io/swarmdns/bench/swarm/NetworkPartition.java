@@ -7,7 +7,9 @@ import java.util.List;
 ///
 /// @param target the leader, or another one
 /// @param direction of the packets that are dropped
-public record NetworkPartition(NetworkNamespaces network, Target target, NetworkNamespaces.Direction direction) implements ClusterFault {
+public record NetworkPartition(
+    NetworkNamespaces network, Target target, NetworkNamespaces.Direction direction)
+    implements ClusterFault {
   /// Which node is hit.
   public enum Target {
     LEADER,

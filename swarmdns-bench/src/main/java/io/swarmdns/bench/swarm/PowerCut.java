@@ -35,7 +35,8 @@ public final class PowerCut implements ClusterFault, AutoCloseable {
   }
 
   /// The same node with its data on a file system of its own.
-  public BenchNodeConfig withLoopDisk(BenchNodeConfig home) throws IOException, InterruptedException {
+  public BenchNodeConfig withLoopDisk(BenchNodeConfig home)
+      throws IOException, InterruptedException {
     Path mount = home.directory().resolveSibling(home.name() + "-disk").toAbsolutePath();
     Path image = image(mount);
     Files.createDirectories(mount);

@@ -54,7 +54,8 @@ public final class SteadyEdits implements AutoCloseable {
         }
         var request = RecordEdits.address(origin, prefix + i % NAMES, i, Wait.COMMITTED);
         switch (EditAttempt.send(admin, request, TIMEOUT_MILLIS)) {
-          case AttemptResult.Done done -> nanos.recordValue(Math.min(NANOS_MAX, done.committedNanos()));
+          case AttemptResult.Done done ->
+              nanos.recordValue(Math.min(NANOS_MAX, done.committedNanos()));
           case AttemptResult.Rejected _, AttemptResult.Unknown _ -> failed.incrementAndGet();
         }
         // Late ones are not made up for: a swarm that stood still is not flooded after it.

@@ -39,7 +39,9 @@ class FaultChecksTest {
 
   @Test
   void aSerialIsReadFromAnAnswer() {
-    assertEquals(new SoakResponse(0, 1, 4_000_000_000L), SoakResponse.parse(SERIAL, soa((int) 4_000_000_000L)));
+    assertEquals(
+        new SoakResponse(0, 1, 4_000_000_000L),
+        SoakResponse.parse(SERIAL, soa((int) 4_000_000_000L)));
     assertTrue(SoakResponse.parse(SERIAL, soa(7)).isPositive());
   }
 

@@ -31,7 +31,8 @@ public final class AuditRecorder implements GroupState.AuditListener {
 
   /// @param files of this group alone
   /// @param logsAuditFor whether this node's log tells what was asked of the node of a name
-  public AuditRecorder(AuditFiles files, int group, Predicate<String> logsAuditFor, AuditLogger logger) {
+  public AuditRecorder(
+      AuditFiles files, int group, Predicate<String> logsAuditFor, AuditLogger logger) {
     this.files = files;
     this.group = group;
     this.logsAuditFor = logsAuditFor;

@@ -1,8 +1,8 @@
 package io.swarmdns.cluster.backup;
 
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.placement.NodePlacement;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.backup.archive.ObjectChecks;
 import io.swarmdns.backup.archive.StoredContents;
 import io.swarmdns.backup.vault.CoveredJournals;
@@ -11,12 +11,12 @@ import io.swarmdns.backup.vault.JoinedVault;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Retention;
 import io.swarmdns.backup.vault.Vault;
+import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SignerKeys;
-import io.swarmdns.cluster.node.ClusterContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,7 +66,8 @@ public final class BackupCopyReconciler {
   /// @param vault this node's own
   /// @param holders of copies
   /// @param copies how many nodes keep a backup
-  public BackupCopyReconciler(ClusterContext context, DirectoryVault vault, VaultRegistry holders, int copies) {
+  public BackupCopyReconciler(
+      ClusterContext context, DirectoryVault vault, VaultRegistry holders, int copies) {
     this.context = context;
     this.vault = vault;
     this.holders = holders;
@@ -199,7 +200,8 @@ public final class BackupCopyReconciler {
     }
   }
 
-  private void recordHolders(int group, SavedGroup before, SavedGroup next) throws InterruptedException {
+  private void recordHolders(int group, SavedGroup before, SavedGroup next)
+      throws InterruptedException {
     var key = Settings.key(Kind.SAVED_GROUP, Integer.toString(group));
     var _ =
         settings.tryChange(

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.backup;
 
-import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.DrillOrder;
@@ -68,7 +68,8 @@ public record BackupDrill(IntFunction<Optional<GroupContext>> groups, Vault vaul
 
   /// Where the groups are now, once their backups and journals are as far. The digest stands for
   /// every record of their zones.
-  private List<DrilledGroup> capturePositions(Settings cluster) throws IOException, InterruptedException {
+  private List<DrilledGroup> capturePositions(Settings cluster)
+      throws IOException, InterruptedException {
     var frozen = new ArrayList<DrilledGroup>();
     for (var saved : cluster.savedGroups().entrySet()) {
       int number = saved.getKey();

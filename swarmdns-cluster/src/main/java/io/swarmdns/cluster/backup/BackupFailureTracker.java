@@ -1,17 +1,17 @@
 package io.swarmdns.cluster.backup;
 
-import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.placement.NodePlacement;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.cluster.node.ClusterContext;
+import io.swarmdns.cluster.node.LeadershipTransfer;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.Unsaved;
-import io.swarmdns.cluster.node.LeadershipTransfer;
-import io.swarmdns.cluster.node.ClusterContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -42,7 +42,8 @@ final class BackupFailureTracker {
   private record Failure(long millis, long sequence, Unsaved reported) {}
 
   /// @param spaceMonitor of this node's vault
-  BackupFailureTracker(ClusterContext context, SettingsWriter settings, VaultSpaceMonitor spaceMonitor) {
+  BackupFailureTracker(
+      ClusterContext context, SettingsWriter settings, VaultSpaceMonitor spaceMonitor) {
     this.context = context;
     this.spaceMonitor = spaceMonitor;
     this.settings = settings;
@@ -79,14 +80,16 @@ final class BackupFailureTracker {
                     .filter(last -> last.sequence() == sequence)
                     .map(Failure::reported));
     String why = failure instanceof IOException ? "" + failure.getMessage() : failure.toString();
-    var next = BackupFailureReports.next(known, BackupFailureReports.of(context.name(), "", why, now));
+    var next =
+        BackupFailureReports.next(known, BackupFailureReports.of(context.name(), "", why, now));
     failures.put(group.number(), new Failure(now, sequence, next));
     if (!known.equals(Optional.of(next))) {
       LOG.error("placement group {} is not saved: {}", group.number(), why);
     }
     report(group.number(), next);
     if (spaceMonitor.checkStorageFailure(failure)) {
-      LeadershipTransfer.attempt(group.log(), status.leader().orElse(""), this::canTakeOver, LAG_MAX);
+      LeadershipTransfer.attempt(
+          group.log(), status.leader().orElse(""), this::canTakeOver, LAG_MAX);
     }
   }
 

@@ -118,7 +118,11 @@ final class BackupReplicator {
   /// As far as they are known.
   private static int regions(Collection<NodePlacement> places) {
     return (int)
-        places.stream().map(NodePlacement::region).filter(region -> !region.isEmpty()).distinct().count();
+        places.stream()
+            .map(NodePlacement::region)
+            .filter(region -> !region.isEmpty())
+            .distinct()
+            .count();
   }
 
   /// Says of a backup where it is, and what that means.
@@ -138,6 +142,8 @@ final class BackupReplicator {
     }
     var all = new ArrayList<>(places);
     all.addAll(external);
-    return copiesWanted < REGIONS_MIN || regions(all) < REGIONS_MIN ? Spread.UNDER_SPREAD : Spread.LOCAL;
+    return copiesWanted < REGIONS_MIN || regions(all) < REGIONS_MIN
+        ? Spread.UNDER_SPREAD
+        : Spread.LOCAL;
   }
 }

@@ -1,24 +1,24 @@
 package io.swarmdns.cluster.backup;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.SnapshotStreams;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.backup.archive.ArchiveWriter;
 import io.swarmdns.backup.archive.Epoch;
 import io.swarmdns.backup.archive.Points;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.cluster.audit.AuditReader;
+import io.swarmdns.cluster.node.ClusterContext;
+import io.swarmdns.cluster.status.JournalSummary;
 import io.swarmdns.gossip.log.SavedSnapshot;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
-import io.swarmdns.cluster.audit.AuditReader;
-import io.swarmdns.cluster.status.JournalSummary;
-import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.system.LowPriorityThread;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -63,7 +63,8 @@ public final class BackupScheduler {
 
   /// @param vault this node's own
   /// @param holders of copies
-  public BackupScheduler(ClusterContext context, DirectoryVault vault, VaultRegistry holders, Schedule options) {
+  public BackupScheduler(
+      ClusterContext context, DirectoryVault vault, VaultRegistry holders, Schedule options) {
     this.context = context;
     this.vault = vault;
     this.holders = holders;
@@ -92,7 +93,10 @@ public final class BackupScheduler {
         context
             .timer()
             .scheduleWithFixedDelay(
-                () -> context.workers().execute(spaceMonitor::check), 0, SPACE_CHECK_SECONDS, TimeUnit.SECONDS);
+                () -> context.workers().execute(spaceMonitor::check),
+                0,
+                SPACE_CHECK_SECONDS,
+                TimeUnit.SECONDS);
   }
 
   private void poll() {
@@ -175,7 +179,8 @@ public final class BackupScheduler {
   /// Begun by another thread: the first epoch of a leader takes much work, and the journals wait
   /// for it, too, which they must not do for one of the lowest priority.
   private Epoch epoch(PointSigner signer) throws IOException, InterruptedException {
-    var begun = context.workers().submit(() -> epochs.currentEpoch(context.state().settings(), signer));
+    var begun =
+        context.workers().submit(() -> epochs.currentEpoch(context.state().settings(), signer));
     try {
       return begun.get();
     } catch (ExecutionException e) {
@@ -189,7 +194,8 @@ public final class BackupScheduler {
     var cluster = context.state().settings();
     long startMillis = Math.max(context.clock().millis(), lastRecipientMillis(cluster));
     var last = cluster.savedGroup(group.number());
-    var state = SavedGroup.newBuilder().setTimeMillis(startMillis).setAsked(cluster.backupsRequested());
+    var state =
+        SavedGroup.newBuilder().setTimeMillis(startMillis).setAsked(cluster.backupsRequested());
     state.setNextMillis(startMillis + options.every().toMillis());
     // One that the swarm was not told of must not be in the way of the next.
     state.setSequence(

@@ -2,10 +2,10 @@ package io.swarmdns.cluster.backup;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.backup.keys.PointSigner;
-import io.swarmdns.gossip.identity.Identity;
-import io.swarmdns.gossip.identity.ClusterCa;
-import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.cluster.node.ClusterContext;
+import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.gossip.identity.Identity;
+import io.swarmdns.proto.SignerKeys;
 import java.security.interfaces.ECPrivateKey;
 import java.util.HexFormat;
 import java.util.Optional;

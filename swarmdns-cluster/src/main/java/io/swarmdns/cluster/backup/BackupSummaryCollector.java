@@ -1,10 +1,10 @@
 package io.swarmdns.cluster.backup;
 
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.cluster.status.BackupSummary;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.Spread;
-import io.swarmdns.cluster.status.BackupSummary;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;

@@ -10,6 +10,8 @@ import io.swarmdns.backup.archive.Heirs;
 import io.swarmdns.backup.archive.Points;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.vault.Vault;
+import io.swarmdns.cluster.audit.AuditReader;
+import io.swarmdns.cluster.backup.JournalScan.Limit;
 import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.gossip.log.ratis.LogSeeder;
 import io.swarmdns.proto.BackupPoint;
@@ -17,8 +19,6 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.proto.Succession;
-import io.swarmdns.cluster.audit.AuditReader;
-import io.swarmdns.cluster.backup.JournalScan.Limit;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.SerialArithmetic;
 import java.io.IOException;
@@ -158,7 +158,8 @@ public final class ClusterRestore implements LogSnapshot {
     var noZones =
         new GroupBackupReader.Source(
             source.vault(), source.signer(), source.keys(), Optional.of(DomainName.ROOT), problems);
-    try (var last = GroupBackupReader.open(noZones, points, Limit.NONE, new RestoreSerials(nowMillis))) {
+    try (var last =
+        GroupBackupReader.open(noZones, points, Limit.NONE, new RestoreSerials(nowMillis))) {
       var settings = last.state().settings();
       if (last.isIncomplete(0) && !settings.all(Kind.SIGNED_ZONE).isEmpty()) {
         source.problems().add(OLD_KEYS + String.join("; ", problems));
@@ -359,7 +360,8 @@ public final class ClusterRestore implements LogSnapshot {
       sources.add(new SnapshotStreams.Source(groups.get(i).state(), zones.get(i)));
     }
     var renewal =
-        new RestoreOptions(serials, nowMillis, AUTHOR, "came out of a backup", successions, settings);
+        new RestoreOptions(
+            serials, nowMillis, AUTHOR, "came out of a backup", successions, settings);
     try (var deleted = deletions()) {
       signedZones = SnapshotStreams.merge(sources, deleted, newest, renewal, LogSeeder.INDEX, out);
     }

@@ -15,7 +15,9 @@ public record ClusterVaults(ClusterContext context, Vault local, VaultRegistry h
   /// Those that answer, for one run.
   public ReachableVaults reachable() {
     JoinedVault.Check check =
-        BackupSigners.verificationKeys(context).<JoinedVault.Check>map(ObjectChecks::new).orElse((_, _) -> true);
+        BackupSigners.verificationKeys(context)
+            .<JoinedVault.Check>map(ObjectChecks::new)
+            .orElse((_, _) -> true);
     return new ReachableVaults(local, this::byHolder, check);
   }
 

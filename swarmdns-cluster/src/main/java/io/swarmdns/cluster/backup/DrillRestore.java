@@ -3,10 +3,10 @@ package io.swarmdns.cluster.backup;
 import com.google.protobuf.ByteString;
 import io.swarmdns.backup.archive.EpochKeys;
 import io.swarmdns.backup.vault.Vault;
+import io.swarmdns.cluster.backup.JournalScan.Limit;
 import io.swarmdns.proto.DrillOrder;
 import io.swarmdns.proto.DrilledGroup;
 import io.swarmdns.proto.OpenedKey;
-import io.swarmdns.cluster.backup.JournalScan.Limit;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,7 +32,8 @@ public final class DrillRestore {
       throws IOException {
     var signer = order.getSigner();
     var refused = new ArrayList<String>();
-    var points = ClusterRestore.points(vault, signer, Long.MAX_VALUE, refused).get(group.getGroup());
+    var points =
+        ClusterRestore.points(vault, signer, Long.MAX_VALUE, refused).get(group.getGroup());
     if (points == null) {
       throw new IOException("there is no backup of group " + group.getGroup() + " here");
     }

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.backup;
 
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.backup.archive.ArchiveWriter;
 import io.swarmdns.backup.archive.FilePoints;
 import io.swarmdns.backup.files.FileSaver;
@@ -9,6 +9,7 @@ import io.swarmdns.backup.files.Included;
 import io.swarmdns.backup.files.Omission;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.BackupSigningGrpc;
 import io.swarmdns.proto.SavedGroup;
@@ -18,7 +19,6 @@ import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SignedPoint;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.proto.Unsaved;
-import io.swarmdns.cluster.node.ClusterContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -131,7 +131,8 @@ public final class FileBackupScheduler {
     if (before == null) {
       before = last.getUnsavedList();
     }
-    var now = BackupFailureReports.files(context.name(), omissions, before, context.clock().millis());
+    var now =
+        BackupFailureReports.files(context.name(), omissions, before, context.clock().millis());
     if (!now.equals(before)) {
       if (now.isEmpty()) {
         LOG.info("all files of this node are saved again");

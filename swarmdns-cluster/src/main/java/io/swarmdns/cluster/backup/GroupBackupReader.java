@@ -8,9 +8,9 @@ import io.swarmdns.backup.archive.Journal;
 import io.swarmdns.backup.archive.Points;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;
+import io.swarmdns.cluster.backup.JournalScan.Limit;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.SignerKeys;
-import io.swarmdns.cluster.backup.JournalScan.Limit;
 import io.swarmdns.zone.name.DomainName;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -53,7 +53,8 @@ record GroupBackupReader(
   ///   limit
   /// @param serials is told which ones the group's zones have had
   /// @throws IOException when none can be opened
-  static GroupBackupReader open(Source from, List<BackupPoint> points, Limit limit, RestoreSerials serials)
+  static GroupBackupReader open(
+      Source from, List<BackupPoint> points, Limit limit, RestoreSerials serials)
       throws IOException {
     IOException failure = new IOException("there is no backup as old");
     for (var point : points) {

@@ -1,15 +1,15 @@
 package io.swarmdns.cluster.backup;
 
+import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
-import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.VaultFullException;
+import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.gossip.log.LogListener;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.cluster.node.ClusterContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -183,8 +183,7 @@ final class GroupJournal {
   /// a rule, and the swarm hears why.
   boolean needsBackup() {
     var now = session;
-    return now != null
-        && (now.hasLogGap() || now.bytes() > bytesMax(now.point()) || isFailing());
+    return now != null && (now.hasLogGap() || now.bytes() > bytesMax(now.point()) || isFailing());
   }
 
   private boolean isFailing() {

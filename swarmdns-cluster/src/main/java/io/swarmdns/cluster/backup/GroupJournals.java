@@ -2,8 +2,8 @@ package io.swarmdns.cluster.backup;
 
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
-import io.swarmdns.cluster.status.JournalSummary;
 import io.swarmdns.cluster.node.ClusterContext;
+import io.swarmdns.cluster.status.JournalSummary;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;

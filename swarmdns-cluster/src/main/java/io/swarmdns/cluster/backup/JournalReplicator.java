@@ -32,7 +32,8 @@ final class JournalReplicator {
   /// @param name whose vault it is
   /// @param isComplete whether the vault has the backup and all behind it, up to the index reached;
   ///   else it gets what comes now, but does not count
-  JournalReplicator(String name, JournalSession.Context context, boolean isComplete, long replicatedIndex) {
+  JournalReplicator(
+      String name, JournalSession.Context context, boolean isComplete, long replicatedIndex) {
     this.name = name;
     this.context = context;
     this.isComplete = isComplete;

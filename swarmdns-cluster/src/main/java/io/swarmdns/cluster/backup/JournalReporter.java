@@ -1,12 +1,12 @@
 package io.swarmdns.cluster.backup;
 
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.proto.SavedJournal;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
-import io.swarmdns.cluster.node.ClusterContext;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;

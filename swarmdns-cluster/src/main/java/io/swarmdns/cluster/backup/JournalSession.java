@@ -112,8 +112,8 @@ final class JournalSession {
       var holders = newest.getNodesList();
       replicators
           .values()
-          .removeIf(
-              copy -> stopUnless(holders.contains(copy.name()) && (same || copy.isComplete()), copy));
+          .removeIf(copy ->
+              stopUnless(holders.contains(copy.name()) && (same || copy.isComplete()), copy));
       copyTo(holders, holders);
     }
     bytesBefore = same ? bytesBefore : 0;

@@ -41,13 +41,15 @@ public record MissingBackupData(
         var zones = missingZones(cluster, number, restored);
         // Where the settings are missing, too, they tell of no zones.
         if (!zones.isEmpty() || damaged.contains(number) || !known.containsKey(0)) {
-          missing.add(new MissingBackupData(number, zones, Optional.empty(), holders(cluster, number)));
+          missing.add(
+              new MissingBackupData(number, zones, Optional.empty(), holders(cluster, number)));
         }
       } else if (!group.isLimited()) {
         var zones = missingZones(cluster, number, restored);
         if (!zones.isEmpty() || group.isIncomplete(savedIndex(cluster, number))) {
           var since = Instant.ofEpochMilli(group.untilMillis());
-          missing.add(new MissingBackupData(number, zones, Optional.of(since), holders(cluster, number)));
+          missing.add(
+              new MissingBackupData(number, zones, Optional.of(since), holders(cluster, number)));
         }
       }
     }
@@ -74,7 +76,8 @@ public record MissingBackupData(
   }
 
   /// Without those that were still being made.
-  private static List<DomainName> missingZones(Settings cluster, int group, Set<DomainName> restored) {
+  private static List<DomainName> missingZones(
+      Settings cluster, int group, Set<DomainName> restored) {
     return cluster.placedZones().entrySet().stream()
         .filter(placed -> placed.getValue().getGroup() == group)
         .filter(placed -> placed.getValue().getMaker().isEmpty())

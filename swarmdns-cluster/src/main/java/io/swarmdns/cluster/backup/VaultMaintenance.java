@@ -7,8 +7,8 @@ import io.swarmdns.backup.care.Scrub;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.Keeping;
 import io.swarmdns.backup.vault.Retention;
-import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.cluster.node.ClusterContext;
+import io.swarmdns.proto.SignerKeys;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,7 +44,8 @@ public final class VaultMaintenance {
 
   /// @param vault this node's own
   /// @param holders that may have what it lacks
-  public VaultMaintenance(ClusterContext context, DirectoryVault vault, VaultRegistry holders, Options options) {
+  public VaultMaintenance(
+      ClusterContext context, DirectoryVault vault, VaultRegistry holders, Options options) {
     this.context = context;
     this.vault = vault;
     this.holders = holders;

@@ -6,9 +6,9 @@ import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.OwnVault;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.backup.vault.VaultPlace;
+import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.proto.Role;
 import io.swarmdns.system.RateLimitedLogger;
-import io.swarmdns.cluster.node.ClusterContext;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -34,7 +34,8 @@ public final class VaultRegistry {
 
   /// @param vault this node's own
   /// @param external vaults that are no nodes': every backup goes there
-  public VaultRegistry(ClusterContext context, DirectoryVault vault, Collection<VaultPlace> external) {
+  public VaultRegistry(
+      ClusterContext context, DirectoryVault vault, Collection<VaultPlace> external) {
     this.context = context;
     this.vault = vault;
     this.external =
@@ -93,7 +94,8 @@ public final class VaultRegistry {
     var others = new TreeMap<String, Vault>();
     Stream.concat(
             context.peers().placementNodes().stream()
-                .filter(place -> place.role() != Role.WITNESS && !place.node().equals(context.name()))
+                .filter(
+                    place -> place.role() != Role.WITNESS && !place.node().equals(context.name()))
                 .map(NodePlacement::node),
             external.keySet().stream())
         .forEach(holder -> reachableVault(holder).ifPresent(vault -> others.put(holder, vault)));
@@ -103,7 +105,8 @@ public final class VaultRegistry {
   /// The vaults that are no nodes', as places.
   private List<NodePlacement> external() {
     return external.values().stream()
-        .map(place -> new NodePlacement(place.toString(), Role.BACKUP, place.region(), "", true, false))
+        .map(place ->
+            new NodePlacement(place.toString(), Role.BACKUP, place.region(), "", true, false))
         .toList();
   }
 
@@ -121,7 +124,8 @@ public final class VaultRegistry {
   ///
   /// @param wanted nodes that should have one
   BackupReplicator replicator(int group, int wanted) {
-    return replicator(group, wanted, group == 0 ? BackupReplicator.Scope.ALL : BackupReplicator.Scope.ENOUGH);
+    return replicator(
+        group, wanted, group == 0 ? BackupReplicator.Scope.ALL : BackupReplicator.Scope.ENOUGH);
   }
 
   /// The copies of a node's files.
@@ -132,6 +136,7 @@ public final class VaultRegistry {
   }
 
   private BackupReplicator replicator(int group, int wanted, BackupReplicator.Scope reach) {
-    return new BackupReplicator(group, wanted, reach, context.peers().placementNodes(), external(), this::vault);
+    return new BackupReplicator(
+        group, wanted, reach, context.peers().placementNodes(), external(), this::vault);
   }
 }

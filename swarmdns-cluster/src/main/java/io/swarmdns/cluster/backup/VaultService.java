@@ -8,8 +8,8 @@ import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.NotTheSameException;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.VaultFullException;
-import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.Kept;
 import io.swarmdns.proto.ObjectNames;
 import io.swarmdns.proto.ObjectPiece;
@@ -126,7 +126,8 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
           ObjectName.parse(request.getName())
               .orElseThrow(
                   () -> GrpcError.of(Status.INVALID_ARGUMENT, "not the name of an object"));
-      VaultObjectSender.send((ServerCallStreamObserver<ObjectPiece>) observer, name, vault.open(name));
+      VaultObjectSender.send(
+          (ServerCallStreamObserver<ObjectPiece>) observer, name, vault.open(name));
     } catch (NoSuchFileException e) {
       observer.onError(GrpcError.of(Status.NOT_FOUND, request.getName() + " is not here"));
     } catch (IOException e) {
@@ -151,13 +152,11 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
   /// Whoever could bring an older point as the newest could undo what was saved since.
   private void requireNewest(ObjectName point) throws IOException {
     if (point.sequence() > clock.instant().plus(CLOCK_SKEW_MAX).getEpochSecond()) {
-      throw GrpcError.of(
-          Status.FAILED_PRECONDITION, point + " is from the future: see the clocks");
+      throw GrpcError.of(Status.FAILED_PRECONDITION, point + " is from the future: see the clocks");
     }
     var newest = vault.list(point.siblings());
     if (!newest.isEmpty() && newest.getLast().compareTo(point) > 0) {
-      throw GrpcError.of(
-          Status.FAILED_PRECONDITION, newest.getLast() + " is here, which is newer");
+      throw GrpcError.of(Status.FAILED_PRECONDITION, newest.getLast() + " is here, which is newer");
     }
   }
 

@@ -1,5 +1,5 @@
-/// Backups of the cluster's state: created by the leaders, stored on several nodes, and restored into a
-/// new cluster.
+/// Backups of the cluster's state: created by the leaders, stored on several nodes, and restored
+/// into a new cluster.
 @NullMarked
 package io.swarmdns.cluster.backup;
 

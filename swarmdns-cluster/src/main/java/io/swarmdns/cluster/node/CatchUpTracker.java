@@ -91,7 +91,8 @@ final class CatchUpTracker {
             boolean done = caughtUp || log.appliedIndex() >= targetIndex || targetUnknown;
             yield !done ? Freshness.STARTING : caughtUp ? Freshness.CURRENT : Freshness.BEHIND;
           }
-          case BEHIND -> !logStopped && (caughtUp || isolated) ? Freshness.CURRENT : Freshness.BEHIND;
+          case BEHIND ->
+              !logStopped && (caughtUp || isolated) ? Freshness.CURRENT : Freshness.BEHIND;
           case CURRENT -> {
             boolean late = isLagging(localIndex, leaderIndex, now) && !isolated;
             yield logStopped || late ? Freshness.BEHIND : Freshness.CURRENT;

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.ClockSkew;
+import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.NodeStatusClient;
 import java.time.Duration;
 import java.util.HashMap;
@@ -58,7 +58,8 @@ public final class ClockSkewMonitor {
     var identity = context.trust().identity();
     var standing =
         new NodeStatusClient(identity.root(), identity.subject().enrolment(), context.clock());
-    return new ClockSkewMonitor(context.name(), () -> controlPorts(context), standing::clock, context.workers());
+    return new ClockSkewMonitor(
+        context.name(), () -> controlPorts(context), standing::clock, context.workers());
   }
 
   private static List<HostPort> controlPorts(ClusterContext context) {

@@ -1,11 +1,11 @@
 package io.swarmdns.cluster.node;
 
+import io.swarmdns.authority.dnssec.ClusterSigner;
+import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
+import io.swarmdns.authority.leader.LeaderClient;
+import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
-import io.swarmdns.authority.leader.LeaderClient;
-import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
-import io.swarmdns.authority.dnssec.ClusterSigner;
-import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.log.ReplicatedLog;

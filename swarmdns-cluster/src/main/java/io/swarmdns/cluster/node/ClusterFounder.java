@@ -2,15 +2,15 @@ package io.swarmdns.cluster.node;
 
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.identity.AdminIdentityPem;
 import io.swarmdns.gossip.identity.Admission;
+import io.swarmdns.gossip.identity.CertificateRequest;
 import io.swarmdns.gossip.identity.CertifiedKey;
 import io.swarmdns.gossip.identity.CertifiedSubject;
+import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.gossip.identity.IdentityDirectory;
-import io.swarmdns.gossip.identity.AdminIdentityPem;
 import io.swarmdns.gossip.identity.PrivateFiles;
-import io.swarmdns.gossip.identity.CertificateRequest;
-import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogMember.Vote;
 import io.swarmdns.gossip.log.LogSnapshot;
@@ -49,7 +49,11 @@ public final class ClusterFounder {
   /// @return the swarm's identity
   /// @throws IOException when one of the files is there already, or cannot be written
   public static String found(
-      ClusterFiles files, String node, Path rootKey, Path adminIdentity, Optional<InitialState> state)
+      ClusterFiles files,
+      String node,
+      Path rootKey,
+      Path adminIdentity,
+      Optional<InitialState> state)
       throws IOException, GeneralSecurityException {
     files.requireNotMember();
     requireAbsent(rootKey, adminIdentity);
@@ -115,7 +119,11 @@ public final class ClusterFounder {
   }
 
   private static String convertStandalone(
-      ClusterFiles files, ClusterOptions options, Path rootKey, Path adminIdentity, int awaitedFounders)
+      ClusterFiles files,
+      ClusterOptions options,
+      Path rootKey,
+      Path adminIdentity,
+      int awaitedFounders)
       throws IOException, GeneralSecurityException {
     requireAbsent(rootKey, adminIdentity);
     var identity = files.identity().load();
@@ -187,12 +195,14 @@ public final class ClusterFounder {
   }
 
   private static void createInitialLog(
-      ClusterFiles files, ClusterCa authority, String node, InitialState initialState) throws IOException {
+      ClusterFiles files, ClusterCa authority, String node, InitialState initialState)
+      throws IOException {
     var options = initialState.options();
     var group = LogLocation.id(authority.cluster(), 0, 0);
     int incarnation = new IncarnationFile(files.incarnation(), files.log(), group).next(0);
     var self =
-        new LogMember(PeerIds.of(node, incarnation), options.host(), options.logPort(0), Vote.VOTER);
+        new LogMember(
+            PeerIds.of(node, incarnation), options.host(), options.logPort(0), Vote.VOTER);
     LogSeeder.seed(files.log(), group, self, initialState.state().of(authority));
   }
 

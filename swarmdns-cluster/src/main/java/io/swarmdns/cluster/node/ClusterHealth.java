@@ -1,12 +1,12 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.edit.StallDetector;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.cluster.status.HealthSnapshot;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.cluster.status.ClusterSummary;
+import io.swarmdns.cluster.status.HealthSnapshot;
 import io.swarmdns.cluster.status.NodeWarning;
 import java.time.Duration;
 import java.time.Instant;
@@ -83,7 +83,8 @@ public record ClusterHealth(ClusterContext context, ClockSkewMonitor clocks) {
   /// none by a clock that is wrong.
   public Map<String, Instant> certificateExpiries() {
     var ends = new TreeMap<String, Instant>();
-    if (!context.options().isStandalone() && !clocks.last().skewedNodes().containsKey(context.name())) {
+    if (!context.options().isStandalone()
+        && !clocks.last().skewedNodes().containsKey(context.name())) {
       var identity = context.trust().identity();
       ends.put("node", identity.certificate().getNotAfter().toInstant());
       ends.put("issuer", identity.chain().get(1).getNotAfter().toInstant());

@@ -2,29 +2,33 @@ package io.swarmdns.cluster.node;
 
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
-import io.swarmdns.authority.dnssec.hsm.Hsm;
-import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.authority.submit.SettingsWriter;
-import io.swarmdns.authority.leader.EditCounts;
-import io.swarmdns.authority.leader.PeerGroupDispatcher;
-import io.swarmdns.authority.leader.LeaderClient;
-import io.swarmdns.authority.live.LiveWaits;
+import io.swarmdns.authority.dnssec.ClusterSigner;
 import io.swarmdns.authority.dnssec.HsmMonitor;
 import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
 import io.swarmdns.authority.dnssec.ZoneKeySealer;
-import io.swarmdns.authority.dnssec.ClusterSigner;
+import io.swarmdns.authority.dnssec.hsm.Hsm;
+import io.swarmdns.authority.leader.EditCounts;
+import io.swarmdns.authority.leader.LeaderClient;
+import io.swarmdns.authority.leader.PeerGroupDispatcher;
+import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.cluster.audit.AuditLogger;
+import io.swarmdns.cluster.relay.RelayEndpoints;
+import io.swarmdns.cluster.status.ClusterSummary;
+import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.gossip.channel.LocalControlServer;
 import io.swarmdns.gossip.channel.PeerChannels;
 import io.swarmdns.gossip.identity.Admission;
 import io.swarmdns.gossip.identity.CertificateRenewal;
+import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.identity.EnrolmentHandler;
 import io.swarmdns.gossip.identity.EnrolmentService;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.PrivateFiles;
-import io.swarmdns.gossip.identity.ClusterCa;
-import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.membership.Member;
 import io.swarmdns.gossip.membership.Membership;
@@ -38,10 +42,6 @@ import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.cluster.audit.AuditLogger;
-import io.swarmdns.cluster.status.NodeState;
-import io.swarmdns.cluster.status.ClusterSummary;
-import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.system.AdaptivePoller;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.Freshness;
@@ -85,7 +85,8 @@ public final class ClusterNode implements AutoCloseable {
 
   /// How often the leader's duties and the node's own phase are looked at.
   private static final AdaptivePoller.Intervals TICK_INTERVALS =
-      new AdaptivePoller.Intervals(Duration.ofMillis(250), Duration.ofSeconds(1), Duration.ofSeconds(30));
+      new AdaptivePoller.Intervals(
+          Duration.ofMillis(250), Duration.ofSeconds(1), Duration.ofSeconds(30));
 
   /// How often a node that starts looks whether it can answer.
   private static final long STARTUP_POLL_MILLIS = 20;
@@ -143,7 +144,8 @@ public final class ClusterNode implements AutoCloseable {
   /// @param rootStore those of placement group 0
   /// @param served what queries are answered from
   /// @param storeFactory makes an empty store for each further placement group that the node gets
-  public record ZoneStores(ZoneStore rootStore, ServedZones served, Supplier<ZoneStore> storeFactory) {}
+  public record ZoneStores(
+      ZoneStore rootStore, ServedZones served, Supplier<ZoneStore> storeFactory) {}
 
   /// What people and programs ask of a node.
   ///
@@ -151,7 +153,9 @@ public final class ClusterNode implements AutoCloseable {
   /// @param enrolmentHandler decides who may join
   /// @param warnings what needs somebody's attention now
   public record ControlServices(
-      List<BindableService> services, EnrolmentHandler enrolmentHandler, Supplier<List<String>> warnings) {}
+      List<BindableService> services,
+      EnrolmentHandler enrolmentHandler,
+      Supplier<List<String>> warnings) {}
 
   /// Makes what people ask of a node, once it has its parts.
   @FunctionalInterface
@@ -188,7 +192,8 @@ public final class ClusterNode implements AutoCloseable {
     channels = new PeerChannels(trust);
     var vault =
         new ZoneKeySealer(
-            () -> trust.identity().issuerKey().map(issuing -> issuing.secret(ZoneKeySealer.PURPOSE)),
+            () ->
+                trust.identity().issuerKey().map(issuing -> issuing.secret(ZoneKeySealer.PURPOSE)),
             random,
             new Hsm(options.hsm()));
     hsmAvailability = new HsmMonitor(this::settings, vault.hsm(), timer, workers);
@@ -379,7 +384,10 @@ public final class ClusterNode implements AutoCloseable {
   /// @param nodeServices what other nodes ask of this one beside, on the peer port
   /// @param services for people, on the control port and the Unix socket
   /// @throws IOException when an address cannot be had
-  public void join(Optional<RelayEndpoints> queries, List<BindableService> nodeServices, ControlServicesFactory services)
+  public void join(
+      Optional<RelayEndpoints> queries,
+      List<BindableService> nodeServices,
+      ControlServicesFactory services)
       throws IOException {
     relaying = queries;
     var peersLater = new AtomicReference<@Nullable Peers>();
@@ -391,9 +399,12 @@ public final class ClusterNode implements AutoCloseable {
         options.isStandalone()
             ? Optional.<ClusterPorts>empty()
             : Optional.of(
-                new ClusterPorts(options, trust, channels, self, peerServices(nodeServices), clock));
+                new ClusterPorts(
+                    options, trust, channels, self, peerServices(nodeServices), clock));
     var membership =
-        ports.<Membership>map(ClusterPorts::membership).orElseGet(() -> new StandaloneMembership(self.self()));
+        ports
+            .<Membership>map(ClusterPorts::membership)
+            .orElseGet(() -> new StandaloneMembership(self.self()));
     var peers = new Peers(membership, channels, this::settings, clock);
     peersLater.set(peers);
     var settingsWriter = new SettingsWriter(leader(), state(), rootGroup.group().log(), random);
@@ -432,7 +443,8 @@ public final class ClusterNode implements AutoCloseable {
   /// What other nodes can ask of this one.
   private List<ServerServiceDefinition> peerServices(List<BindableService> more) {
     var services = new ArrayList<ServerServiceDefinition>();
-    services.add(PeerGroupDispatcher.service(number -> groups.get(number).flatMap(LocalGroup::service)));
+    services.add(
+        PeerGroupDispatcher.service(number -> groups.get(number).flatMap(LocalGroup::service)));
     services.add(new IssuingKeyService(trust, this::settings).bindService());
     services.add(new RecoveryService(groups, duplicates, workers).bindService());
     relaying.ifPresent(relay -> services.add(relay.service().bindService()));
@@ -441,7 +453,8 @@ public final class ClusterNode implements AutoCloseable {
   }
 
   private ClusterContext context(Peers peers, Function<String, Optional<PeerGrpc.PeerStub>> nodes) {
-    IntFunction<Optional<GroupContext>> held = number -> groups.get(number).flatMap(LocalGroup::groupContext);
+    IntFunction<Optional<GroupContext>> held =
+        number -> groups.get(number).flatMap(LocalGroup::groupContext);
     return new ClusterContext(
         name,
         files,
@@ -475,7 +488,8 @@ public final class ClusterNode implements AutoCloseable {
     services.add(enrolment.definition());
     ports.openControl(
         services,
-        new CertificateRenewal(trust, files.identity(), new NodeCertificateSource(context), timer, clock));
+        new CertificateRenewal(
+            trust, files.identity(), new NodeCertificateSource(context), timer, clock));
     state()
         .subscribeSettings((_, changed) -> {
           if (changed.contains(Settings.key(Kind.ISSUER, Settings.SINGLETON))) {
@@ -599,7 +613,8 @@ public final class ClusterNode implements AutoCloseable {
   /// How this node is as a part of its swarm; empty before it has joined.
   public Optional<ClusterSummary> summary() {
     return Optional.ofNullable(running)
-        .map(now -> new ClusterSummaryCollector(now, rootGroup, name, files, trust, clock).collect());
+        .map(now ->
+            new ClusterSummaryCollector(now, rootGroup, name, files, trust, clock).collect());
   }
 
   /// The edits that came by this node; empty before it has joined.

@@ -1,8 +1,8 @@
 package io.swarmdns.cluster.node;
 
 import io.grpc.ServerServiceDefinition;
-import io.swarmdns.gossip.channel.PeerChannels;
 import io.swarmdns.gossip.channel.ClusterServer;
+import io.swarmdns.gossip.channel.PeerChannels;
 import io.swarmdns.gossip.identity.CertificateRenewal;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.membership.DropReason;

@@ -47,7 +47,10 @@ public final class ClusterRecovery {
     }
     var survivor =
         new LogMember(
-            PeerIds.of(subject.name(), incarnation), options.host(), options.logPort(0), Vote.VOTER);
+            PeerIds.of(subject.name(), incarnation),
+            options.host(),
+            options.logPort(0),
+            Vote.VOTER);
     var outcome = RatisRecovery.makeOnlyVoter(files.log(), group, survivor, damage(cutDamage));
     var forgotten = new TreeSet<String>();
     outcome.forgotten().forEach(member -> forgotten.add(PeerIds.node(member.peerId())));
@@ -73,8 +76,8 @@ public final class ClusterRecovery {
   }
 
   /// Prepares the recovery of the other placement groups. Comes after [#recover].
-  public static SortedMap<Integer, GroupOutcome> recoverGroups(ClusterFiles files, boolean cutDamage)
-      throws IOException {
+  public static SortedMap<Integer, GroupOutcome> recoverGroups(
+      ClusterFiles files, boolean cutDamage) throws IOException {
     var cluster = files.identity().load().subject().cluster();
     var outcomes = new TreeMap<Integer, GroupOutcome>();
     try (var offline = new OfflineGroupState()) {

@@ -2,10 +2,10 @@ package io.swarmdns.cluster.node;
 
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.cluster.status.ClusterSummary;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogStatus;
-import io.swarmdns.cluster.status.ClusterSummary;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Locale;

@@ -58,7 +58,9 @@ final class DiskFullMonitor implements LogListener {
     try {
       var _ =
           timer.schedule(
-              () -> workers.execute(this::transferLeadership), delay.toMillis(), TimeUnit.MILLISECONDS);
+              () -> workers.execute(this::transferLeadership),
+              delay.toMillis(),
+              TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException e) {
       return; // the node is closing
     }

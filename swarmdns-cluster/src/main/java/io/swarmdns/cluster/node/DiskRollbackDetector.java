@@ -98,7 +98,8 @@ final class DiskRollbackDetector {
     var last = verdict;
     if (!CatchUpTracker.hasLeaderContact(status)) {
       start(this::comparePeerId);
-    } else if (!status.isLeader() && (last == null || !last.leadership.equals(leadership(status)))) {
+    } else if (!status.isLeader()
+        && (last == null || !last.leadership.equals(leadership(status)))) {
       start(this::compareLastEntry);
     }
   }

@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
 /// until they do not need it: else nobody could make an edit, or that change, ever again. Called by
 /// one thread.
 final class DivergenceMonitor {
-  private static final String DIVERGED_MESSAGE = "this node's zones differ from the leader's at the same index";
+  private static final String DIVERGED_MESSAGE =
+      "this node's zones differ from the leader's at the same index";
   private static final String CONFLICT_MESSAGE =
       "this node has committed entries that the leader lacks, so another node's disk was rolled back";
   private static final Logger LOG = LoggerFactory.getLogger(DivergenceMonitor.class);

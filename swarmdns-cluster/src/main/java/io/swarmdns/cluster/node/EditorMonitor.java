@@ -52,7 +52,8 @@ final class EditorMonitor {
       var members = new ArrayList<>(log.members());
       Collections.shuffle(members);
       for (var member : members) {
-        LeadershipTransfer.attempt(log, self.get(), eligible.and(PeerIds.node(member.peerId())::equals));
+        LeadershipTransfer.attempt(
+            log, self.get(), eligible.and(PeerIds.node(member.peerId())::equals));
       }
     } finally {
       transferring.set(false);

@@ -1,8 +1,8 @@
 package io.swarmdns.cluster.node;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.identity.CertifiedKey;
 import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.gossip.identity.Enrolments;
@@ -98,11 +98,13 @@ final class EnrolledKeys implements Enrolments {
     }
   }
 
-  private void registerPending(String node, SettingsWriter settingsWriter) throws InterruptedException {
+  private void registerPending(String node, SettingsWriter settingsWriter)
+      throws InterruptedException {
     for (var subject : Set.copyOf(pendingKeys.keySet())) {
       var key = pendingKeys.remove(subject);
       if (key != null) {
-        var outcome = settingsWriter.tryChange("node " + node, now -> registration(now, subject, key));
+        var outcome =
+            settingsWriter.tryChange("node " + node, now -> registration(now, subject, key));
         LOG.debug("the key of {}: {}", subject.name(), outcome);
       }
     }

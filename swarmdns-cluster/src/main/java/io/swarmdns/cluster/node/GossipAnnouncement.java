@@ -1,19 +1,20 @@
 package io.swarmdns.cluster.node;
 
 import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.gossip.identity.Admission;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.membership.DetectionProfile;
 import io.swarmdns.gossip.membership.MembershipSettings;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.Phase;
-import io.swarmdns.cluster.status.NodeState;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 /// What a node says of itself in gossip, and whom it says it to first.
-record GossipAnnouncement(String name, ClusterOptions options, Admission admission, Path memberFile) {
+record GossipAnnouncement(
+    String name, ClusterOptions options, Admission admission, Path memberFile) {
   /// @param peerId who the node is in the log
   MembershipSettings settings(String peerId) {
     return new MembershipSettings(

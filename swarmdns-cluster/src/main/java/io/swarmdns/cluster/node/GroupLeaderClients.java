@@ -1,9 +1,9 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.authority.leader.PeerGroupDispatcher;
 import io.swarmdns.authority.leader.LeaderClient;
+import io.swarmdns.authority.leader.PeerGroupDispatcher;
 import io.swarmdns.authority.placement.GossipNode;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.PeerGrpc;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +41,8 @@ final class GroupLeaderClients implements IntFunction<LeaderClient> {
 
   @Override
   public LeaderClient apply(int group) {
-    return localGroups.apply(group)
+    return localGroups
+        .apply(group)
         .map(GroupContext::leader)
         .orElseGet(() -> remoteClients.computeIfAbsent(group, this::remoteClients));
   }

@@ -1,10 +1,10 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.identity.PrivateFiles;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogMember.Vote;
@@ -111,11 +111,14 @@ final class GroupRecovery {
                 source,
                 context.files().fencedGroups().resolve(place.group() + "." + source));
         RatisRecovery.replay(
-            copy.log(), copy.logId(context.trust().identity().subject().cluster()), offline.state());
+            copy.log(),
+            copy.logId(context.trust().identity().subject().cluster()),
+            offline.state());
       }
       var log = partial.resolve(place.directory().getFileName());
       int incarnation =
-          new IncarnationFile(partial.resolve(place.incarnationFile().getFileName()), log, place.id())
+          new IncarnationFile(
+                  partial.resolve(place.incarnationFile().getFileName()), log, place.id())
               .next(context.admission().predecessors());
       var self =
           new LogMember(

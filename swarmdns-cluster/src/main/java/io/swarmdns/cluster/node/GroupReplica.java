@@ -1,29 +1,29 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditPreview;
 import io.swarmdns.authority.edit.Editor;
 import io.swarmdns.authority.edit.StallDetector;
-import io.swarmdns.authority.leader.PeerGroupDispatcher;
 import io.swarmdns.authority.leader.LeaderClient;
+import io.swarmdns.authority.leader.PeerGroupDispatcher;
 import io.swarmdns.authority.leader.PeerService;
 import io.swarmdns.authority.leader.ProgressExchange;
 import io.swarmdns.authority.leader.Uploader;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.live.ProgressTracker;
+import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.placement.MembershipReconciler;
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.identity.PrivateFiles;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.gossip.identity.ClusterCa;
-import io.swarmdns.gossip.log.ReplaceableLog;
+import io.swarmdns.gossip.identity.PrivateFiles;
 import io.swarmdns.gossip.log.LogRole;
 import io.swarmdns.gossip.log.LogStatus;
+import io.swarmdns.gossip.log.ReplaceableLog;
 import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.gossip.log.ratis.RatisLog;
 import io.swarmdns.proto.PeerGrpc;
@@ -120,7 +120,10 @@ final class GroupReplica implements AutoCloseable {
 
   /// What exists once the group is followed.
   private record Started(
-      Peers peers, LogSupervisor supervisor, DiskRollbackDetector rollbackDetector, DivergenceMonitor divergence) {}
+      Peers peers,
+      LogSupervisor supervisor,
+      DiskRollbackDetector rollbackDetector,
+      DivergenceMonitor divergence) {}
 
   /// What the parts of a node share.
   ///
@@ -128,8 +131,8 @@ final class GroupReplica implements AutoCloseable {
   /// @param timer for delays; nothing that blocks runs there
   /// @param workers run what blocks
   /// @param onProgress is told when a node has got an edit
-  /// @param lastSeenEdit the last edit of a group that other nodes have answered this one's
-  ///   clients with; -1 when nothing is known
+  /// @param lastSeenEdit the last edit of a group that other nodes have answered this one's clients
+  ///   with; -1 when nothing is known
   record SharedContext(
       String name,
       InstantSource clock,
@@ -214,9 +217,11 @@ final class GroupReplica implements AutoCloseable {
     var uploader = new Uploader(editor, parser, state, store.hasher(), shared.workers());
     var progress = new ProgressExchange(shared.name(), log, state, board, stubs);
     var service =
-        new PeerService(editor, parser, uploader, log, progress, settings, authority, senderExecutor);
+        new PeerService(
+            editor, parser, uploader, log, progress, settings, authority, senderExecutor);
     var leader =
-        new LeaderClient(shared.name(), log, service, uploader, stubs, shared.timer(), senderExecutor);
+        new LeaderClient(
+            shared.name(), log, service, uploader, stubs, shared.timer(), senderExecutor);
     var monitor =
         new EditorMonitor(
             new StallDetector(editor, System::nanoTime), log, this::peerId, shared.workers());
@@ -311,7 +316,8 @@ final class GroupReplica implements AutoCloseable {
     reconciler = now.opened.opener.isStandalone() ? null : reconciler(peers);
     supervisor.start();
     now.log.subscribe(
-        new DiskFullMonitor(now.log, this::peerId, peers::hasFreeSpace, shared.timer(), shared.workers()));
+        new DiskFullMonitor(
+            now.log, this::peerId, peers::hasFreeSpace, shared.timer(), shared.workers()));
   }
 
   private void exportLostChanges(DiskRollbackDetector comparison, Path directory) {
@@ -435,7 +441,9 @@ final class GroupReplica implements AutoCloseable {
   private void awaitSeenEdits() {
     long until = System.nanoTime() + SEEN_WAIT.toNanos();
     try {
-      while (!hasAppliedSeenEdits() && CatchUpTracker.hasLeaderContact(log().status()) && System.nanoTime() - until < 0) {
+      while (!hasAppliedSeenEdits()
+          && CatchUpTracker.hasLeaderContact(log().status())
+          && System.nanoTime() - until < 0) {
         TimeUnit.MILLISECONDS.sleep(SEEN_POLL_MILLIS);
       }
     } catch (InterruptedException e) {

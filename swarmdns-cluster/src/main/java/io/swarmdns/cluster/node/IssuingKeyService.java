@@ -4,11 +4,11 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.identity.Certificates;
-import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.gossip.identity.ClusterTrust;
+import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.proto.Issuer;
 import io.swarmdns.proto.IssuingGrpc;
 import io.swarmdns.proto.IssuingKeyReply;
@@ -40,11 +40,9 @@ final class IssuingKeyService extends IssuingGrpc.IssuingImplBase {
         Caller.currentNode().flatMap(node -> Optional.ofNullable(now.nodes().get(node.name())));
     var issuing = trust.identity().issuerKey();
     if (caller.isEmpty() || caller.get().getRole() != Role.PRIMARY) {
-      observer.onError(
-          GrpcError.of(Status.PERMISSION_DENIED, "only primaries issue certificates"));
+      observer.onError(GrpcError.of(Status.PERMISSION_DENIED, "only primaries issue certificates"));
     } else if (issuing.isEmpty() || !isCurrent(now, issuing.get())) {
-      observer.onError(
-          GrpcError.of(Status.FAILED_PRECONDITION, "this node does not have the key"));
+      observer.onError(GrpcError.of(Status.FAILED_PRECONDITION, "this node does not have the key"));
     } else {
       observer.onNext(
           IssuingKeyReply.newBuilder()

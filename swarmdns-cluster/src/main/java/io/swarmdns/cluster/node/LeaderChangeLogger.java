@@ -46,7 +46,8 @@ final class LeaderChangeLogger {
       UnaryOperator<String> stepDownReason) {
     var absent = Duration.ofNanos(nanoTime.getAsLong() - contactNanos);
     if (heard.isEmpty()) {
-      if (!isLeaderless && absent.compareTo(leader.isEmpty() ? STARTUP_GRACE : LEADERLESS_MAX) > 0) {
+      if (!isLeaderless
+          && absent.compareTo(leader.isEmpty() ? STARTUP_GRACE : LEADERLESS_MAX) > 0) {
         isLeaderless = true;
         LOG.warn(
             "no leader of {} is heard, so no zone can be changed from here: {}",
@@ -61,7 +62,12 @@ final class LeaderChangeLogger {
     } else if (leader.isEmpty()) {
       LOG.info("{} leads {}", now, groupLabel);
     } else if (!now.equals(leader)) {
-      LOG.info("{} leads {}, no longer {}, which {}", now, groupLabel, leader, stepDownReason.apply(leader));
+      LOG.info(
+          "{} leads {}, no longer {}, which {}",
+          now,
+          groupLabel,
+          leader,
+          stepDownReason.apply(leader));
     }
     leader = now;
     isLeaderless = false;

@@ -28,7 +28,8 @@ public final class LeadershipTransfer {
   }
 
   /// The same, to one that lacks a few entries at most.
-  public static void attempt(ReplicatedLog log, String self, Predicate<String> eligible, long lagMax) {
+  public static void attempt(
+      ReplicatedLog log, String self, Predicate<String> eligible, long lagMax) {
     var status = log.status();
     if (!status.isLeader()) {
       return;

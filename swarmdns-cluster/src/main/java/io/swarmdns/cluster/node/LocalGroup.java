@@ -1,14 +1,17 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.dnssec.ClusterSigner;
 import io.swarmdns.authority.leader.PeerService;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.placement.GroupPlacement;
-import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.placement.GroupRoster;
-import io.swarmdns.authority.dnssec.ClusterSigner;
+import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.cluster.audit.AuditFiles;
+import io.swarmdns.cluster.audit.AuditLogger;
+import io.swarmdns.cluster.audit.AuditRecorder;
 import io.swarmdns.gossip.identity.Admission;
 import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.identity.ClusterTrust;
@@ -20,9 +23,6 @@ import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
-import io.swarmdns.cluster.audit.AuditFiles;
-import io.swarmdns.cluster.audit.AuditLogger;
-import io.swarmdns.cluster.audit.AuditRecorder;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.ServedZones;
@@ -103,12 +103,16 @@ final class LocalGroup implements AutoCloseable {
     this.context = context;
     node = context.shared().name();
     group = new GroupReplica(location.group(), store, context.settings(), context.shared());
-    var auditFiles = AuditFiles.of(context.files().dataDirectory(), location.group(), location.founding());
+    var auditFiles =
+        AuditFiles.of(context.files().dataDirectory(), location.group(), location.founding());
     store.serials(last ->
         context.settings().get().zoneDefaults().getDatedSerials()
             ? SerialArithmetic.ofDay(LocalDate.now(ZoneOffset.UTC))
             : last);
-    group.state().audit(new AuditRecorder(auditFiles, location.group(), this::logsAuditFor, context.audit()));
+    group
+        .state()
+        .audit(
+            new AuditRecorder(auditFiles, location.group(), this::logsAuditFor, context.audit()));
     store.signBy(context.signer());
     group.state().setTextSigner(text -> context.signer().sign(text, context.shared().workers()));
     contact = new LeaderContact(location.contactFile(), context.shared().clock(), System::nanoTime);
@@ -143,7 +147,12 @@ final class LocalGroup implements AutoCloseable {
     }
     group.open(
         new LogOpener(
-            location, context.options(), context.trust(), context.admission(), node, group.state()));
+            location,
+            context.options(),
+            context.trust(),
+            context.admission(),
+            node,
+            group.state()));
     // Whoever has lost its log, and has no snapshot of it, is given everything anew, and has had
     // nothing until that is all there.
     boolean hasLog = !group.status().members().isEmpty();
@@ -261,7 +270,8 @@ final class LocalGroup implements AutoCloseable {
           onNewIncarnation.run();
         });
     started =
-        new Started(peers, settingsWriter, new LiveWaits(group.board(), () -> peers.liveNodes(number())));
+        new Started(
+            peers, settingsWriter, new LiveWaits(group.board(), () -> peers.liveNodes(number())));
   }
 
   /// Does what is due. Called by one thread, a few times a second.
@@ -285,13 +295,15 @@ final class LocalGroup implements AutoCloseable {
   /// only node that holds a group has nobody whose edits it could miss.
   private void updateLeaderContact() {
     expiry.update(
-        roster().keySet().equals(Set.of(node)) || (ready && CatchUpTracker.hasLeaderContact(group.status())));
+        roster().keySet().equals(Set.of(node))
+            || (ready && CatchUpTracker.hasLeaderContact(group.status())));
   }
 
   private void logLeader(Peers peers) {
     var status = group.status();
     var voters = PeerIds.voters(status);
-    var heard = CatchUpTracker.hasLeaderContact(status) ? status.leader() : Optional.<String>empty();
+    var heard =
+        CatchUpTracker.hasLeaderContact(status) ? status.leader() : Optional.<String>empty();
     leaderLogger.update(
         heard.map(PeerIds::node),
         voters,

@@ -1,8 +1,8 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.relay.LocalCopies;
 import io.swarmdns.proto.GroupPart;

@@ -99,7 +99,9 @@ record LogLocation(
         directory.resolve("contact"),
         id(cluster, group, placed.getFounding()),
         options.logPort(group),
-        !placed.getFounded() && placed.getNodes(0).equals(self) ? StartMode.CREATE_IF_MISSING : StartMode.JOIN,
+        !placed.getFounded() && placed.getNodes(0).equals(self)
+            ? StartMode.CREATE_IF_MISSING
+            : StartMode.JOIN,
         () ->
             Stream.concat(placed.getNodesList().stream(), placed.getLeavingList().stream())
                 .anyMatch(node -> !node.equals(self)));

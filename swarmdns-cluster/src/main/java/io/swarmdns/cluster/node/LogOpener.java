@@ -182,7 +182,8 @@ final class LogOpener {
   private String nextPeerId() throws IOException {
     return PeerIds.of(
         name,
-        incarnation.nextAbove(Math.max(highestUsed, admission.predecessors() * IncarnationFile.PER_NODE)));
+        incarnation.nextAbove(
+            Math.max(highestUsed, admission.predecessors() * IncarnationFile.PER_NODE)));
   }
 
   private RatisLogOptions logOptions() {

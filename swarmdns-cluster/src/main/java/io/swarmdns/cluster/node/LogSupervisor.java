@@ -1,9 +1,9 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.gossip.log.ReplaceableLog;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogListener;
 import io.swarmdns.gossip.log.LogRole;
+import io.swarmdns.gossip.log.ReplaceableLog;
 import io.swarmdns.gossip.log.ratis.LogLostException;
 import io.swarmdns.gossip.log.ratis.RatisLog;
 import java.io.IOException;
@@ -28,7 +28,8 @@ final class LogSupervisor implements LogListener, AutoCloseable {
   /// For how long a log must work before its next stop counts as the first.
   private static final Duration STABLE_AFTER = Duration.ofMinutes(2);
 
-  private static final String ADDRESS_CHANGED = "this node was at another address when it joined it";
+  private static final String ADDRESS_CHANGED =
+      "this node was at another address when it joined it";
   private static final Logger LOG = LoggerFactory.getLogger(LogSupervisor.class);
 
   private final LogOpener opener;
@@ -188,7 +189,8 @@ final class LogSupervisor implements LogListener, AutoCloseable {
       } else if (!(health instanceof LogHealth.Removed)) {
         reopen();
       } else if (isEnrolled.getAsBoolean()) {
-        startNewIncarnation(new LogLostException(opener.directory(), "this node was taken out of it"));
+        startNewIncarnation(
+            new LogLostException(opener.directory(), "this node was taken out of it"));
       } else {
         return;
       }

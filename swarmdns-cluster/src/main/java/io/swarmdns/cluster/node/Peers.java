@@ -2,11 +2,11 @@ package io.swarmdns.cluster.node;
 
 import io.grpc.Channel;
 import io.grpc.StatusException;
-import io.swarmdns.authority.placement.GroupQuorum;
-import io.swarmdns.authority.placement.GossipNode;
 import io.swarmdns.authority.placement.GossipGroups;
-import io.swarmdns.authority.placement.NodePlacement;
+import io.swarmdns.authority.placement.GossipNode;
+import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.GroupRoster;
+import io.swarmdns.authority.placement.NodePlacement;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.PeerChannels;
@@ -103,7 +103,8 @@ public final class Peers {
       return Optional.of(new PeerStatus(membership.self(), true, clock.millis()));
     }
     return Optional.ofNullable(lastSeen.get(node))
-        .map(heard -> heard.alive() ? new PeerStatus(heard.metadata(), true, clock.millis()) : heard);
+        .map(heard ->
+            heard.alive() ? new PeerStatus(heard.metadata(), true, clock.millis()) : heard);
   }
 
   /// Where placement groups can be put, as far as is known: all enrolled nodes.
@@ -185,7 +186,8 @@ public final class Peers {
     if (!settings.get().nodes().containsKey(node)) {
       return "was removed";
     }
-    var advertised = status(node).map(PeerStatus::metadata).orElse(NodeMetadata.getDefaultInstance());
+    var advertised =
+        status(node).map(PeerStatus::metadata).orElse(NodeMetadata.getDefaultInstance());
     if (advertised.getPhase() == Phase.DRAINING) {
       return "is being stopped or drained";
     }
@@ -217,7 +219,8 @@ public final class Peers {
 
   /// A holder of a placement group, for [GroupQuorum].
   GroupQuorum.Holder holder(String node, Role role) {
-    return new GroupQuorum.Holder(node, role, isAlive(node), status(node).map(PeerStatus::metadata));
+    return new GroupQuorum.Holder(
+        node, role, isAlive(node), status(node).map(PeerStatus::metadata));
   }
 
   /// Asks a node for something.
@@ -280,7 +283,10 @@ public final class Peers {
       var heard = lastSeen.get(enrolled);
       if (heard != null && isRecentlySeen(heard)) {
         var advertised = heard.metadata();
-        relays.put(enrolled, relayPeer(new HostPort(advertised.getSwarmHost(), advertised.getPeerPort()), advertised));
+        relays.put(
+            enrolled,
+            relayPeer(
+                new HostPort(advertised.getSwarmHost(), advertised.getPeerPort()), advertised));
       }
     }
     for (var member : membership.members()) {

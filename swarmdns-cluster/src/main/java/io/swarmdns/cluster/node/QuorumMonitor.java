@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.placement.GroupQuorum;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogRole;
 import io.swarmdns.gossip.log.LogStatus;

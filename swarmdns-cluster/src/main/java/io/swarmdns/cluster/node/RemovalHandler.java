@@ -1,10 +1,10 @@
 package io.swarmdns.cluster.node;
 
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.identity.HostPort;
-import io.swarmdns.gossip.identity.PrivateFiles;
-import io.swarmdns.gossip.identity.NodeStatusClient;
 import io.swarmdns.gossip.identity.ClusterTrust;
+import io.swarmdns.gossip.identity.HostPort;
+import io.swarmdns.gossip.identity.NodeStatusClient;
+import io.swarmdns.gossip.identity.PrivateFiles;
 import io.swarmdns.gossip.membership.SwimMembership;
 import java.io.IOException;
 import java.nio.file.Files;

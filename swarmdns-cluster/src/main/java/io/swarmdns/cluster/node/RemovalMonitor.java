@@ -86,7 +86,10 @@ final class RemovalMonitor {
   /// answer, if they agree.
   static boolean isRemoved(Set<String> others, Collection<RevocationStatus> replies) {
     var revoking = new HashSet<String>();
-    replies.stream().filter(RevocationStatus::revoked).map(RevocationStatus::node).forEach(revoking::add);
+    replies.stream()
+        .filter(RevocationStatus::revoked)
+        .map(RevocationStatus::node)
+        .forEach(revoking::add);
     if (others.isEmpty()) {
       return !replies.isEmpty() && replies.stream().allMatch(RevocationStatus::revoked);
     }

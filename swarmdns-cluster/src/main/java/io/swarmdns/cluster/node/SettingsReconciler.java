@@ -51,7 +51,8 @@ final class SettingsReconciler {
   private final ClusterFiles files;
   private @Nullable CompletableFuture<EditOutcome> inFlight;
 
-  SettingsReconciler(ClusterContext context, Editor editor, Admission admission, ClusterFiles files) {
+  SettingsReconciler(
+      ClusterContext context, Editor editor, Admission admission, ClusterFiles files) {
     this.context = context;
     this.editor = editor;
     this.admission = admission;

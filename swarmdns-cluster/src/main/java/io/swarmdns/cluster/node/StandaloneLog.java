@@ -34,7 +34,8 @@ final class StandaloneLog implements AutoCloseable {
         new LogOpener(
                 LogLocation.ofRootGroup(files, standalone, admission, identity.subject().cluster()),
                 standalone,
-                new ClusterTrust(identity, new EnrolledKeys(state::settings), InstantSource.system()),
+                new ClusterTrust(
+                    identity, new EnrolledKeys(state::settings), InstantSource.system()),
                 admission,
                 identity.subject().name(),
                 state)

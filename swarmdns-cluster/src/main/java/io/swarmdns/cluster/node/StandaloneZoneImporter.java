@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.authority.submit.ZoneAdoption;
 import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.submit.ZoneAdoption;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.store.Zone;
@@ -34,14 +34,18 @@ public final class StandaloneZoneImporter {
     if (!standaloneFiles.hasLog()) {
       return true;
     }
-    try (var log = new StandaloneLog(standaloneFiles, context.options(), context.store().hasher())) {
+    try (var log =
+        new StandaloneLog(standaloneFiles, context.options(), context.store().hasher())) {
       for (var zone : log.store().current().zones()) {
         if (!importZones(log, zone)) {
           return false;
         }
       }
     } catch (IOException e) {
-      LOG.error("{} cannot be read, and its zones are not brought: {}", standaloneFiles.log(), e.toString());
+      LOG.error(
+          "{} cannot be read, and its zones are not brought: {}",
+          standaloneFiles.log(),
+          e.toString());
       return true;
     }
     archiveFiles();
@@ -74,7 +78,8 @@ public final class StandaloneZoneImporter {
 
   /// Nothing is deleted that somebody may want to look at.
   private void archiveFiles() {
-    Path away = standaloneFiles.dataDirectory().resolveSibling("before-" + context.clock().millis());
+    Path away =
+        standaloneFiles.dataDirectory().resolveSibling("before-" + context.clock().millis());
     try {
       Files.move(standaloneFiles.dataDirectory(), away);
       LOG.info("what this node was when it was alone is in {}, and needed no more", away);

@@ -1,4 +1,5 @@
-/// A node as a member of a cluster: its life cycle, its placement groups and their logs, and recovery.
+/// A node as a member of a cluster: its life cycle, its placement groups and their logs, and
+/// recovery.
 @NullMarked
 package io.swarmdns.cluster.node;
 

@@ -1,6 +1,7 @@
 package io.swarmdns.cluster.relay;
 
 import io.grpc.BindableService;
+import io.swarmdns.cluster.status.RelayMetrics;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.relay.ClientQuery;
 import io.swarmdns.gossip.relay.LocalCopies;
@@ -11,7 +12,6 @@ import io.swarmdns.gossip.relay.RelayService;
 import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.transport.core.DeferredQuery;
 import io.swarmdns.transport.core.Relay;
-import io.swarmdns.cluster.status.RelayMetrics;
 import io.swarmdns.zone.answer.Responder;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -81,7 +81,8 @@ public final class RelayEndpoints implements Relay, AutoCloseable {
 
   /// What both ends have counted.
   public RelayMetrics.Counters counters() {
-    return new RelayMetrics.Counters(outbound.counters(), service.counters(), outbound.pheromones());
+    return new RelayMetrics.Counters(
+        outbound.counters(), service.counters(), outbound.pheromones());
   }
 
   /// Takes no more queries of peers, and ends the streams that they come by.
@@ -99,7 +100,8 @@ public final class RelayEndpoints implements Relay, AutoCloseable {
     var client = exchange.client();
     outbound.relay(
         group,
-        new ClientQuery(exchange.query(), client.high(), client.low(), client.port(), transport(client)),
+        new ClientQuery(
+            exchange.query(), client.high(), client.low(), client.port(), transport(client)),
         exchange);
   }
 

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.relay;
 
-import io.swarmdns.gossip.relay.RelayedQueryHandler;
 import io.swarmdns.gossip.relay.ClientQuery;
+import io.swarmdns.gossip.relay.RelayedQueryHandler;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.answer.Responder;
@@ -114,7 +114,8 @@ public final class RelayedQueryResponder implements RelayedQueryHandler, AutoClo
       while (at < all.size() && batch.size() < batch.capacity()) {
         var query = all.get(at);
         int length = query.message().length;
-        if (query.transport() != all.get(from).transport() || end + stride(length) > queries.byteSize()) {
+        if (query.transport() != all.get(from).transport()
+            || end + stride(length) > queries.byteSize()) {
           break;
         }
         Memory.copyFromArray(query.message(), 0, queries.address() + end, length);

@@ -16,7 +16,11 @@ import java.util.OptionalInt;
 ///   now
 @SuppressWarnings("ArrayRecordComponent") // nobody compares them
 record DnsRequest(
-    byte[] message, RequestType requestType, DomainName name, OptionalInt serial, OptionalInt udpPayloadSize) {
+    byte[] message,
+    RequestType requestType,
+    DomainName name,
+    OptionalInt serial,
+    OptionalInt udpPayloadSize) {
   enum RequestType {
     /// A whole zone (AXFR).
     AXFR,

@@ -1,17 +1,17 @@
 package io.swarmdns.cluster.request;
 
-import io.swarmdns.authority.tsig.TsigSharedKey;
+import io.swarmdns.authority.acl.Acl;
+import io.swarmdns.authority.acl.Requester;
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.tsig.TsigSession;
 import io.swarmdns.authority.tsig.TsigSession.Received;
-import io.swarmdns.authority.acl.Requester;
-import io.swarmdns.authority.acl.Acl;
-import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.xfrout.XfrSink;
+import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.authority.xfrout.XfrRequest;
 import io.swarmdns.authority.xfrout.XfrResponder;
+import io.swarmdns.authority.xfrout.XfrSink;
 import io.swarmdns.proto.Grant.Verb;
-import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.system.RateLimitedLogger;
+import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Rcode;
@@ -45,7 +45,8 @@ public record DnsRequestHandler(
   private static final RateLimitedLogger REFUSAL_LOG = new RateLimitedLogger(LOG);
   private static final RateLimitedLogger TSIG_ERROR_LOG = new RateLimitedLogger(LOG);
 
-  private static final String UPDATE_NOT_APPLIED = "zone {} is not changed by the update from {}, {}: {}";
+  private static final String UPDATE_NOT_APPLIED =
+      "zone {} is not changed by the update from {}, {}: {}";
 
   /// Room for a signature with the longest names, and for EDNS.
   private static final int TSIG_RESERVE_BYTES = 1_024;
@@ -83,9 +84,11 @@ public record DnsRequestHandler(
   ///
   /// @param message as it came
   /// @param sink takes the messages of the answer
-  public Outcome handle(byte[] message, ClientAddress client, XfrSink sink) throws InterruptedException {
+  public Outcome handle(byte[] message, ClientAddress client, XfrSink sink)
+      throws InterruptedException {
     var now = settings.get();
-    var received = TsigSession.verifyRequest(message, name -> TsigSharedKey.of(now, name), nowSeconds());
+    var received =
+        TsigSession.verifyRequest(message, name -> TsigSharedKey.of(now, name), nowSeconds());
     var forwarded = forwards.forward(message, received, client);
     if (forwarded.isPresent()) {
       sink.send(forwarded.get());
@@ -111,7 +114,9 @@ public record DnsRequestHandler(
               plain,
               client,
               new Requester(client.address(), Optional.of(key.name())),
-              next -> sink.send(conversation.sign(truncateToFit(next, plain, client, key), nowSeconds())));
+              next ->
+                  sink.send(
+                      conversation.sign(truncateToFit(next, plain, client, key), nowSeconds())));
     };
   }
 
@@ -130,9 +135,12 @@ public record DnsRequestHandler(
   }
 
   /// With a signature an answer may be too large for a datagram.
-  private static byte[] truncateToFit(byte[] answer, byte[] query, ClientAddress client, TsigSharedKey key) {
+  private static byte[] truncateToFit(
+      byte[] answer, byte[] query, ClientAddress client, TsigSharedKey key) {
     return client.transport() == Transport.UDP
-        ? DnsRequest.parse(query).map(it -> it.truncateToFit(answer, key.recordBytes())).orElse(answer)
+        ? DnsRequest.parse(query)
+            .map(it -> it.truncateToFit(answer, key.recordBytes()))
+            .orElse(answer)
         : answer;
   }
 
@@ -140,7 +148,8 @@ public record DnsRequestHandler(
     return clock.millis() / 1_000;
   }
 
-  private Outcome handle(byte[] message, byte[] plain, ClientAddress client, Requester requester, XfrSink sink)
+  private Outcome handle(
+      byte[] message, byte[] plain, ClientAddress client, Requester requester, XfrSink sink)
       throws InterruptedException {
     var read = DnsRequest.parse(plain);
     if (read.isEmpty()) {
@@ -163,7 +172,9 @@ public record DnsRequestHandler(
         yield Outcome.ANSWERED;
       }
       case UPDATE -> {
-        int rcode = handleUpdate(request.name(), new UpdateHandler.UpdateRequest(plain, message, client, requester));
+        int rcode =
+            handleUpdate(
+                request.name(), new UpdateHandler.UpdateRequest(plain, message, client, requester));
         sink.send(request.response(rcode));
         yield Outcome.ANSWERED;
       }
@@ -171,7 +182,8 @@ public record DnsRequestHandler(
     };
   }
 
-  private int handleUpdate(DomainName zone, UpdateHandler.UpdateRequest updateRequest) throws InterruptedException {
+  private int handleUpdate(DomainName zone, UpdateHandler.UpdateRequest updateRequest)
+      throws InterruptedException {
     var result = updates.handle(updateRequest, zone);
     metrics.countUpdate(result.rcode());
     if (!result.reason().isEmpty()) { // every change has its line
@@ -181,7 +193,8 @@ public record DnsRequestHandler(
   }
 
   /// Only who has no key can fill the log at will.
-  private static void logUnappliedUpdate(DomainName zone, Requester requester, UpdateHandler.Result result) {
+  private static void logUnappliedUpdate(
+      DomainName zone, Requester requester, UpdateHandler.Result result) {
     String rcode = Rcode.name(result.rcode());
     switch (result.rcode()) {
       case Rcode.NOERROR, Rcode.NXDOMAIN, Rcode.YXDOMAIN, Rcode.NXRRSET, Rcode.YXRRSET ->
@@ -210,7 +223,8 @@ public record DnsRequestHandler(
         .orElse(true);
   }
 
-  private Outcome handleTransfer(DnsRequest request, ClientAddress client, Requester requester, XfrSink sink)
+  private Outcome handleTransfer(
+      DnsRequest request, ClientAddress client, Requester requester, XfrSink sink)
       throws InterruptedException {
     boolean single = client.transport() == Transport.UDP;
     if (single && request.requestType() == DnsRequest.RequestType.AXFR) {
@@ -221,7 +235,8 @@ public record DnsRequestHandler(
     var decision = new Acl(settings.get()).decide(Verb.TRANSFER, request.name(), requester);
     if (!decision.allowed()) {
       metrics.countRefused();
-      REFUSAL_LOG.warn("zone {} is not given to {}: {}", request.name(), requester, decision.reason());
+      REFUSAL_LOG.warn(
+          "zone {} is not given to {}: {}", request.name(), requester, decision.reason());
       sink.send(request.response(Rcode.REFUSED));
       return Outcome.ANSWERED;
     }
@@ -248,7 +263,9 @@ public record DnsRequestHandler(
         new XfrRequest(
             request.message(),
             request.name(),
-            request.requestType() == DnsRequest.RequestType.IXFR ? request.serial() : OptionalInt.empty(),
+            request.requestType() == DnsRequest.RequestType.IXFR
+                ? request.serial()
+                : OptionalInt.empty(),
             single,
             single ? UDP_BYTES_MAX : STREAM_BYTES_MAX);
     var sent = transfers.send(query, version, sink);

@@ -5,14 +5,14 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.cluster.request.DnsRequestHandler.Outcome;
 import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.proto.RelayedQuery;
 import io.swarmdns.proto.RequestAnswer;
 import io.swarmdns.proto.RequestsGrpc;
-import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.transport.core.ClientAddress;
-import io.swarmdns.cluster.request.DnsRequestHandler.Outcome;
 import io.swarmdns.zone.answer.Batch.Transport;
 import java.util.function.Supplier;
 
@@ -49,10 +49,12 @@ public final class ForwardedRequestService extends RequestsGrpc.RequestsImplBase
         query.getClientPort());
   }
 
-  private void answer(RelayedQuery query, ClientAddress client, ResponseStream<RequestAnswer> responses) {
+  private void answer(
+      RelayedQuery query, ClientAddress client, ResponseStream<RequestAnswer> responses) {
     try {
       var end =
-          handler.get()
+          handler
+              .get()
               .handle(
                   query.getMessage().toByteArray(),
                   client,

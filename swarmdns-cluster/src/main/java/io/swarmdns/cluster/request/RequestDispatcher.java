@@ -1,10 +1,10 @@
 package io.swarmdns.cluster.request;
 
 import io.swarmdns.authority.xfrout.XfrSink;
+import io.swarmdns.cluster.request.DnsRequestHandler.Outcome;
+import io.swarmdns.system.RateLimitedLogger;
 import io.swarmdns.transport.core.DeferredQuery;
 import io.swarmdns.transport.core.Relay;
-import io.swarmdns.system.RateLimitedLogger;
-import io.swarmdns.cluster.request.DnsRequestHandler.Outcome;
 import io.swarmdns.zone.answer.Batch.Transport;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
@@ -108,7 +108,8 @@ public final class RequestDispatcher implements Relay {
     return handlers.local().handle(query, exchange.client(), sink);
   }
 
-  private static void complete(DeferredQuery exchange, Outcome end, @Nullable SingleMessageSink only) {
+  private static void complete(
+      DeferredQuery exchange, Outcome end, @Nullable SingleMessageSink only) {
     switch (end) {
       case FAILED -> exchange.failed();
       case UNANSWERED -> exchange.unanswered();

@@ -2,8 +2,8 @@ package io.swarmdns.cluster.request;
 
 import io.swarmdns.authority.xfrout.XfrResult;
 import io.swarmdns.cluster.status.Metric;
-import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.cluster.status.MetricSamples;
+import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.zone.name.Rcode;
 import java.util.Collections;
 import java.util.EnumMap;

@@ -3,14 +3,14 @@ package io.swarmdns.cluster.request;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.proto.DetourBytes;
 import io.swarmdns.proto.DetourQuestion;
 import io.swarmdns.proto.PrimaryDetourGrpc;
-import io.swarmdns.gossip.channel.ResponseStream;
 import java.io.IOException;
 import java.util.function.Supplier;
 

@@ -1,8 +1,8 @@
 package io.swarmdns.cluster.request;
 
-import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.acl.Acl;
 import io.swarmdns.authority.acl.Acl.Decision;
+import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.update.UpdateMessage;
 import io.swarmdns.authority.update.UpdateRefused;

@@ -1,8 +1,8 @@
 package io.swarmdns.cluster.request;
 
-import io.swarmdns.authority.tsig.TsigSession.Received;
 import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.tsig.TsigSession.Received;
 import io.swarmdns.authority.update.UpdateForwarder;
 import io.swarmdns.authority.update.UpdateMessage;
 import io.swarmdns.authority.update.UpdateRefused;
@@ -21,13 +21,17 @@ import org.slf4j.LoggerFactory;
 /// @param settings the swarm's
 /// @param local knows the rights
 public record UpdateForwardHandler(
-    Supplier<Settings> settings, UpdateHandler local, UpdateForwarder forwarder, RequestMetrics metrics) {
+    Supplier<Settings> settings,
+    UpdateHandler local,
+    UpdateForwarder forwarder,
+    RequestMetrics metrics) {
   private static final Logger LOG = LoggerFactory.getLogger(UpdateForwardHandler.class);
 
   /// @param message as it came
   /// @return what the client gets; empty when the message is not for another server
   Optional<byte[]> forward(byte[] message, Received received, ClientAddress client) {
-    var request = DnsRequest.isUpdate(message) ? DnsRequest.parse(message) : Optional.<DnsRequest>empty();
+    var request =
+        DnsRequest.isUpdate(message) ? DnsRequest.parse(message) : Optional.<DnsRequest>empty();
     var source = request.flatMap(it -> settings.get().primarySource(it.name()));
     if (source.isEmpty()) {
       return Optional.empty();

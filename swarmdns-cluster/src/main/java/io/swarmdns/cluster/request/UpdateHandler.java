@@ -2,11 +2,11 @@ package io.swarmdns.cluster.request;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
-import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.update.UpdateMessage;
 import io.swarmdns.authority.update.UpdateRefused;
 import io.swarmdns.proto.Changeset;
@@ -35,7 +35,8 @@ import java.util.stream.Collectors;
 ///
 /// @param settings the swarm's
 /// @param groups the placement groups that this node holds, by number
-public record UpdateHandler(Supplier<Settings> settings, IntFunction<Optional<GroupContext>> groups) {
+public record UpdateHandler(
+    Supplier<Settings> settings, IntFunction<Optional<GroupContext>> groups) {
   /// How long after the commit nodes are waited for that do not answer with it yet.
   private static final long LIVE_MILLIS_MAX = 2_000;
 
@@ -57,7 +58,8 @@ public record UpdateHandler(Supplier<Settings> settings, IntFunction<Optional<Gr
   /// @param withoutTsig the message without a signature
   /// @param asReceived the message as it came
   @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-  record UpdateRequest(byte[] withoutTsig, byte[] asReceived, ClientAddress client, Requester requester) {}
+  record UpdateRequest(
+      byte[] withoutTsig, byte[] asReceived, ClientAddress client, Requester requester) {}
 
   /// What became of an update.
   ///
@@ -114,7 +116,8 @@ public record UpdateHandler(Supplier<Settings> settings, IntFunction<Optional<Gr
         .check(update, requester);
   }
 
-  private static Result submit(UpdateRequest updateRequest, UpdateMessage update, GroupContext group)
+  private static Result submit(
+      UpdateRequest updateRequest, UpdateMessage update, GroupContext group)
       throws InterruptedException {
     var request =
         SubmitRequest.newBuilder()
@@ -140,13 +143,16 @@ public record UpdateHandler(Supplier<Settings> settings, IntFunction<Optional<Gr
         yield new Result(Rcode.NOERROR, committed.zones().isEmpty() ? NOTHING_CHANGED : "");
       }
       case EditOutcome.Rejected(var refused) ->
-          new Result(rcode(refused), isPresignedZoneRefusal(refused, update, group) ? SIGNED : text(refused));
+          new Result(
+              rcode(refused),
+              isPresignedZoneRefusal(refused, update, group) ? SIGNED : text(refused));
       case EditOutcome.NotLeader _ -> new Result(Rcode.SERVFAIL, "no node leads now");
       case EditOutcome.Unknown(var reason) -> new Result(Rcode.SERVFAIL, reason);
     };
   }
 
-  private static boolean isPresignedZoneRefusal(Refused refused, UpdateMessage update, GroupContext group) {
+  private static boolean isPresignedZoneRefusal(
+      Refused refused, UpdateMessage update, GroupContext group) {
     return refused.getKind() == Refused.Kind.INVALID
         && group.store().types(update.zone(), update.zone()).contains(RrType.RRSIG);
   }
@@ -178,7 +184,8 @@ public record UpdateHandler(Supplier<Settings> settings, IntFunction<Optional<Gr
                 .putInt(client.port())
                 .array());
       }
-      return ByteString.copyFrom(digest.digest(updateRequest.asReceived), 0, EditRequest.REQUEST_ID_BYTES);
+      return ByteString.copyFrom(
+          digest.digest(updateRequest.asReceived), 0, EditRequest.REQUEST_ID_BYTES);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java has SHA-256", e);
     }

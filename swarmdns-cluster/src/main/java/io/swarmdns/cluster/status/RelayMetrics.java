@@ -1,8 +1,8 @@
 package io.swarmdns.cluster.status;
 
-import io.swarmdns.gossip.relay.RelayServiceCounters;
 import io.swarmdns.gossip.relay.PeerPheromone;
 import io.swarmdns.gossip.relay.RelayCounters;
+import io.swarmdns.gossip.relay.RelayServiceCounters;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,8 @@ public record RelayMetrics(Supplier<Optional<Counters>> counters) implements Met
   /// @param relayed this node's clients' queries
   /// @param hosted other nodes' clients' queries
   /// @param pheromones to each peer
-  public record Counters(RelayCounters relayed, RelayServiceCounters hosted, List<PeerPheromone> pheromones) {
+  public record Counters(
+      RelayCounters relayed, RelayServiceCounters hosted, List<PeerPheromone> pheromones) {
     public Counters {
       pheromones = List.copyOf(pheromones);
     }
@@ -50,7 +51,10 @@ public record RelayMetrics(Supplier<Optional<Counters>> counters) implements Met
             Duration.ofNanos((long) (pheromone.expectedMicros() * 1e3)),
             pheromone.name());
         samples.add(Metric.TRAIL_OUTSTANDING, pheromone.outstanding(), pheromone.name());
-        samples.add(Metric.TRAIL_OPEN, pheromone.ejected() || pheromone.draining() ? 0 : 1, pheromone.name());
+        samples.add(
+            Metric.TRAIL_OPEN,
+            pheromone.ejected() || pheromone.draining() ? 0 : 1,
+            pheromone.name());
       }
     }
   }

@@ -24,7 +24,8 @@ class BackupFailureReportsTest {
   @Test
   void aNewNodeOrReasonIsReportedWithTheOriginalTime() {
     var first = full("n1", 30, 1_000);
-    assertEquals(full("n2", 8, 1_000), BackupFailureReports.next(Optional.of(first), full("n2", 8, 2_000)));
+    assertEquals(
+        full("n2", 8, 1_000), BackupFailureReports.next(Optional.of(first), full("n2", 8, 2_000)));
     var broken = BackupFailureReports.of("n1", "", "the disk is broken", 2_000);
     var next = BackupFailureReports.next(Optional.of(first), broken);
     assertEquals("the disk is broken", next.getWhy());

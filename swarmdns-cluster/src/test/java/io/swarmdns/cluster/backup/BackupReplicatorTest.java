@@ -63,7 +63,9 @@ class BackupReplicatorTest {
   }
 
   private Optional<Vault> reachableVault(String node) {
-    return Optional.ofNullable(places.get(node)).filter(NodePlacement::available).map(_ -> vault(node));
+    return Optional.ofNullable(places.get(node))
+        .filter(NodePlacement::available)
+        .map(_ -> vault(node));
   }
 
   private SavedGroup.Builder replicate(Collection<String> holders) {
@@ -71,7 +73,8 @@ class BackupReplicatorTest {
   }
 
   private SavedGroup.Builder replicate(Collection<String> holders, BackupReplicator.Scope reach) {
-    var copies = new BackupReplicator(0, WANTED, reach, places.values(), external, this::reachableVault);
+    var copies =
+        new BackupReplicator(0, WANTED, reach, places.values(), external, this::reachableVault);
     var state = SavedGroup.newBuilder().setTimeMillis(7);
     copies.recordHolders(copies.replicate(leader, objects, holders), state);
     return state;

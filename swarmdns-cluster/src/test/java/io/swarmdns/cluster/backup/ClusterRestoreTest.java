@@ -15,6 +15,7 @@ import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.cluster.audit.AuditReader;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.DrillOrder;
@@ -26,7 +27,6 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SwarmPolicy;
 import io.swarmdns.proto.TsigKey;
-import io.swarmdns.cluster.audit.AuditReader;
 import io.swarmdns.zone.memory.Region;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
@@ -602,7 +602,8 @@ class ClusterRestoreTest {
   @Test
   void theBackupsOfAnotherClusterAreNotRestored() throws IOException {
     applySampleEdits();
-    var stranger = BackupIdentity.create(new PointSigner(CLUSTER_ID, new byte[] {8}).keys(), random);
+    var stranger =
+        BackupIdentity.create(new PointSigner(CLUSTER_ID, new byte[] {8}).keys(), random);
     assertThrows(
         IOException.class, () -> ClusterRestore.open(vault, stranger, END, LATER_MILLIS, refused));
   }

@@ -19,7 +19,8 @@ class JournalProgressTest {
     var copies = List.of(at("n1", "east", 30), at("n2", "east", 20), at("n3", "west", 10));
     assertEquals(OptionalLong.of(10), JournalProgress.durableIndex(copies, TWO_REGIONS));
     assertEquals(OptionalLong.of(20), JournalProgress.durableIndex(copies, new Requirement(2, 1)));
-    assertEquals(OptionalLong.empty(), JournalProgress.durableIndex(copies.subList(0, 2), TWO_REGIONS));
+    assertEquals(
+        OptionalLong.empty(), JournalProgress.durableIndex(copies.subList(0, 2), TWO_REGIONS));
   }
 
   @Test
@@ -33,7 +34,9 @@ class JournalProgressTest {
   void aFailingCopyIsNotWaitedFor() {
     var copies =
         List.of(
-            at("n1", "east", 30), at("n2", "west", 30), new JournalProgress("n3", "south", 5, true));
+            at("n1", "east", 30),
+            at("n2", "west", 30),
+            new JournalProgress("n3", "south", 5, true));
     assertEquals(OptionalLong.of(30), JournalProgress.settledIndex(copies, TWO_REGIONS));
   }
 }

@@ -125,12 +125,14 @@ class CatchUpTrackerTest {
   @Test
   void aTruncatedLogGivesNoTargetIndex() {
     var repaired = new LogHealth.Repaired("its end is missing");
-    catchUp.onLogOpened(log(LogRole.FOLLOWER, MEMBERS, 100, 100, OptionalLong.of(0), repaired), false);
+    catchUp.onLogOpened(
+        log(LogRole.FOLLOWER, MEMBERS, 100, 100, OptionalLong.of(0), repaired), false);
     assertEquals(Freshness.STARTING, updateWithLeader(100, 120));
     assertEquals(Freshness.CURRENT, updateWithLeader(120, 120));
     catchUp.reset();
     advance(CatchUpTracker.ISOLATED_AFTER.plusMillis(1));
-    assertEquals(Freshness.BEHIND, updateWithoutLeader(100)); // nobody knows more who could be asked
+    assertEquals(
+        Freshness.BEHIND, updateWithoutLeader(100)); // nobody knows more who could be asked
   }
 
   @Test

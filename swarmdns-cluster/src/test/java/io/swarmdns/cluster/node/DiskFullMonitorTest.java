@@ -2,8 +2,8 @@ package io.swarmdns.cluster.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.swarmdns.gossip.log.ForwardingLog;
 import io.swarmdns.gossip.log.FollowerProgress;
+import io.swarmdns.gossip.log.ForwardingLog;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogMember.Vote;

@@ -31,7 +31,8 @@ class DivergenceMonitorTest {
   private final List<String> reports = new ArrayList<>();
   private boolean conflicts;
   private final DivergenceMonitor monitor =
-      new DivergenceMonitor("n2", this::status, board, alive::contains, () -> conflicts, reports::add);
+      new DivergenceMonitor(
+          "n2", this::status, board, alive::contains, () -> conflicts, reports::add);
 
   private LogStatus status() {
     return new LogStatus(

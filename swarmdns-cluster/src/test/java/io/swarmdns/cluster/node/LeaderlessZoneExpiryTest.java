@@ -3,10 +3,10 @@ package io.swarmdns.cluster.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.swarmdns.transport.core.FrontendOptions;
-import io.swarmdns.transport.Frontends;
-import io.swarmdns.transport.core.Relay;
 import io.swarmdns.testkit.wire.UdpClient;
+import io.swarmdns.transport.Frontends;
+import io.swarmdns.transport.core.FrontendOptions;
+import io.swarmdns.transport.core.Relay;
 import io.swarmdns.zone.answer.Responder;
 import io.swarmdns.zone.answer.ResponderSettings;
 import io.swarmdns.zone.check.ZoneTextLoader;

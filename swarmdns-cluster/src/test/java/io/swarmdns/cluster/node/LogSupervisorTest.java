@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.gossip.identity.Admission;
-import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.ClusterTrust;
-import io.swarmdns.gossip.log.ReplaceableLog;
+import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogRole;
 import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.gossip.log.LogStateMachine;
+import io.swarmdns.gossip.log.ReplaceableLog;
 import io.swarmdns.gossip.log.ratis.RatisLog;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.time.Poll;
@@ -104,7 +104,8 @@ class LogSupervisorTest {
   private ReplaceableLog open(List<HostPort> seeds) throws Exception {
     files = new ClusterFiles(directory.resolve("data"));
     Files.createDirectories(files.dataDirectory());
-    ClusterFounder.found(files, "n1", directory.resolve("root.key"), directory.resolve("admin.pem"));
+    ClusterFounder.found(
+        files, "n1", directory.resolve("root.key"), directory.resolve("admin.pem"));
     var identity = files.identity().load();
     var options =
         new ClusterOptions(
@@ -135,7 +136,8 @@ class LogSupervisorTest {
     opener = way;
     var currentLog = new ReplaceableLog(log);
     var looking =
-        new LogSupervisor(way, log, currentLog, () -> true, newIncarnations::incrementAndGet, timer, workers);
+        new LogSupervisor(
+            way, log, currentLog, () -> true, newIncarnations::incrementAndGet, timer, workers);
     looking.start();
     supervisor = looking;
     Poll.until("it leads", () -> currentLog.status().role() == LogRole.LEADER);

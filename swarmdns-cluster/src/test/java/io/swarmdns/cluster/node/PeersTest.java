@@ -7,8 +7,8 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.PeerChannels;
-import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.ClusterTrust;
+import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.membership.Member;
 import io.swarmdns.gossip.membership.Membership;
 import io.swarmdns.gossip.membership.MembershipListener;
@@ -127,13 +127,15 @@ class PeersTest {
   }
 
   private static Map<String, Set<Integer>> groups(Peers peers) {
-    return peers.relayPeers().stream().collect(Collectors.toMap(RelayPeer::name, RelayPeer::groups));
+    return peers.relayPeers().stream()
+        .collect(Collectors.toMap(RelayPeer::name, RelayPeer::groups));
   }
 
   @Test
   void aLostPeerRemainsARelayTargetForTenMinutes() throws Exception {
     var files = new ClusterFiles(Files.createDirectory(directory.resolve("data")));
-    ClusterFounder.found(files, "n1", directory.resolve("root.key"), directory.resolve("admin.pem"));
+    ClusterFounder.found(
+        files, "n1", directory.resolve("root.key"), directory.resolve("admin.pem"));
     var trust = new ClusterTrust(files.identity().load(), _ -> false, InstantSource.system());
     var settings = settings();
     try (var others = new FakeMembership();

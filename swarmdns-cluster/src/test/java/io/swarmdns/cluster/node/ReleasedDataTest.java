@@ -61,7 +61,8 @@ class ReleasedDataTest {
 
   @Test
   void theLeaderContactFileOfAReleasedVersionIsRead() throws Exception {
-    var contact = new LeaderContact(released().leaderContact(), () -> WRITTEN.plusSeconds(5), () -> 42);
+    var contact =
+        new LeaderContact(released().leaderContact(), () -> WRITTEN.plusSeconds(5), () -> 42);
     assertEquals(Duration.ofSeconds(5), contact.silence());
   }
 }

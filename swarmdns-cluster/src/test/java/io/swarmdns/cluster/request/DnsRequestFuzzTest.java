@@ -73,7 +73,9 @@ final class DnsRequestFuzzTest {
     boolean hasSerial = request.serial().isPresent();
     boolean isNews = request.requestType() == DnsRequest.RequestType.NOTIFY;
     var out = ByteBuffer.allocate(HEADER_BYTES + name.length + 4 + 33 + 11);
-    out.putShort((short) 1).putShort((short) (opcode(request.requestType()) << 11)).putShort((short) 1);
+    out.putShort((short) 1)
+        .putShort((short) (opcode(request.requestType()) << 11))
+        .putShort((short) 1);
     out.putShort((short) (hasSerial && isNews ? 1 : 0));
     out.putShort((short) (hasSerial && !isNews ? 1 : 0));
     out.putShort((short) (request.udpPayloadSize().isPresent() ? 1 : 0));

@@ -85,7 +85,8 @@ class DnsRequestTest {
       for (int bytes = random.nextInt(1, 4); bytes > 0; bytes--) {
         damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
       }
-      DnsRequest.parse(damaged).ifPresent(read -> assertTrue(read.response(Rcode.REFUSED).length >= 12));
+      DnsRequest.parse(damaged)
+          .ifPresent(read -> assertTrue(read.response(Rcode.REFUSED).length >= 12));
     }
   }
 }

@@ -25,7 +25,8 @@ class MetricLabelsTest {
   @Test
   void refreshResultsKeepTheirLabels() {
     assertEquals(
-        "nothing_new differences whole_zone failed", labels(RefreshResult.values(), RefreshResult::label));
+        "nothing_new differences whole_zone failed",
+        labels(RefreshResult.values(), RefreshResult::label));
   }
 
   @Test

@@ -34,6 +34,8 @@ public record CallExecutors(Executor blockingExecutor) implements ServerCallExec
   @Override
   public <ReqT, RespT> @Nullable Executor getExecutor(
       ServerCall<ReqT, RespT> call, Metadata headers) {
-    return NON_BLOCKING.contains(call.getMethodDescriptor().getFullMethodName()) ? null : blockingExecutor;
+    return NON_BLOCKING.contains(call.getMethodDescriptor().getFullMethodName())
+        ? null
+        : blockingExecutor;
   }
 }

@@ -59,7 +59,8 @@ public final class ClusterServer implements AutoCloseable {
             .keepAliveTime(ServerLimits.KEEPALIVE.toMillis(), TimeUnit.MILLISECONDS)
             .keepAliveTimeout(ServerLimits.KEEPALIVE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     return new ClusterServer(
-        AuthenticatedServer.start(builder, trust, new Caller.Anonymous(), openServices, services, counters),
+        AuthenticatedServer.start(
+            builder, trust, new Caller.Anonymous(), openServices, services, counters),
         counters);
   }
 

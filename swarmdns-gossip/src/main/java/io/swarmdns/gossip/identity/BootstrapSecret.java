@@ -45,7 +45,8 @@ public record BootstrapSecret(Path file) {
   private static final String SERVER = "swarmdns bootstrap server";
   private static final Metadata.Key<byte[]> HEADER =
       Metadata.Key.of("swarmdns-bootstrap-proof-bin", Metadata.BINARY_BYTE_MARSHALLER);
-  private static final Context.Key<PresentedProofs> PRESENTED = Context.key("swarmdns-bootstrap-proofs");
+  private static final Context.Key<PresentedProofs> PRESENTED =
+      Context.key("swarmdns-bootstrap-proofs");
 
   private record PresentedProofs(@Nullable SSLSession session, List<byte[]> proofs) {}
 

@@ -27,7 +27,8 @@ public record ClockSkew(Map<String, Duration> offsets) {
   private Optional<Duration> majorityOffset() {
     return offsets.values().stream()
         .filter(clock ->
-            2 * offsets.values().stream().filter(other -> agree(clock, other)).count() > offsets.size())
+            2 * offsets.values().stream().filter(other -> agree(clock, other)).count()
+                > offsets.size())
         .findFirst();
   }
 
@@ -55,12 +56,14 @@ public record ClockSkew(Map<String, Duration> offsets) {
     var own = offsets.getOrDefault(node, Duration.ZERO);
     return majorityOffset().isPresent()
         ? !skewedNodes().containsKey(node)
-        : offsets.values().stream().allMatch(other -> agree(own, other) || own.compareTo(other) < 0);
+        : offsets.values().stream()
+            .allMatch(other -> agree(own, other) || own.compareTo(other) < 0);
   }
 
   /// What is wrong and what to do about it, in a sentence; empty when all agree.
   public Optional<String> warning() {
-    if (offsets.values().stream().allMatch(a -> offsets.values().stream().allMatch(b -> agree(a, b)))) {
+    if (offsets.values().stream()
+        .allMatch(a -> offsets.values().stream().allMatch(b -> agree(a, b)))) {
       return Optional.empty();
     }
     var wrong = skewedNodes();

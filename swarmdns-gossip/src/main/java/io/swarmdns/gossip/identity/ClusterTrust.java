@@ -102,7 +102,9 @@ public final class ClusterTrust {
 
   /// @throws CertificateException why the chain is refused, which is counted
   CertifiedSubject verify(
-      List<X509Certificate> chain, Set<CertifiedSubject.Kind> kinds, ClusterCertChain.Purpose purpose)
+      List<X509Certificate> chain,
+      Set<CertifiedSubject.Kind> kinds,
+      ClusterCertChain.Purpose purpose)
       throws CertificateException {
     try {
       CertifiedSubject subject =

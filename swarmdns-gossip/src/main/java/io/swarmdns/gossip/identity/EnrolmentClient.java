@@ -93,7 +93,8 @@ public record EnrolmentClient(InstantSource clock) {
     List<String> failures = new ArrayList<>();
     for (HostPort address : addresses) {
       try {
-        return validateReply(root, request.getNode(), pair, requestEnrolment(root, address, request, credentials));
+        return validateReply(
+            root, request.getNode(), pair, requestEnrolment(root, address, request, credentials));
       } catch (StatusRuntimeException e) {
         failures.add(address + ": " + describe(e));
         if (e.getStatus().getCode() != Status.Code.UNAVAILABLE
@@ -133,8 +134,8 @@ public record EnrolmentClient(InstantSource clock) {
   }
 
   /// Checks what came: it must be what was asked for, from the swarm of the token.
-  private static Joined validateReply(PinnedRootTrust root, String name, KeyPair pair, EnrolReply reply)
-      throws IdentityException {
+  private static Joined validateReply(
+      PinnedRootTrust root, String name, KeyPair pair, EnrolReply reply) throws IdentityException {
     try {
       var chain = Certificates.read(reply.getCertificateChainList());
       if (chain.isEmpty()) {

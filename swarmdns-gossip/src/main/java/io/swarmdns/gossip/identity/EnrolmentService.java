@@ -133,7 +133,8 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
   }
 
   private EnrolmentHandler.Bootstrap bootstrap() throws EnrolmentException {
-    return handler.bootstrap()
+    return handler
+        .bootstrap()
         .orElseThrow(() -> EnrolmentException.denied("it has no swarm.bootstrap configuration"));
   }
 

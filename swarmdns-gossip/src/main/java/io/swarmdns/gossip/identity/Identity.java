@@ -85,7 +85,8 @@ public final class Identity {
     // At a time at which all of the chain had begun: whether it has expired is looked at when it is
     // used, so that expired ones can be told from foreign ones.
     this.subject =
-        ClusterCertChain.verify(chain, root(), ClusterCertChain.validFrom(chain), ClusterCertChain.Purpose.CLIENT);
+        ClusterCertChain.verify(
+            chain, root(), ClusterCertChain.validFrom(chain), ClusterCertChain.Purpose.CLIENT);
     KeyPairCheck.check(certificate().getPublicKey(), key);
     if (issuerKey.isPresent()) {
       new ClusterCa(root(), issuerKey.get(), InstantSource.system());
@@ -140,7 +141,8 @@ public final class Identity {
     if (newChain.isEmpty() || !newChain.getLast().equals(root())) {
       throw new CertificateException("the new certificate comes with another root");
     }
-    CertifiedSubject about = ClusterCertChain.verify(newChain, root(), now, ClusterCertChain.Purpose.CLIENT);
+    CertifiedSubject about =
+        ClusterCertChain.verify(newChain, root(), now, ClusterCertChain.Purpose.CLIENT);
     if (!about.equals(subject)) {
       throw new CertificateException("the new certificate is for " + about.uri());
     }

@@ -183,7 +183,8 @@ public final class IdentityDirectory {
   private Identity.IssuerKey readIssuerKey() throws IOException {
     if (Pem.indexOfKeys(PrivateFiles.read(issuerFile())) < 0) { // the swarm's first
       PrivateKey key = readKey(issuerKeyFile());
-      return new Identity.IssuerKey(readCertificates(issuerFile(), ISSUERS_MAX).getFirst(), key, key);
+      return new Identity.IssuerKey(
+          readCertificates(issuerFile(), ISSUERS_MAX).getFirst(), key, key);
     }
     String text = PrivateFiles.readSecret(issuerFile());
     int keysBegin = Pem.indexOfKeys(text);

@@ -42,7 +42,8 @@ public final class JoinToken {
   ///
   /// @param fingerprint [ClusterId#fingerprint] of the root
   /// @param addresses control ports of 1 to 5 nodes
-  public static JoinToken create(byte[] fingerprint, List<HostPort> addresses, SecureRandom random) {
+  public static JoinToken create(
+      byte[] fingerprint, List<HostPort> addresses, SecureRandom random) {
     if (fingerprint.length != FINGERPRINT_BYTES) {
       throw new IllegalArgumentException("a fingerprint has " + FINGERPRINT_BYTES + " bytes");
     }

@@ -60,7 +60,8 @@ public final class NodeStatusClient {
         (server, reply) -> Optional.of(new RevocationStatus(server.name(), reply.getRevoked())));
   }
 
-  /// Asks for the time, and answers as [#query] does. Neither machine's clock need be right for that.
+  /// Asks for the time, and answers as [#query] does. Neither machine's clock need be right for
+  /// that.
   public Optional<ClockOffset> clock(HostPort control) {
     Instant asked = clock.instant();
     return query(

@@ -42,7 +42,8 @@ final class PinnedRootTrust extends ChainTrustManager {
   }
 
   /// Takes certificates that were or will be valid, too: for whoever asks what time it is.
-  static PinnedRootTrust ignoringValidity(byte[] fingerprint, Consumer<CertifiedSubject> onTrusted) {
+  static PinnedRootTrust ignoringValidity(
+      byte[] fingerprint, Consumer<CertifiedSubject> onTrusted) {
     return new PinnedRootTrust(fingerprint, ClusterCertChain::validFrom, onTrusted);
   }
 

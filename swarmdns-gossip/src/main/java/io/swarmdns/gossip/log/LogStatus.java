@@ -9,8 +9,8 @@ import java.util.Set;
 ///
 /// @param role what this node is
 /// @param leader the leader's peer id, if this node knows one
-/// @param leaderContactMillis how long ago the leader was heard last, 0 where this node leads; empty
-///   while none is known
+/// @param leaderContactMillis how long ago the leader was heard last, 0 where this node leads;
+///   empty while none is known
 /// @param term the highest term that this node has seen
 /// @param committedIndex up to which index entries are known here to be committed; -1 for none
 /// @param appliedIndex up to which index entries are applied here; -1 for none

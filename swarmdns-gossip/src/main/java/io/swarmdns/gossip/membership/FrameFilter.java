@@ -188,7 +188,9 @@ final class FrameFilter {
       }
       case Qualifiers.SYNC, Qualifiers.SYNC_ACK -> {
         require(frame.hasMembership(), DropReason.MALFORMED);
-        yield frame.toBuilder().setMembership(evaluate(sender, known, frame.getMembership())).build();
+        yield frame.toBuilder()
+            .setMembership(evaluate(sender, known, frame.getMembership()))
+            .build();
       }
       case Qualifiers.METADATA_REQUEST -> {
         require(frame.hasMetadataRequest(), DropReason.MALFORMED);
@@ -237,7 +239,8 @@ final class FrameFilter {
       long sequence = rumor.getSequenceId();
       require(sequence >= 0 && sequence < SEQUENCE_MAX, DropReason.MALFORMED);
       GossipFrame news = rumor.getMessage();
-      require(news.getQualifier().equals(Qualifiers.MEMBERSHIP_GOSSIP), DropReason.UNKNOWN_QUALIFIER);
+      require(
+          news.getQualifier().equals(Qualifiers.MEMBERSHIP_GOSSIP), DropReason.UNKNOWN_QUALIFIER);
       require(
           news.hasMembership() && news.getMembership().getRecordsCount() == 1,
           DropReason.MALFORMED);
@@ -255,8 +258,8 @@ final class FrameFilter {
     return kept.build();
   }
 
-  private MembershipTable evaluate(CertifiedSubject sender, SenderState known, MembershipTable table)
-      throws Refused {
+  private MembershipTable evaluate(
+      CertifiedSubject sender, SenderState known, MembershipTable table) throws Refused {
     require(table.getRecordsCount() <= RECORDS_MAX, DropReason.MALFORMED);
     MembershipTable.Builder kept = MembershipTable.newBuilder();
     for (MembershipRecord record : table.getRecordsList()) {
@@ -269,8 +272,8 @@ final class FrameFilter {
     return kept.build();
   }
 
-  private MembershipRecord evaluate(CertifiedSubject sender, SenderState known, MembershipRecord record)
-      throws Refused {
+  private MembershipRecord evaluate(
+      CertifiedSubject sender, SenderState known, MembershipRecord record) throws Refused {
     MemberIdentity about = requireWellFormed(record.getMember());
     require(record.getIncarnation() >= 0, DropReason.MALFORMED);
     require(!revoked.test(about.enrolment()), DropReason.REVOKED);
@@ -296,8 +299,8 @@ final class FrameFilter {
   }
 
   /// A record about a third member.
-  private MembershipRecord evaluateThirdParty(SenderState reporter, MemberIdentity about, MembershipRecord record)
-      throws Refused {
+  private MembershipRecord evaluateThirdParty(
+      SenderState reporter, MemberIdentity about, MembershipRecord record) throws Refused {
     SenderState known = byName.get(about.name());
     boolean sameProcess = known != null && known.id.equals(about.toString());
     return switch (record.getStatus()) {
@@ -332,7 +335,8 @@ final class FrameFilter {
             && nanoClock.getAsLong() - known.sinceNanos > REDISCOVERY_NANOS);
   }
 
-  private void evaluate(CertifiedSubject sender, SenderState known, MetadataReply reply) throws Refused {
+  private void evaluate(CertifiedSubject sender, SenderState known, MetadataReply reply)
+      throws Refused {
     requireSender(sender, known, reply.getMember());
     NodeMetadata metadata = reply.getMetadata();
     require(metadata.getName().equals(sender.name()), DropReason.WRONG_SENDER);
@@ -353,7 +357,8 @@ final class FrameFilter {
 
   /// The sender's own member id, which is remembered. A process that was replaced is not listened
   /// to.
-  private void requireSender(CertifiedSubject sender, SenderState known, MemberId member) throws Refused {
+  private void requireSender(CertifiedSubject sender, SenderState known, MemberId member)
+      throws Refused {
     MemberIdentity identity = requireWellFormed(member);
     require(identity.belongsTo(sender), DropReason.WRONG_SENDER);
     require(identity.boot() >= known.boot, DropReason.WRONG_SENDER);

@@ -37,7 +37,8 @@ final class PendingRequests {
   Mono<Message> request(GossipFrame request, Optional<String> from, Mono<Void> send) {
     return Mono.create(sink -> {
       Pending waiting =
-          new Pending(request.getCorrelationId(), replyQualifier(request.getQualifier()), from, sink);
+          new Pending(
+              request.getCorrelationId(), replyQualifier(request.getQualifier()), from, sink);
       if (!add(waiting)) {
         sink.error(new IllegalStateException("more than " + PENDING_MAX + " questions wait"));
         return;

@@ -14,7 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A stream to a peer over gRPC, on a connection that belongs to the relaying thread.
-final class GrpcRelayLink implements RelayLink, ClientResponseObserver<RelayedQueries, RelayedAnswers> {
+final class GrpcRelayLink
+    implements RelayLink, ClientResponseObserver<RelayedQueries, RelayedAnswers> {
   private static final Logger LOG = LoggerFactory.getLogger(GrpcRelayLink.class);
 
   /// Bytes that wait here at most while the peer takes none.

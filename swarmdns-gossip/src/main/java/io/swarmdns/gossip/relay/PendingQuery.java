@@ -47,7 +47,8 @@ final class PendingQuery {
 
   /// @param pendingBytes what all queries without an outcome hold, this one included
   /// @param deadlineNanos when it has failed, if there is no answer by then
-  PendingQuery(int group, ClientQuery query, RelayReply reply, AtomicLong pendingBytes, long deadlineNanos) {
+  PendingQuery(
+      int group, ClientQuery query, RelayReply reply, AtomicLong pendingBytes, long deadlineNanos) {
     this.group = group;
     this.query = query;
     this.reply = reply;

@@ -3,8 +3,8 @@ package io.swarmdns.gossip.relay;
 import io.swarmdns.gossip.channel.ChannelLoop;
 import io.swarmdns.gossip.channel.PeerChannels;
 import io.swarmdns.gossip.identity.ClusterTrust;
-import io.swarmdns.gossip.route.RetryBudget;
 import io.swarmdns.gossip.route.PheromoneRouter;
+import io.swarmdns.gossip.route.RetryBudget;
 import io.swarmdns.gossip.route.RouterConstants;
 import java.util.Collection;
 import java.util.List;
@@ -80,7 +80,8 @@ public final class QueryRelay implements AutoCloseable {
     var retries = new RetryBudget(RETRY_SHARE, RETRIES_SAVED_MAX);
     dispatcher =
         new RelayDispatcher(
-            new PheromoneRouter(RouterConstants.STANDARD.withSampleSize(comparedPeers), random, retries),
+            new PheromoneRouter(
+                RouterConstants.STANDARD.withSampleSize(comparedPeers), random, retries),
             (peer, events) -> GrpcRelayLink.open(loop, peer, events),
             limiter,
             counters,
@@ -142,7 +143,9 @@ public final class QueryRelay implements AutoCloseable {
     if (query.transport() == ClientQuery.Transport.UDP) {
       limiter.acquire(now);
     }
-    queue.add(new PendingQuery(group, query, reply, pendingBytes, now + RelayDispatcher.QUERY_TIMEOUT_NANOS));
+    queue.add(
+        new PendingQuery(
+            group, query, reply, pendingBytes, now + RelayDispatcher.QUERY_TIMEOUT_NANOS));
     wake();
     if (closed) {
       failQueue(); // nobody else may look there any more

@@ -1,8 +1,8 @@
 package io.swarmdns.gossip.relay;
 
-import io.swarmdns.gossip.route.RelayFailure;
-import io.swarmdns.gossip.route.PheromoneRouter;
 import io.swarmdns.gossip.route.Pheromone;
+import io.swarmdns.gossip.route.PheromoneRouter;
+import io.swarmdns.gossip.route.RelayFailure;
 import io.swarmdns.proto.RelayedAnswer;
 import io.swarmdns.proto.RelayedAnswers;
 import java.util.ArrayDeque;
@@ -96,7 +96,9 @@ final class RelayDispatcher {
   private void awaitLink(PendingQuery query) {
     if (unlinked.size() < UNLINKED_MAX && expectsLink(query, clock.getAsLong())) {
       query.extendDeadline(
-          query.hasLocalAnswer() ? RelayPeerState.LINK_AWAITED_NANOS - QUERY_TIMEOUT_NANOS : LINK_TIMEOUT_NANOS);
+          query.hasLocalAnswer()
+              ? RelayPeerState.LINK_AWAITED_NANOS - QUERY_TIMEOUT_NANOS
+              : LINK_TIMEOUT_NANOS);
       unlinked.add(query);
     } else {
       fail(query);
@@ -264,7 +266,8 @@ final class RelayDispatcher {
 
   private void findOverdue(int slot, RelayConnection connection, long now) {
     if (slot != PheromoneRouter.NO_PEER) { // else it has yet to answer for the first time
-      connection.newlyOverdue(sentNanos -> isOverdue(slot, sentNanos, now))
+      connection
+          .newlyOverdue(sentNanos -> isOverdue(slot, sentNanos, now))
           .forEach(message -> overdue(slot, message, now));
     }
   }
@@ -294,7 +297,8 @@ final class RelayDispatcher {
 
   /// Whether there is a link to each peer, on which it has answered.
   boolean isLinked() {
-    return neighbours.all().stream().allMatch(neighbour -> neighbour.slot() != PheromoneRouter.NO_PEER);
+    return neighbours.all().stream()
+        .allMatch(neighbour -> neighbour.slot() != PheromoneRouter.NO_PEER);
   }
 
   private void linkLost(List<PendingQuery> queries) {
@@ -392,7 +396,8 @@ final class RelayDispatcher {
     };
   }
 
-  private void count(RelayPeerState from, @Nullable RelayFailure failure, PeerLoad report, long now) {
+  private void count(
+      RelayPeerState from, @Nullable RelayFailure failure, PeerLoad report, long now) {
     if (failure != null) {
       countFailure(from.slot(), failure, now);
       return;
@@ -422,7 +427,11 @@ final class RelayDispatcher {
   }
 
   private void handleReply(
-      RelayPeerState from, PendingQuery query, RelayedAnswer answer, RelayedAnswers message, long now) {
+      RelayPeerState from,
+      PendingQuery query,
+      RelayedAnswer answer,
+      RelayedAnswers message,
+      long now) {
     long edit = message.getEditsOrDefault(query.group(), SeenEdits.NONE);
     var reply = new PendingQuery.Reply(answer, message, from.slot(), edit);
     boolean notHere = answer.getOutcome() == RelayedAnswer.Outcome.NOT_HERE;

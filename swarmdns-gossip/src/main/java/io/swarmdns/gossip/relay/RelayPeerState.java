@@ -1,7 +1,7 @@
 package io.swarmdns.gossip.relay;
 
-import io.swarmdns.gossip.route.PheromoneRouter;
 import io.swarmdns.gossip.route.Pheromone;
+import io.swarmdns.gossip.route.PheromoneRouter;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -99,7 +99,8 @@ final class RelayPeerState {
     return connection;
   }
 
-  /// The router's number of it; [PheromoneRouter#NO_PEER] until it has answered on the link that there is.
+  /// The router's number of it; [PheromoneRouter#NO_PEER] until it has answered on the link that
+  /// there is.
   int slot() {
     return slot;
   }

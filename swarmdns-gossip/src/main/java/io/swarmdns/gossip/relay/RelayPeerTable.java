@@ -63,7 +63,8 @@ final class RelayPeerTable {
   /// Whether a link is being opened to a peer that can answer for a placement group.
   boolean isLinking(int group) {
     return byName.values().stream()
-        .anyMatch(each -> each.slot() == PheromoneRouter.NO_PEER && each.peer().groups().contains(group));
+        .anyMatch(
+            each -> each.slot() == PheromoneRouter.NO_PEER && each.peer().groups().contains(group));
   }
 
   /// The slots of the peers that may have a copy of a placement group, current or not.
@@ -118,7 +119,8 @@ final class RelayPeerTable {
     indexByGroup(); // what is on its way to them must go to one that stays
     gone.forEach(this::disconnect);
     long now = clock.getAsLong();
-    wanted.forEach((name, peer) -> byName.computeIfAbsent(name, _ -> new RelayPeerState(peer, now)));
+    wanted.forEach(
+        (name, peer) -> byName.computeIfAbsent(name, _ -> new RelayPeerState(peer, now)));
     router.setRelayCount(byName.size() + 1);
     indexByGroup();
     openLinks(now);

@@ -33,7 +33,10 @@ public final class RelayService extends RelayGrpc.RelayImplBase implements AutoC
   /// @param coreShare the share of one core that others' queries may take; above 0
   /// @param timer runs what does not block
   public RelayService(
-      RelayedQueryHandler handler, LocalCopies local, double coreShare, ScheduledExecutorService timer) {
+      RelayedQueryHandler handler,
+      LocalCopies local,
+      double coreShare,
+      ScheduledExecutorService timer) {
     if (!(coreShare > 0)) {
       throw new IllegalArgumentException("a share of " + coreShare + " cores");
     }

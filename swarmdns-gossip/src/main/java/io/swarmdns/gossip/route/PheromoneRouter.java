@@ -82,7 +82,12 @@ public final class PheromoneRouter {
   public int add(int workers, long nowNanos) {
     int slot = freeSlot();
     peers[slot] =
-        new PeerEstimate(constants, Math.max(1, workers), initialNetworkNanos(), initialServiceNanos(), nowNanos);
+        new PeerEstimate(
+            constants,
+            Math.max(1, workers),
+            initialNetworkNanos(),
+            initialServiceNanos(),
+            nowNanos);
     count++;
     return slot;
   }
@@ -263,7 +268,9 @@ public final class PheromoneRouter {
     }
     for (int slot = 0; slot < peers.length; slot++) {
       var peer = peers[slot];
-      if (peer != null && peer.awaitsScout() && nowNanos - peer.lastContactNanos() >= REVISIT_NANOS) {
+      if (peer != null
+          && peer.awaitsScout()
+          && nowNanos - peer.lastContactNanos() >= REVISIT_NANOS) {
         return slot;
       }
     }

@@ -14,6 +14,10 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.swarmdns.gossip.identity.Admission;
+import io.swarmdns.gossip.identity.CertificateRequest;
+import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.gossip.identity.ClusterId;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.identity.EnrolmentClient;
 import io.swarmdns.gossip.identity.EnrolmentHandler;
 import io.swarmdns.gossip.identity.EnrolmentService;
@@ -22,11 +26,7 @@ import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.gossip.identity.IdentityDirectory;
 import io.swarmdns.gossip.identity.IdentityException;
 import io.swarmdns.gossip.identity.JoinToken;
-import io.swarmdns.gossip.identity.CertificateRequest;
 import io.swarmdns.gossip.identity.NodeStatusClient;
-import io.swarmdns.gossip.identity.ClusterCa;
-import io.swarmdns.gossip.identity.ClusterId;
-import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.identity.TestCluster;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.Done;
@@ -115,7 +115,8 @@ class EnrolmentTest {
     }
     var stranger = serve(new TestCluster(), Optional.empty());
     assertEquals(
-        Optional.empty(), new NodeStatusClient(root, REVOKED, InstantSource.system()).clock(stranger));
+        Optional.empty(),
+        new NodeStatusClient(root, REVOKED, InstantSource.system()).clock(stranger));
   }
 
   @AfterEach
@@ -166,7 +167,8 @@ class EnrolmentTest {
     return new EnrolmentHandler.Granted(role, List.of(PEER), 2);
   }
 
-  private static EnrolmentClient.Joined join(JoinToken token, String name) throws IdentityException {
+  private static EnrolmentClient.Joined join(JoinToken token, String name)
+      throws IdentityException {
     return new EnrolmentClient(InstantSource.system()).join(token, name);
   }
 
@@ -216,7 +218,9 @@ class EnrolmentTest {
   void aForgedTokenIsRefused() throws IOException {
     JoinToken forged =
         JoinToken.create(
-            ClusterId.fingerprint(cluster.authority().root()), List.of(issuer()), new SecureRandom());
+            ClusterId.fingerprint(cluster.authority().root()),
+            List.of(issuer()),
+            new SecureRandom());
     String text = refusal(forged, "n1");
     assertTrue(text.contains(EnrolmentHandler.Refusal.UNKNOWN_TOKEN.text()), text);
   }

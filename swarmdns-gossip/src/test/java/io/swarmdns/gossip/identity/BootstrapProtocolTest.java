@@ -112,12 +112,16 @@ class BootstrapProtocolTest {
   private HostPort member(BootstrapPeer... peers) throws IOException {
     return serve(
         new EnrolmentService(
-                () -> Optional.of(cluster.authority()), new FakeHandler(peers), _ -> false, System::nanoTime)
+                () -> Optional.of(cluster.authority()),
+                new FakeHandler(peers),
+                _ -> false,
+                System::nanoTime)
             .definition());
   }
 
   private HostPort serve(ServerServiceDefinition service) throws IOException {
-    var server = ClusterServer.control(ANY_PORT, cluster.trust(cluster.node("n1")), List.of(service));
+    var server =
+        ClusterServer.control(ANY_PORT, cluster.trust(cluster.node("n1")), List.of(service));
     open.add(server);
     return new HostPort("127.0.0.1", server.port());
   }

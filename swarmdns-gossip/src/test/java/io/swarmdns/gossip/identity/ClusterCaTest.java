@@ -156,11 +156,15 @@ class ClusterCaTest {
     List<X509Certificate> mixed = List.of(node.certificate(), other.issuer(), authority.root());
     assertThrows(
         CertificateException.class,
-        () -> ClusterCertChain.verify(mixed, authority.root(), Instant.now(), ClusterCertChain.Purpose.CLIENT));
+        () ->
+            ClusterCertChain.verify(
+                mixed, authority.root(), Instant.now(), ClusterCertChain.Purpose.CLIENT));
     List<X509Certificate> below = List.of(node.certificate(), node.certificate(), authority.root());
     assertThrows(
         CertificateException.class,
-        () -> ClusterCertChain.verify(below, authority.root(), Instant.now(), ClusterCertChain.Purpose.CLIENT));
+        () ->
+            ClusterCertChain.verify(
+                below, authority.root(), Instant.now(), ClusterCertChain.Purpose.CLIENT));
   }
 
   @Test
@@ -171,6 +175,7 @@ class ClusterCaTest {
         () ->
             ClusterCertChain.verify(
                 admin.chain(), authority.root(), Instant.now(), ClusterCertChain.Purpose.SERVER));
-    ClusterCertChain.verify(admin.chain(), authority.root(), Instant.now(), ClusterCertChain.Purpose.CLIENT);
+    ClusterCertChain.verify(
+        admin.chain(), authority.root(), Instant.now(), ClusterCertChain.Purpose.CLIENT);
   }
 }

@@ -24,7 +24,8 @@ class ReplacedIssuerTest {
   private final TestCluster cluster = new TestCluster();
   private final Identity alice = cluster.admin("alice");
   private final ClusterCa next =
-      ClusterCa.withNewIssuer(cluster.rootKey(), cluster.authority().root(), InstantSource.system());
+      ClusterCa.withNewIssuer(
+          cluster.rootKey(), cluster.authority().root(), InstantSource.system());
   private final Set<ByteString> known = new HashSet<>();
 
   private final Enrolments enrolments =
@@ -52,7 +53,9 @@ class ReplacedIssuerTest {
   private static void accept(ClusterTrust trust, Identity caller) throws CertificateException {
     var unused =
         trust.verify(
-            caller.chain(), EnumSet.allOf(CertifiedSubject.Kind.class), ClusterCertChain.Purpose.CLIENT);
+            caller.chain(),
+            EnumSet.allOf(CertifiedSubject.Kind.class),
+            ClusterCertChain.Purpose.CLIENT);
   }
 
   @Test

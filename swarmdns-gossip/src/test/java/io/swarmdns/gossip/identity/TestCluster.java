@@ -57,14 +57,15 @@ public final class TestCluster {
     }
   }
 
-  private static Identity identity(
-      String name, CertifiedSubject.Kind kind, ClusterCa authority) {
+  private static Identity identity(String name, CertifiedSubject.Kind kind, ClusterCa authority) {
     try {
       KeyPair pair = CertificateRequest.newKey();
       CertifiedSubject subject =
           new CertifiedSubject(authority.cluster(), kind, name, ClusterCa.newEnrolment());
       return new Identity(
-          pair.getPrivate(), authority.certify(subject, CertificateRequest.of(pair)), Optional.empty());
+          pair.getPrivate(),
+          authority.certify(subject, CertificateRequest.of(pair)),
+          Optional.empty());
     } catch (IdentityException | GeneralSecurityException e) {
       throw new AssertionError(e);
     }

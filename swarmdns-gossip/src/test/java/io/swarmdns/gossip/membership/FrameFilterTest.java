@@ -237,7 +237,8 @@ class FrameFilterTest {
         "m",
         from("m", Qualifiers.PING_REQUEST).setPing(ping(m, target)).build());
     assertInstanceOf(
-        Accepted.class, evaluate("m", from("m", Qualifiers.PING_REQUEST).setPing(ping(m, a)).build()));
+        Accepted.class,
+        evaluate("m", from("m", Qualifiers.PING_REQUEST).setPing(ping(m, a)).build()));
     Ping issuedElsewhere =
         ping(self, m).toBuilder().setOriginalIssuer(target).setAckType(Qualifiers.ACK_OK).build();
     assertDropped(

@@ -12,13 +12,13 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
-import io.swarmdns.gossip.channel.PeerChannels;
 import io.swarmdns.gossip.channel.ClusterServer;
+import io.swarmdns.gossip.channel.PeerChannels;
+import io.swarmdns.gossip.identity.CertificateRequest;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.gossip.identity.IdentityDirectory;
-import io.swarmdns.gossip.identity.CertificateRequest;
-import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.identity.TestCluster;
 import io.swarmdns.proto.GossipFrame;
 import io.swarmdns.proto.GossipGrpc;
@@ -332,7 +332,8 @@ class HostilePeerTest {
     try {
       var pair = new KeyPair(identity.certificate().getPublicKey(), identity.key());
       return identity.renewed(
-          cluster.authority().certify(identity.subject(), CertificateRequest.of(pair)), Instant.now());
+          cluster.authority().certify(identity.subject(), CertificateRequest.of(pair)),
+          Instant.now());
     } catch (GeneralSecurityException | IOException e) {
       throw new AssertionError(e);
     }

@@ -1,10 +1,10 @@
 package io.swarmdns.gossip.membership;
 
-import io.swarmdns.gossip.channel.PeerChannels;
 import io.swarmdns.gossip.channel.ClusterServer;
+import io.swarmdns.gossip.channel.PeerChannels;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.Identity;
-import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.identity.TestCluster;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.Phase;

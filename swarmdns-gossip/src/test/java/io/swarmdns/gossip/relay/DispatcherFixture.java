@@ -1,8 +1,8 @@
 package io.swarmdns.gossip.relay;
 
 import io.swarmdns.gossip.identity.HostPort;
-import io.swarmdns.gossip.route.RetryBudget;
 import io.swarmdns.gossip.route.PheromoneRouter;
+import io.swarmdns.gossip.route.RetryBudget;
 import io.swarmdns.gossip.route.RouterConstants;
 import java.util.Collection;
 import java.util.Set;
@@ -61,7 +61,8 @@ final class DispatcherFixture {
     var query = new ClientQuery(message, 0, 0, 53, ClientQuery.Transport.UDP);
     pendingBytes.addAndGet(PendingQuery.bytesOf(query));
     dispatcher.relay(
-        new PendingQuery(GROUP, query, reply, pendingBytes, now + RelayDispatcher.QUERY_TIMEOUT_NANOS));
+        new PendingQuery(
+            GROUP, query, reply, pendingBytes, now + RelayDispatcher.QUERY_TIMEOUT_NANOS));
   }
 
   RecordingReply relay() {

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-import io.swarmdns.gossip.channel.PeerChannels;
 import io.swarmdns.gossip.channel.ClusterServer;
+import io.swarmdns.gossip.channel.PeerChannels;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.TestCluster;
 import io.swarmdns.gossip.relay.RelayedQueryHandler.Outcome;
@@ -175,7 +175,8 @@ class QueryRelayTest {
     var host = new Host("a", query -> new Outcome.Answer(Arrays.copyOf(query.message(), 65_535)));
     var relay = relayTo(host.peer());
     var longest = new Reply();
-    relay.relay(GROUP, new ClientQuery(new byte[65_535], 0, 0, 53, ClientQuery.Transport.TCP), longest);
+    relay.relay(
+        GROUP, new ClientQuery(new byte[65_535], 0, 0, 53, ClientQuery.Transport.TCP), longest);
     var replies = new ArrayList<>(List.of(longest));
     for (int i = 0; i < 100; i++) {
       replies.add(relayQuery(relay, i));
@@ -298,7 +299,8 @@ class QueryRelayTest {
   }
 
   private static boolean draining(QueryRelay relay, String name) {
-    return relay.pheromones().stream().anyMatch(trail -> trail.name().equals(name) && trail.draining());
+    return relay.pheromones().stream()
+        .anyMatch(trail -> trail.name().equals(name) && trail.draining());
   }
 
   @Test

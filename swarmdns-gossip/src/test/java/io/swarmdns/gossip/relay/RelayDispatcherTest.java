@@ -424,13 +424,15 @@ class RelayDispatcherTest {
   @Test
   void aPeerWithANewAddressIsReconnected() {
     var before = links.to("a");
-    var moved = new RelayPeer("a", new HostPort("127.0.0.2", 7001), 4, Set.of(DispatcherFixture.GROUP));
+    var moved =
+        new RelayPeer("a", new HostPort("127.0.0.2", 7001), 4, Set.of(DispatcherFixture.GROUP));
     fixture.dispatcher.peers(List.of(moved, DispatcherFixture.peer("b")));
     assertTrue(before.ended);
     assertNotEquals(before, links.to("a"));
     fixture.peers(List.of("b"));
     assertTrue(links.to("a").ended);
-    assertEquals(List.of("b"), fixture.dispatcher.pheromones().stream().map(PeerPheromone::name).toList());
+    assertEquals(
+        List.of("b"), fixture.dispatcher.pheromones().stream().map(PeerPheromone::name).toList());
   }
 
   @Test

@@ -26,7 +26,8 @@ class RelayResponderTest {
   private final FakeCopies local = new FakeCopies();
   private Outcome outcome = new Outcome.NoResponse();
   private final RelayResponder responder =
-      new RelayResponder(this::answer, local, new RelayLoadLimiter(SHARE, now), counters, () -> now);
+      new RelayResponder(
+          this::answer, local, new RelayLoadLimiter(SHARE, now), counters, () -> now);
 
   private List<Outcome> answer(List<ClientQuery> queries) {
     now += workNanos * queries.size();
@@ -190,8 +191,12 @@ class RelayResponderTest {
     var arrived = RelayMessages.queries(message).getFirst();
     assertEquals(ByteString.copyFrom(query.message()), ByteString.copyFrom(arrived.message()));
     assertEquals(
-        List.of(query.clientHigh(), query.clientLow(), (long) query.clientPort(), query.transport()),
         List.of(
-            arrived.clientHigh(), arrived.clientLow(), (long) arrived.clientPort(), arrived.transport()));
+            query.clientHigh(), query.clientLow(), (long) query.clientPort(), query.transport()),
+        List.of(
+            arrived.clientHigh(),
+            arrived.clientLow(),
+            (long) arrived.clientPort(),
+            arrived.transport()));
   }
 }

@@ -1,15 +1,15 @@
 package io.swarmdns.server.cli;
 
-import io.swarmdns.server.daemon.Bootstrap;
-import io.swarmdns.server.daemon.FailureText;
-import io.swarmdns.server.daemon.MemberMarkerFile;
-import io.swarmdns.server.daemon.ConfigFileChecks;
-import io.swarmdns.server.daemon.NodeOptions;
-import io.swarmdns.server.daemon.ServerVersion;
+import io.swarmdns.cluster.node.ClusterFiles;
+import io.swarmdns.server.config.ConfigProblem;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.ConfigurationException;
-import io.swarmdns.server.config.ConfigProblem;
-import io.swarmdns.cluster.node.ClusterFiles;
+import io.swarmdns.server.daemon.Bootstrap;
+import io.swarmdns.server.daemon.ConfigFileChecks;
+import io.swarmdns.server.daemon.FailureText;
+import io.swarmdns.server.daemon.MemberMarkerFile;
+import io.swarmdns.server.daemon.NodeOptions;
+import io.swarmdns.server.daemon.ServerVersion;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
@@ -69,9 +69,11 @@ public final class CheckConfigCommand implements Callable<Integer> {
   private List<String> problems(PrintWriter err) {
     try {
       var configuration = Configuration.read(file, System.getenv());
-      ConfigFileChecks.warnings(configuration).forEach(warning -> err.println("warning: " + warning));
+      ConfigFileChecks.warnings(configuration)
+          .forEach(warning -> err.println("warning: " + warning));
       return Stream.concat(
-              ConfigFileChecks.problems(configuration).stream(), membershipProblem(configuration).stream())
+              ConfigFileChecks.problems(configuration).stream(),
+              membershipProblem(configuration).stream())
           .toList();
     } catch (ConfigurationException e) {
       return e.problems().stream().map(ConfigProblem::toString).toList();

@@ -1,7 +1,7 @@
 package io.swarmdns.server.cli;
 
-import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.server.config.ConfigurationException;
+import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.server.zones.ZoneFileLayout;
 import io.swarmdns.zone.check.LoadedZone;
 import io.swarmdns.zone.check.ZoneFileLoader;
@@ -114,7 +114,8 @@ public final class CheckZoneCommand implements Callable<Integer> {
         .anyMatch(problem -> problem.message().startsWith("cannot include"));
   }
 
-  private int printResult(DomainName origin, Optional<ZoneVersion> version, int errors, int warnings) {
+  private int printResult(
+      DomainName origin, Optional<ZoneVersion> version, int errors, int warnings) {
     String found = errors + " errors, " + warnings + " warnings";
     if (version.isEmpty()) {
       spec.commandLine().getErr().println(origin + " cannot be served: " + found);

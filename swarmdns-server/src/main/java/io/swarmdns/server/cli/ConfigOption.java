@@ -1,9 +1,9 @@
 package io.swarmdns.server.cli;
 
-import io.swarmdns.server.daemon.MemberMarkerFile;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.ConfigurationException;
 import io.swarmdns.server.config.LogSection;
+import io.swarmdns.server.daemon.MemberMarkerFile;
 import io.swarmdns.server.log.Logging;
 import java.nio.file.Files;
 import java.nio.file.Path;

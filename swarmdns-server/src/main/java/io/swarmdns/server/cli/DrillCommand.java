@@ -1,11 +1,11 @@
 package io.swarmdns.server.cli;
 
-import io.swarmdns.server.daemon.ServerVersion;
-import io.swarmdns.proto.DrillOrder;
-import io.swarmdns.proto.DrillStep;
 import io.swarmdns.cluster.backup.DrillPipeVault;
 import io.swarmdns.cluster.backup.DrillRestore;
+import io.swarmdns.proto.DrillOrder;
+import io.swarmdns.proto.DrillStep;
 import io.swarmdns.server.config.LogSection;
+import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.server.log.Logging;
 import java.io.IOException;
 import java.util.concurrent.Callable;

@@ -1,13 +1,13 @@
 package io.swarmdns.server.cli;
 
-import io.swarmdns.server.daemon.DataDirectory;
-import io.swarmdns.server.daemon.NodeOptions;
-import io.swarmdns.server.daemon.LocalHostAddress;
-import io.swarmdns.server.daemon.ServerVersion;
-import io.swarmdns.gossip.identity.HostPort;
-import io.swarmdns.server.config.Configuration;
 import io.swarmdns.cluster.node.ClusterFiles;
 import io.swarmdns.cluster.node.ClusterFounder;
+import io.swarmdns.gossip.identity.HostPort;
+import io.swarmdns.server.config.Configuration;
+import io.swarmdns.server.daemon.DataDirectory;
+import io.swarmdns.server.daemon.LocalHostAddress;
+import io.swarmdns.server.daemon.NodeOptions;
+import io.swarmdns.server.daemon.ServerVersion;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

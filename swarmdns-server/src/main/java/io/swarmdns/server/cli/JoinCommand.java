@@ -1,11 +1,11 @@
 package io.swarmdns.server.cli;
 
+import io.swarmdns.cluster.node.ClusterFiles;
+import io.swarmdns.gossip.identity.EnrolmentClient;
+import io.swarmdns.gossip.identity.JoinToken;
 import io.swarmdns.server.daemon.DataDirectory;
 import io.swarmdns.server.daemon.LocalHostAddress;
 import io.swarmdns.server.daemon.ServerVersion;
-import io.swarmdns.gossip.identity.EnrolmentClient;
-import io.swarmdns.gossip.identity.JoinToken;
-import io.swarmdns.cluster.node.ClusterFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

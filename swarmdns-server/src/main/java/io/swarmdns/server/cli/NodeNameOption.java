@@ -1,8 +1,8 @@
 package io.swarmdns.server.cli;
 
-import io.swarmdns.server.daemon.NodeOptions;
 import io.swarmdns.gossip.identity.NodeName;
 import io.swarmdns.server.config.Configuration;
+import io.swarmdns.server.daemon.NodeOptions;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

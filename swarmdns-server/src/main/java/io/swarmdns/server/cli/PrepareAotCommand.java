@@ -1,10 +1,10 @@
 package io.swarmdns.server.cli;
 
-import io.swarmdns.server.daemon.Node;
-import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.leader.LeaderClient;
+import io.swarmdns.cluster.node.ClusterFiles;
+import io.swarmdns.cluster.node.ClusterFounder;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;
@@ -14,9 +14,9 @@ import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.LogSection;
+import io.swarmdns.server.daemon.Node;
+import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.server.log.Logging;
-import io.swarmdns.cluster.node.ClusterFiles;
-import io.swarmdns.cluster.node.ClusterFounder;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.Commit;

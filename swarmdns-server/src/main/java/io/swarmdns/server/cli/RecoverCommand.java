@@ -1,13 +1,13 @@
 package io.swarmdns.server.cli;
 
-import io.swarmdns.server.daemon.DataDirectory;
-import io.swarmdns.server.daemon.NodeOptions;
-import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.authority.placement.GroupQuorum;
-import io.swarmdns.gossip.identity.IdentityException;
 import io.swarmdns.cluster.node.ClusterFiles;
 import io.swarmdns.cluster.node.ClusterRecovery;
 import io.swarmdns.cluster.node.ClusterRecovery.GroupOutcome;
+import io.swarmdns.gossip.identity.IdentityException;
+import io.swarmdns.server.daemon.DataDirectory;
+import io.swarmdns.server.daemon.NodeOptions;
+import io.swarmdns.server.daemon.ServerVersion;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -75,7 +75,9 @@ public final class RecoverCommand implements Callable<Integer> {
       var options = new NodeOptions(configuration).cluster(files);
       var outcome =
           ClusterRecovery.recover(
-              files, files.isStandalone() ? options.standalone(options.adminSocket()) : options, cutDamage);
+              files,
+              files.isStandalone() ? options.standalone(options.adminSocket()) : options,
+              cutDamage);
       out.println(
           "node "
               + outcome.node()

@@ -1,9 +1,5 @@
 package io.swarmdns.server.cli;
 
-import io.swarmdns.server.daemon.DataDirectory;
-import io.swarmdns.server.daemon.NodeOptions;
-import io.swarmdns.server.daemon.LocalHostAddress;
-import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.authority.dnssec.ZoneKeySealer;
 import io.swarmdns.backup.archive.FilePoints;
 import io.swarmdns.backup.archive.PointInTime;
@@ -13,15 +9,19 @@ import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.IdentityFile;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.backup.vault.VaultPlace;
-import io.swarmdns.gossip.identity.NodeName;
-import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.cluster.backup.BackupSigners;
-import io.swarmdns.cluster.backup.MissingBackupData;
 import io.swarmdns.cluster.backup.ClusterRestore;
 import io.swarmdns.cluster.backup.DnssecKeyEscrow;
-import io.swarmdns.server.config.Configuration;
+import io.swarmdns.cluster.backup.MissingBackupData;
 import io.swarmdns.cluster.node.ClusterFiles;
 import io.swarmdns.cluster.node.ClusterFounder;
+import io.swarmdns.gossip.identity.NodeName;
+import io.swarmdns.gossip.log.LogSnapshot;
+import io.swarmdns.server.config.Configuration;
+import io.swarmdns.server.daemon.DataDirectory;
+import io.swarmdns.server.daemon.LocalHostAddress;
+import io.swarmdns.server.daemon.NodeOptions;
+import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.zone.name.DomainName;
 import java.io.Console;
 import java.io.IOException;
@@ -169,7 +169,8 @@ public final class RestoreCommand implements Callable<Integer> {
                     new ZoneKeySealer(
                         () -> Optional.of(authority.issuing().secret(ZoneKeySealer.PURPOSE)),
                         new SecureRandom());
-                backup.transformSettings(setting -> DnssecKeyEscrow.reseal(setting, saved.identity(), vault));
+                backup.transformSettings(
+                    setting -> DnssecKeyEscrow.reseal(setting, saved.identity(), vault));
                 return withProgress(backup, out);
               });
       String founded = ClusterFounder.found(files, node, rootKey, admin, Optional.of(initialState));
@@ -217,7 +218,8 @@ public final class RestoreCommand implements Callable<Integer> {
   }
 
   /// A swarm that is founded with less answers for that, under the highest serials.
-  private void requireComplete(List<MissingBackupData> missing, PrintWriter out) throws IOException {
+  private void requireComplete(List<MissingBackupData> missing, PrintWriter out)
+      throws IOException {
     if (missing.isEmpty()) {
       return;
     }

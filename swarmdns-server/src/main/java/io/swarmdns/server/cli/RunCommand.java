@@ -1,13 +1,13 @@
 package io.swarmdns.server.cli;
 
+import io.swarmdns.server.config.ConfigProblem;
+import io.swarmdns.server.config.Configuration;
+import io.swarmdns.server.config.ConfigurationException;
 import io.swarmdns.server.daemon.Bootstrap;
 import io.swarmdns.server.daemon.ConfigFileChecks;
 import io.swarmdns.server.daemon.Node;
-import io.swarmdns.server.daemon.Signals;
 import io.swarmdns.server.daemon.ServerVersion;
-import io.swarmdns.server.config.Configuration;
-import io.swarmdns.server.config.ConfigurationException;
-import io.swarmdns.server.config.ConfigProblem;
+import io.swarmdns.server.daemon.Signals;
 import io.swarmdns.server.log.Logging;
 import java.io.IOException;
 import java.nio.file.Path;

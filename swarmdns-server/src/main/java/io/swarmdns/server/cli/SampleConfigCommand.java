@@ -1,7 +1,7 @@
 package io.swarmdns.server.cli;
 
-import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.server.config.SampleConfiguration;
+import io.swarmdns.server.daemon.ServerVersion;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,8 +1,8 @@
 package io.swarmdns.server.cli;
 
-import io.swarmdns.server.daemon.NodeOptions;
-import io.swarmdns.server.config.Configuration;
 import io.swarmdns.cluster.node.ClusterFiles;
+import io.swarmdns.server.config.Configuration;
+import io.swarmdns.server.daemon.NodeOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.StandardProtocolFamily;
@@ -43,7 +43,8 @@ final class SystemdService implements AutoCloseable {
             && RUNNING.contains(systemctl("show", "--property=ActiveState", "--value").output())
             && systemctl("stop").succeeded();
     var files = new ClusterFiles(configuration.node().dataDirectory());
-    return new SystemdService(wasRunning, new NodeOptions(configuration).cluster(files).adminSocket(), out);
+    return new SystemdService(
+        wasRunning, new NodeOptions(configuration).cluster(files).adminSocket(), out);
   }
 
   /// What an operator has to do for the node to run.

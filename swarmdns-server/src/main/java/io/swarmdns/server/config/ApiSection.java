@@ -7,9 +7,11 @@ public record ApiSection(
     HttpListenerSection port, String url, boolean clientCertificates, int requestsPerSecond) {
 
   static final ConfigSection SECTION =
-      new ConfigSection("api", "PowerDNS' HTTP API, and the web page. Keys: swarmctl api-key create.");
+      new ConfigSection(
+          "api", "PowerDNS' HTTP API, and the web page. Keys: swarmctl api-key create.");
 
-  static final HttpListenerSection.Keys PORT = new HttpListenerSection.Keys(SECTION, 8081, List.of("127.0.0.1"));
+  static final HttpListenerSection.Keys PORT =
+      new HttpListenerSection.Keys(SECTION, 8081, List.of("127.0.0.1"));
 
   private static final ConfigKey<String> URL =
       SECTION.key(

@@ -130,8 +130,10 @@ public record BootstrapSection(Optional<BootstrapPlan> plan) {
         : Optional.empty();
   }
 
-  private static Optional<ConfigProblem> problem(ConfigValues values, ConfigKey<?> key, String text, String advice) {
-    return Optional.of(new ConfigProblem(values.location(key), "'" + key.path() + "' " + text, advice));
+  private static Optional<ConfigProblem> problem(
+      ConfigValues values, ConfigKey<?> key, String text, String advice) {
+    return Optional.of(
+        new ConfigProblem(values.location(key), "'" + key.path() + "' " + text, advice));
   }
 
   private static boolean hasDuplicate(

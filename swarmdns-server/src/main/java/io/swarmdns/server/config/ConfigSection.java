@@ -40,7 +40,8 @@ final class ConfigSection {
   }
 
   /// Declares a key with one value.
-  <T> ConfigKey<T> key(String key, ValueType.Single<T> type, String defaultText, String documented) {
+  <T> ConfigKey<T> key(
+      String key, ValueType.Single<T> type, String defaultText, String documented) {
     return add(new ConfigKey<>(name, key, type, List.of(defaultText), documented));
   }
 

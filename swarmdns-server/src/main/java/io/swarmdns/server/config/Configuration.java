@@ -107,8 +107,8 @@ public record Configuration(
         .stream()
             .filter(name -> name.startsWith(ConfigKey.ENVIRONMENT_PREFIX))
             .filter(name -> !known.contains(name) && !OTHER_VARIABLES.contains(name))
-            .map(
-                name -> new ConfigProblem(name, "sets no known key and is ignored", nearest(name, known)))
+            .map(name ->
+                new ConfigProblem(name, "sets no known key and is ignored", nearest(name, known)))
             .toList();
   }
 

@@ -39,7 +39,8 @@ final class ConfigurationReader {
   }
 
   /// @throws ConfigurationException with every problem there is
-  ConfigValues read(Optional<Node> root, Map<String, String> environment) throws ConfigurationException {
+  ConfigValues read(Optional<Node> root, Map<String, String> environment)
+      throws ConfigurationException {
     root.ifPresent(file -> readSection("", List.of(), file));
     for (ConfigSection section : Configuration.SECTIONS) {
       for (ConfigKey<?> key : section.keys()) {
@@ -198,7 +199,8 @@ final class ConfigurationReader {
   }
 
   @SuppressWarnings("unchecked") // a key whose type is Many<E> is a Key<List<E>>
-  private <T, E> void readList(ConfigKey<T> key, ValueType.Many<E> many, List<Scalar> texts, String place) {
+  private <T, E> void readList(
+      ConfigKey<T> key, ValueType.Many<E> many, List<Scalar> texts, String place) {
     if (texts.size() < many.sizeMin() || texts.size() > many.sizeMax()) {
       String wanted = "from " + many.sizeMin() + " to " + many.sizeMax();
       String message = "'" + key.path() + "' takes " + wanted + " values, not " + texts.size();
@@ -221,7 +223,8 @@ final class ConfigurationReader {
       return Optional.of(type.parse().apply(text.text()));
     } catch (IllegalArgumentException e) {
       String message = "'" + key.path() + "': '" + printable(text.text()) + "' " + e.getMessage();
-      problems.add(new ConfigProblem(text.location(), message, "expected: " + key.type().description()));
+      problems.add(
+          new ConfigProblem(text.location(), message, "expected: " + key.type().description()));
       return Optional.empty();
     }
   }

@@ -5,7 +5,8 @@ import java.util.Optional;
 
 /// DNS cookies.
 public record CookiesSection(boolean enabled, Optional<Path> secretFile) {
-  static final ConfigSection SECTION = new ConfigSection("cookies", "DNS cookies (RFC 7873, RFC 9018).");
+  static final ConfigSection SECTION =
+      new ConfigSection("cookies", "DNS cookies (RFC 7873, RFC 9018).");
 
   private static final ConfigKey<Boolean> ENABLED =
       SECTION.key(

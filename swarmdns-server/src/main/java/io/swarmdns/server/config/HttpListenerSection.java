@@ -27,7 +27,8 @@ public record HttpListenerSection(
 
   static final Keys DYNDNS =
       new Keys(
-          new ConfigSection("dyndns", "/nic/update, by which routers set their addresses (dyndns2)."),
+          new ConfigSection(
+              "dyndns", "/nic/update, by which routers set their addresses (dyndns2)."),
           8245,
           List.of("0.0.0.0", "::"));
 

@@ -2,7 +2,8 @@ package io.swarmdns.server.config;
 
 /// The log.
 public record LogSection(Level level, Format format) {
-  static final ConfigSection SECTION = new ConfigSection("log", "The node's own log, on standard error.");
+  static final ConfigSection SECTION =
+      new ConfigSection("log", "The node's own log, on standard error.");
 
   private static final ConfigKey<Level> LEVEL =
       SECTION.key(

@@ -50,7 +50,8 @@ public record OpenIdSection(
       principalsKey(
           "owners", "Who may do everything: verified e-mail addresses, group:NAME or subject:ID.");
 
-  private static final ConfigKey<List<String>> EDITORS = principalsKey("editors", "Who may edit all zones.");
+  private static final ConfigKey<List<String>> EDITORS =
+      principalsKey("editors", "Who may edit all zones.");
 
   private static final ConfigKey<List<String>> READERS = principalsKey("readers", "Who may look.");
 

@@ -16,7 +16,8 @@ public record QueryLogSection(
     List<DomainName> zones,
     int linesPerSecondMax) {
   static final ConfigSection SECTION =
-      new ConfigSection("query-log", "A line per query, for finding out what a client or a zone sees.");
+      new ConfigSection(
+          "query-log", "A line per query, for finding out what a client or a zone sees.");
 
   private static final ConfigKey<Boolean> ENABLED =
       SECTION.key("enabled", ValueTypes.flag(), "false", "Whether queries are logged.");

@@ -13,7 +13,8 @@ public record ZonesSection(
     String suffix,
     int loadThreads,
     boolean imageCache) {
-  static final ConfigSection SECTION = new ConfigSection("zones", "The zones this node answers for.");
+  static final ConfigSection SECTION =
+      new ConfigSection("zones", "The zones this node answers for.");
 
   private static final ConfigKey<Path> DIRECTORY =
       SECTION.key(

@@ -1,19 +1,19 @@
 package io.swarmdns.server.daemon;
 
-import io.swarmdns.authority.notify.NotifyService;
-import io.swarmdns.authority.dnssec.DnskeyCheck;
-import io.swarmdns.gossip.identity.EnrolmentHandler;
-import io.swarmdns.gossip.identity.Identity;
-import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.AdminService;
 import io.swarmdns.admin.access.BootstrapEnrolment;
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.GossipNodeState;
 import io.swarmdns.admin.rpc.IssuerStore;
 import io.swarmdns.admin.rpc.LocalNodeInfo;
-import io.swarmdns.admin.rpc.GossipNodeState;
+import io.swarmdns.authority.dnssec.DnskeyCheck;
+import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.cluster.backup.ClusterVaults;
 import io.swarmdns.cluster.node.ClockSkewMonitor;
-import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.node.ClusterContext;
+import io.swarmdns.cluster.node.ClusterNode;
+import io.swarmdns.gossip.identity.EnrolmentHandler;
+import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -61,7 +61,8 @@ record AdminServiceFactory(
                     .peers()
                     .status(node)
                     .map(heard ->
-                        new GossipNodeState(heard.metadata(), heard.alive(), heard.lastAliveMillis())),
+                        new GossipNodeState(
+                            heard.metadata(), heard.alive(), heard.lastAliveMillis())),
             context.pheromones(),
             context.authority(),
             new IssuerUpdater(context),
@@ -82,8 +83,10 @@ record AdminServiceFactory(
         context
             .options()
             .bootstrap()
-            .<EnrolmentHandler>map(plan -> new BootstrapEnrolment(adminParts, plan, admin.enrolment()))
+            .<EnrolmentHandler>map(
+                plan -> new BootstrapEnrolment(adminParts, plan, admin.enrolment()))
             .orElseGet(admin::enrolment);
-    return new ClusterNode.ControlServices(List.of(admin.withRouting()), enrolment, admin::warnings);
+    return new ClusterNode.ControlServices(
+        List.of(admin.withRouting()), enrolment, admin::warnings);
   }
 }

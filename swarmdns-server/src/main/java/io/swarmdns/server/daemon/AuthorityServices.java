@@ -2,43 +2,43 @@ package io.swarmdns.server.daemon;
 
 import io.grpc.BindableService;
 import io.grpc.Status;
-import io.swarmdns.authority.catalog.CatalogScheduler;
 import io.swarmdns.authority.catalog.CatalogContext;
-import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.authority.jobs.ZoneLocks;
-import io.swarmdns.authority.tsig.TsigSharedKey;
-import io.swarmdns.authority.notify.NotifyService;
-import io.swarmdns.authority.notify.NotifyClient;
-import io.swarmdns.authority.notify.SecondaryState;
-import io.swarmdns.authority.client.ServerAddress;
+import io.swarmdns.authority.catalog.CatalogScheduler;
 import io.swarmdns.authority.client.ClientSockets;
+import io.swarmdns.authority.client.DnsClient;
+import io.swarmdns.authority.client.RRsetClient;
+import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.SystemSockets;
+import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.dnssec.SigningScheduler;
+import io.swarmdns.authority.jobs.ZoneLocks;
+import io.swarmdns.authority.notify.NotifyClient;
+import io.swarmdns.authority.notify.NotifyService;
+import io.swarmdns.authority.notify.SecondaryState;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.xfrout.IxfrSource;
-import io.swarmdns.authority.xfrout.XfrResponder;
-import io.swarmdns.authority.xfrin.AutoPrimaries;
-import io.swarmdns.authority.client.RRsetClient;
+import io.swarmdns.authority.submit.ZoneLocator;
+import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.authority.update.UpdateForwarder;
-import io.swarmdns.authority.client.DnsClient;
+import io.swarmdns.authority.xfrin.AutoPrimaries;
 import io.swarmdns.authority.xfrin.NotifyForwarder;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
-import io.swarmdns.authority.client.TransferLimits;
-import io.swarmdns.gossip.relay.RelayedQueryHandler.Outcome;
-import io.swarmdns.gossip.relay.ClientQuery;
-import io.swarmdns.transport.core.ClientAddress;
-import io.swarmdns.server.observe.SecondarySummary;
+import io.swarmdns.authority.xfrout.IxfrSource;
+import io.swarmdns.authority.xfrout.XfrResponder;
+import io.swarmdns.cluster.node.ClusterContext;
+import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.relay.RelayedQueryResponder;
-import io.swarmdns.cluster.request.TransferProxyService;
-import io.swarmdns.cluster.request.UpdateForwardHandler;
-import io.swarmdns.cluster.request.RequestForwarder;
 import io.swarmdns.cluster.request.DnsRequestHandler;
 import io.swarmdns.cluster.request.ForwardedRequestService;
 import io.swarmdns.cluster.request.RequestDispatcher.Handlers;
+import io.swarmdns.cluster.request.RequestForwarder;
+import io.swarmdns.cluster.request.TransferProxyService;
+import io.swarmdns.cluster.request.UpdateForwardHandler;
 import io.swarmdns.cluster.request.UpdateHandler;
-import io.swarmdns.cluster.node.ClusterNode;
-import io.swarmdns.cluster.node.ClusterContext;
+import io.swarmdns.gossip.relay.ClientQuery;
+import io.swarmdns.gossip.relay.RelayedQueryHandler.Outcome;
+import io.swarmdns.server.observe.SecondarySummary;
+import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.zone.store.ServedZones;
 import java.net.InetAddress;
 import java.security.SecureRandom;
@@ -127,7 +127,9 @@ final class AuthorityServices {
     var responder = new RelayedQueryResponder(queries.newResponder());
     var unknown =
         new AutoPrimaries(
-            context.settingsWriter(), new ZoneLocator(this::settings, context.store()), delegationCheck(context));
+            context.settingsWriter(),
+            new ZoneLocator(this::settings, context.store()),
+            delegationCheck(context));
     var updates = new UpdateHandler(this::settings, context.groups());
     var created =
         new DnsRequestHandler(
@@ -135,14 +137,19 @@ final class AuthorityServices {
             this::settings,
             new XfrResponder(served.hasher(), ixfrSource(context)),
             (message, client) -> answer(responder, message, client),
-            (zone, requester) -> refresh.onNotify(zone, requester) || unknown.onNotify(zone, requester),
+            (zone, requester) ->
+                refresh.onNotify(zone, requester) || unknown.onNotify(zone, requester),
             updates,
             new UpdateForwardHandler(
-                this::settings, updates, new UpdateForwarder(primaryClient(context)), queries.requestCounts()),
+                this::settings,
+                updates,
+                new UpdateForwarder(primaryClient(context)),
+                queries.requestCounts()),
             queries.requestCounts(),
             context.clock());
     handler = created;
-    queries.setHandlers(new Handlers(created, new RequestForwarder(served, context.peers()::holderChannels)));
+    queries.setHandlers(
+        new Handlers(created, new RequestForwarder(served, context.peers()::holderChannels)));
   }
 
   /// What has changed in a zone is known where it is held.
@@ -156,7 +163,8 @@ final class AuthorityServices {
     };
   }
 
-  private static Optional<byte[]> answer(RelayedQueryResponder responder, byte[] message, ClientAddress client) {
+  private static Optional<byte[]> answer(
+      RelayedQueryResponder responder, byte[] message, ClientAddress client) {
     var transport = ClientQuery.Transport.valueOf(client.transport().name());
     var query = new ClientQuery(message, client.high(), client.low(), client.port(), transport);
     return responder.answer(List.of(query)).getFirst() instanceof Outcome.Answer(byte[] answer)
@@ -175,7 +183,10 @@ final class AuthorityServices {
         context.state(),
         context.groups(),
         new NotifyService.Network(
-            client, InetAddress::getAllByName, new ClusterDnsAddresses(context), ServerAddress.DNS_PORT),
+            client,
+            InetAddress::getAllByName,
+            new ClusterDnsAddresses(context),
+            ServerAddress.DNS_PORT),
         context.clock(),
         context.timer(),
         context.workers());
@@ -198,7 +209,8 @@ final class AuthorityServices {
 
   /// Asks name servers about keys while somebody waits for it.
   DnskeyCheck nameServerKeys(ClusterContext context) {
-    return new DnskeyCheck(this::settings, new ClusterDnsAddresses(context)::liveAddresses, delegationCheck(context));
+    return new DnskeyCheck(
+        this::settings, new ClusterDnsAddresses(context)::liveAddresses, delegationCheck(context));
   }
 
   private RRsetClient delegationCheck(ClusterContext context) {

@@ -1,5 +1,8 @@
 package io.swarmdns.server.daemon;
 
+import io.swarmdns.cluster.node.ClusterFiles;
+import io.swarmdns.cluster.node.ClusterFounder;
+import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.gossip.identity.BootstrapDecision;
 import io.swarmdns.gossip.identity.BootstrapListener;
 import io.swarmdns.gossip.identity.BootstrapPeer;
@@ -11,14 +14,11 @@ import io.swarmdns.gossip.identity.NodeName;
 import io.swarmdns.gossip.identity.PeerState;
 import io.swarmdns.gossip.identity.PrivateFiles;
 import io.swarmdns.server.config.Configuration;
-import io.swarmdns.server.observe.TopQueries;
 import io.swarmdns.server.observe.Metrics;
 import io.swarmdns.server.observe.NodeMetrics;
-import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.server.observe.NodeStatus;
 import io.swarmdns.server.observe.StatusServer;
-import io.swarmdns.cluster.node.ClusterFiles;
-import io.swarmdns.cluster.node.ClusterFounder;
+import io.swarmdns.server.observe.TopQueries;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
@@ -73,7 +73,8 @@ public final class Bootstrap {
   }
 
   /// Empty if bootstrap is not configured or the node is already a member.
-  public static Optional<Bootstrap> ifNeeded(Configuration configuration, Path file) throws IOException {
+  public static Optional<Bootstrap> ifNeeded(Configuration configuration, Path file)
+      throws IOException {
     var plan = configuration.bootstrap().plan();
     return plan.isPresent() && new ClusterFiles(configuration.node().dataDirectory()).isStandalone()
         ? Optional.of(new Bootstrap(configuration, file, plan.get()))
@@ -114,7 +115,8 @@ public final class Bootstrap {
     boolean wasStandalone = DataDirectory.wasUsed(files.dataDirectory());
     try (var _ = DataDirectory.lockPrivate(files.dataDirectory());
         var metrics =
-            new Metrics(List.of(new NodeMetrics(ServerVersion.current(), name, () -> NodeState.SETUP)));
+            new Metrics(
+                List.of(new NodeMetrics(ServerVersion.current(), name, () -> NodeState.SETUP)));
         var _ = healthEndpoint(metrics)) {
       if (wasStandalone) {
         files.requestZoneImport();
@@ -186,14 +188,17 @@ public final class Bootstrap {
     EnrolmentClient.Joined joined;
     try {
       joined =
-          new EnrolmentClient(InstantSource.system()).join(cluster, secret, self, name, listener.key());
+          new EnrolmentClient(InstantSource.system())
+              .join(cluster, secret, self, name, listener.key());
     } catch (IOException e) {
       return Optional.of(FailureText.of(e));
     }
     files.moveStandaloneFiles();
     joined.write(files.identity());
     LOG.info(
-        "joined cluster {} as {}", joined.identity().subject().cluster(), joined.admission().role());
+        "joined cluster {} as {}",
+        joined.identity().subject().cluster(),
+        joined.admission().role());
     return Optional.empty();
   }
 

@@ -2,9 +2,9 @@ package io.swarmdns.server.daemon;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.cluster.status.NodeState;
-import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.node.ClusterNode;
+import io.swarmdns.cluster.relay.RelayEndpoints;
+import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.zone.cookie.CookieSecrets;
 import java.io.IOException;
 import java.util.Optional;

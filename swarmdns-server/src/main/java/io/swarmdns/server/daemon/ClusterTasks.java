@@ -1,34 +1,34 @@
 package io.swarmdns.server.daemon;
 
 import io.grpc.BindableService;
+import io.swarmdns.admin.http.ApiMetrics;
+import io.swarmdns.admin.rpc.LocalNodeInfo;
+import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.submit.ZoneImport;
 import io.swarmdns.authority.submit.ZoneNameRegistry;
-import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.backup.archive.SwarmPart;
 import io.swarmdns.backup.files.Included;
 import io.swarmdns.backup.vault.DirectoryVault;
-import io.swarmdns.admin.rpc.LocalNodeInfo;
-import io.swarmdns.admin.http.ApiMetrics;
-import io.swarmdns.cluster.backup.VaultRegistry;
-import io.swarmdns.cluster.backup.BackupSummaryCollector;
-import io.swarmdns.cluster.backup.BackupSigners;
-import io.swarmdns.cluster.backup.BackupScheduler;
 import io.swarmdns.cluster.backup.BackupCopyReconciler;
+import io.swarmdns.cluster.backup.BackupScheduler;
+import io.swarmdns.cluster.backup.BackupSigners;
+import io.swarmdns.cluster.backup.BackupSummaryCollector;
+import io.swarmdns.cluster.backup.ClusterVaults;
+import io.swarmdns.cluster.backup.DnssecKeyEscrow;
 import io.swarmdns.cluster.backup.FileBackupScheduler;
 import io.swarmdns.cluster.backup.FileBackupSigningService;
 import io.swarmdns.cluster.backup.VaultMaintenance;
+import io.swarmdns.cluster.backup.VaultRegistry;
 import io.swarmdns.cluster.backup.VaultService;
-import io.swarmdns.cluster.backup.ClusterVaults;
-import io.swarmdns.cluster.backup.DnssecKeyEscrow;
-import io.swarmdns.server.config.Configuration;
-import io.swarmdns.cluster.status.BackupSummary;
-import io.swarmdns.cluster.relay.RelayEndpoints;
-import io.swarmdns.cluster.node.StandaloneZoneImporter;
 import io.swarmdns.cluster.node.ClockSkewMonitor;
-import io.swarmdns.cluster.node.ClusterFiles;
-import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.node.ClusterContext;
+import io.swarmdns.cluster.node.ClusterFiles;
 import io.swarmdns.cluster.node.ClusterHealth;
+import io.swarmdns.cluster.node.ClusterNode;
+import io.swarmdns.cluster.node.StandaloneZoneImporter;
+import io.swarmdns.cluster.relay.RelayEndpoints;
+import io.swarmdns.cluster.status.BackupSummary;
+import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.zones.FollowedDirectory;
 import io.swarmdns.server.zones.LoadReport;
 import io.swarmdns.server.zones.ZoneFileFollower;
@@ -108,13 +108,16 @@ final class ClusterTasks {
           var holders = new VaultRegistry(context, vault, configuration.backup().vaults());
           var section = configuration.backup();
           var schedule =
-              new BackupScheduler.Schedule(section.every(), section.journalDelay(), section.copies());
+              new BackupScheduler.Schedule(
+                  section.every(), section.journalDelay(), section.copies());
           var saving = new BackupScheduler(context, vault, holders, schedule);
           saving.start();
           backups = Optional.of(saving);
-          new BackupCopyReconciler(context, vault, holders, configuration.backup().copies()).start();
+          new BackupCopyReconciler(context, vault, holders, configuration.backup().copies())
+              .start();
           new FileBackupScheduler(context, vault, holders, files).start();
-          var maintenance = new VaultMaintenance(context, vault, holders, options.vaultMaintenance());
+          var maintenance =
+              new VaultMaintenance(context, vault, holders, options.vaultMaintenance());
           maintenance.start();
           vaultMaintenance = Optional.of(maintenance);
           follower = follower(context);
@@ -171,7 +174,8 @@ final class ClusterTasks {
 
   /// What keeps backups from being read must not keep the node from answering.
   private DirectoryVault vault() {
-    var all = new DirectoryVault(dataDirectory.resolve(Node.VAULT_DIRECTORY), options.backupCapacity());
+    var all =
+        new DirectoryVault(dataDirectory.resolve(Node.VAULT_DIRECTORY), options.backupCapacity());
     try {
       var cluster = node.trust().identity().subject().cluster();
       return SwarmPart.of(all, BackupSigners.identity(cluster));
@@ -252,8 +256,8 @@ final class ClusterTasks {
 
   /// How backups stand; empty until it is known.
   Optional<BackupSummary> backupSummary() {
-    return vaultMaintenance.map(
-        maintenance -> BackupSummaryCollector.of(node.state().settings(), maintenance.health(), Instant.now()));
+    return vaultMaintenance.map(maintenance ->
+        BackupSummaryCollector.of(node.state().settings(), maintenance.health(), Instant.now()));
   }
 
   /// What the node has to do with other DNS servers.

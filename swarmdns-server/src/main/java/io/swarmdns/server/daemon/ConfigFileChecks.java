@@ -4,10 +4,10 @@ import io.swarmdns.authority.dnssec.hsm.Hsm;
 import io.swarmdns.backup.files.Included;
 import io.swarmdns.backup.files.Omission;
 import io.swarmdns.backup.files.TrialWalk;
+import io.swarmdns.cluster.node.ClusterFiles;
 import io.swarmdns.gossip.identity.BootstrapSecret;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.transport.Frontends;
-import io.swarmdns.cluster.node.ClusterFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,8 +69,7 @@ public final class ConfigFileChecks {
     configuration
         .signing()
         .hsm()
-        .ifPresent(
-            options -> check("signing.device-library", device, () -> Hsm.check(options)));
+        .ifPresent(options -> check("signing.device-library", device, () -> Hsm.check(options)));
     var secret = new ArrayList<String>();
     configuration
         .bootstrap()

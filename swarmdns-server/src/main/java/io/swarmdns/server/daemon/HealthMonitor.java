@@ -3,14 +3,14 @@ package io.swarmdns.server.daemon;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
 import io.swarmdns.cluster.backup.BackupScheduler;
-import io.swarmdns.cluster.status.HealthSnapshot;
-import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.node.ClusterHealth;
+import io.swarmdns.cluster.node.ClusterNode;
+import io.swarmdns.cluster.status.HealthSnapshot;
+import io.swarmdns.cluster.status.NodeWarning;
+import io.swarmdns.server.warning.NodeWarnings;
 import io.swarmdns.server.warning.RecoveryWarnings;
 import io.swarmdns.server.warning.TrafficWarnings;
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.server.warning.WarningTracker;
-import io.swarmdns.server.warning.NodeWarnings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,7 +53,9 @@ final class HealthMonitor implements AutoCloseable {
   }
 
   void start() {
-    var _ = timer.scheduleWithFixedDelay(this::check, CHECK_INTERVAL_SECONDS, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
+    var _ =
+        timer.scheduleWithFixedDelay(
+            this::check, CHECK_INTERVAL_SECONDS, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
   }
 
   private void check() {
@@ -122,7 +124,9 @@ final class HealthMonitor implements AutoCloseable {
     certificateExpiries().forEach((use, end) -> certificates.put(use, Duration.between(now, end)));
     var unconfirmed = unconfirmedZones();
     var expiries = new TreeMap<String, Duration>();
-    view().flatMap(ClusterHealth::expiryWithoutLeader).ifPresent(left -> expiries.put("leader", left));
+    view()
+        .flatMap(ClusterHealth::expiryWithoutLeader)
+        .ifPresent(left -> expiries.put("leader", left));
     unconfirmed.stream()
         .flatMap(zone -> zone.expiry().stream())
         .min(Comparator.naturalOrder())

@@ -1,32 +1,32 @@
 package io.swarmdns.server.daemon;
 
+import io.swarmdns.admin.http.ApiMetrics;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
-import io.swarmdns.admin.http.ApiMetrics;
 import io.swarmdns.cluster.backup.BackupScheduler;
+import io.swarmdns.cluster.node.ClusterFiles;
+import io.swarmdns.cluster.node.ClusterNode;
+import io.swarmdns.cluster.relay.RelayEndpoints;
+import io.swarmdns.cluster.status.MetricSource;
+import io.swarmdns.cluster.status.NodeState;
+import io.swarmdns.cluster.status.RelayMetrics;
 import io.swarmdns.server.config.Configuration;
-import io.swarmdns.transport.core.SocketAddressText;
 import io.swarmdns.server.log.Logging;
 import io.swarmdns.server.observe.BackupMetrics;
+import io.swarmdns.server.observe.ClusterMetrics;
+import io.swarmdns.server.observe.ClusterReadiness;
+import io.swarmdns.server.observe.HealthMetrics;
 import io.swarmdns.server.observe.JournalMetrics;
-import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.server.observe.Metrics;
 import io.swarmdns.server.observe.NodeMetrics;
-import io.swarmdns.cluster.status.NodeState;
-import io.swarmdns.server.observe.HealthMetrics;
-import io.swarmdns.server.observe.ZoneRefreshMetrics;
-import io.swarmdns.cluster.status.RelayMetrics;
 import io.swarmdns.server.observe.SecondaryMetrics;
 import io.swarmdns.server.observe.SigningMetrics;
 import io.swarmdns.server.observe.StatusServer;
-import io.swarmdns.server.observe.ClusterMetrics;
-import io.swarmdns.server.observe.ClusterReadiness;
 import io.swarmdns.server.observe.ZoneMetrics;
+import io.swarmdns.server.observe.ZoneRefreshMetrics;
 import io.swarmdns.server.observe.ZoneTotals;
-import io.swarmdns.cluster.relay.RelayEndpoints;
-import io.swarmdns.cluster.node.ClusterFiles;
-import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.server.zones.ZoneImageCache;
+import io.swarmdns.transport.core.SocketAddressText;
 import io.swarmdns.zone.check.ZoneChecks;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
@@ -105,8 +105,12 @@ public final class Node implements AutoCloseable {
     reclaimer = new ZoneMemoryReclaimer(store.epochs(), RECLAIM_INTERVAL);
     queries = new QueryServer(configuration, served);
     var zones = new ClusterNode.ZoneStores(store, served, this::newStore);
-    var context = new NodeContext(configuration, file, files, zones, queries, loadStatus, this::enter);
-    mode = isStandalone ? new StandaloneMode(context, cache) : new ClusterMode(context, this::onEvicted);
+    var context =
+        new NodeContext(configuration, file, files, zones, queries, loadStatus, this::enter);
+    mode =
+        isStandalone
+            ? new StandaloneMode(context, cache)
+            : new ClusterMode(context, this::onEvicted);
     health = new HealthMonitor(context, mode);
     metrics =
         configuration.metrics().enabled()
@@ -119,10 +123,13 @@ public final class Node implements AutoCloseable {
     sources.add(new ZoneMetrics(totals));
     sources.add(apiCounts);
     sources.add(new HealthMetrics(health::snapshot));
-    sources.add(new NodeMetrics(ServerVersion.current(), new NodeOptions(startupConfig).nodeName(), () -> state));
+    sources.add(
+        new NodeMetrics(
+            ServerVersion.current(), new NodeOptions(startupConfig).nodeName(), () -> state));
     sources.add(new RelayMetrics(() -> mode.relaying().map(RelayEndpoints::counters)));
     sources.add(
-        new JournalMetrics(() -> mode.tasks().flatMap(ClusterTasks::backups).map(BackupScheduler::journals)));
+        new JournalMetrics(
+            () -> mode.tasks().flatMap(ClusterTasks::backups).map(BackupScheduler::journals)));
     sources.add(
         new ClusterMetrics(
             () -> mode.cluster().flatMap(ClusterNode::summary),
@@ -190,7 +197,9 @@ public final class Node implements AutoCloseable {
   ///
   /// @throws IllegalStateException when this node has no log, or has not started
   public LeaderClient leader() {
-    return mode.cluster().orElseThrow(() -> new IllegalStateException("this node is alone")).leader();
+    return mode.cluster()
+        .orElseThrow(() -> new IllegalStateException("this node is alone"))
+        .leader();
   }
 
   private Optional<ClusterReadiness> readiness() {
@@ -205,7 +214,8 @@ public final class Node implements AutoCloseable {
   /// @throws InterruptedException while loading
   public synchronized void start() throws IOException, InterruptedException {
     var name = new NodeOptions(startupConfig).nodeName();
-    LOG.info("SwarmDNS {}, node {}, on {}", ServerVersion.current(), name, ServerVersion.platform());
+    LOG.info(
+        "SwarmDNS {}, node {}, on {}", ServerVersion.current(), name, ServerVersion.platform());
     state = NodeState.CONFIGURE;
     if (metrics.isPresent()) {
       var address = startupConfig.metrics().address();

@@ -1,13 +1,13 @@
 package io.swarmdns.server.daemon;
 
-import io.swarmdns.backup.keys.PointSigner;
-import io.swarmdns.gossip.log.ratis.RatisLogOptions.DiskReserve;
 import io.swarmdns.admin.rpc.LocalNodeInfo;
+import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.cluster.backup.BackupSigners;
-import io.swarmdns.server.config.Configuration;
-import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.cluster.node.ClusterFiles;
 import io.swarmdns.cluster.node.ClusterNode;
+import io.swarmdns.cluster.status.NodeState;
+import io.swarmdns.gossip.log.ratis.RatisLogOptions.DiskReserve;
+import io.swarmdns.server.config.Configuration;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;

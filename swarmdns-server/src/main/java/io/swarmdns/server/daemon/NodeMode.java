@@ -1,7 +1,7 @@
 package io.swarmdns.server.daemon;
 
-import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.node.ClusterNode;
+import io.swarmdns.cluster.relay.RelayEndpoints;
 import java.io.IOException;
 import java.util.Optional;
 

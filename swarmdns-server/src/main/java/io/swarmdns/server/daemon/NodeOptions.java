@@ -3,26 +3,26 @@ package io.swarmdns.server.daemon;
 import io.swarmdns.backup.files.Included;
 import io.swarmdns.backup.vault.Keeping;
 import io.swarmdns.backup.vault.Room;
-import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.cluster.backup.FileBackupScheduler;
 import io.swarmdns.cluster.backup.VaultMaintenance;
+import io.swarmdns.cluster.node.ClusterFiles;
+import io.swarmdns.cluster.node.ClusterOptions;
+import io.swarmdns.cluster.relay.RelayEndpoints;
+import io.swarmdns.gossip.identity.HostPort;
+import io.swarmdns.server.config.ClusterSection;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.HttpListenerSection;
 import io.swarmdns.server.config.ListenSection;
-import io.swarmdns.server.config.ClusterSection;
 import io.swarmdns.server.config.TcpSection;
 import io.swarmdns.server.config.TlsSection;
-import io.swarmdns.transport.core.SocketAddressText;
+import io.swarmdns.server.zones.ZoneFileLayout;
 import io.swarmdns.transport.core.FrontendOptions;
 import io.swarmdns.transport.core.HttpOptions;
 import io.swarmdns.transport.core.IoTransport;
+import io.swarmdns.transport.core.SocketAddressText;
 import io.swarmdns.transport.core.StreamOptions;
 import io.swarmdns.transport.core.TlsOptions;
 import io.swarmdns.transport.core.UdpOptions;
-import io.swarmdns.cluster.relay.RelayEndpoints;
-import io.swarmdns.cluster.node.ClusterFiles;
-import io.swarmdns.cluster.node.ClusterOptions;
-import io.swarmdns.server.zones.ZoneFileLayout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,7 +57,11 @@ public record NodeOptions(Configuration configuration) {
             .orElse(defaults.identity());
     var tls =
         new TlsOptions(
-            List.of(), identity, defaults.engine(), defaults.handshakeTimeout(), defaults.certificatePoll());
+            List.of(),
+            identity,
+            defaults.engine(),
+            defaults.handshakeTimeout(),
+            defaults.certificatePoll());
     return new HttpOptions(
         port.enabled() ? port.addresses() : List.of(),
         Optional.of(tls).filter(_ -> port.isEncrypted()),
@@ -139,7 +143,11 @@ public record NodeOptions(Configuration configuration) {
     var found = files.detectedAddress();
     return new ClusterOptions(
         cluster.address().or(() -> found).orElse(LOOPBACK),
-        cluster.bind().or(cluster::address).or(() -> found.map(NodeOptions::wildcard)).orElse(LOOPBACK),
+        cluster
+            .bind()
+            .or(cluster::address)
+            .or(() -> found.map(NodeOptions::wildcard))
+            .orElse(LOOPBACK),
         cluster.port(),
         cluster.region(),
         cluster.zoneLabel(),

@@ -1,19 +1,19 @@
 package io.swarmdns.server.daemon;
 
+import io.swarmdns.cluster.request.RequestDispatcher;
+import io.swarmdns.cluster.request.RequestDispatcher.Handlers;
+import io.swarmdns.cluster.request.RequestMetrics;
+import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.server.config.Configuration;
-import io.swarmdns.transport.core.FrontendCounters;
-import io.swarmdns.transport.Frontends;
-import io.swarmdns.transport.core.Relay;
-import io.swarmdns.server.observe.TopQueries;
 import io.swarmdns.server.observe.EngineCounters;
 import io.swarmdns.server.observe.EngineMetrics;
 import io.swarmdns.server.observe.FrontendMetrics;
-import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.server.observe.QueryLog;
-import io.swarmdns.cluster.request.RequestMetrics;
-import io.swarmdns.cluster.request.RequestDispatcher;
-import io.swarmdns.cluster.request.RequestDispatcher.Handlers;
+import io.swarmdns.server.observe.TopQueries;
 import io.swarmdns.server.warning.TrafficWarnings;
+import io.swarmdns.transport.Frontends;
+import io.swarmdns.transport.core.FrontendCounters;
+import io.swarmdns.transport.core.Relay;
 import io.swarmdns.zone.answer.Responder;
 import io.swarmdns.zone.cookie.CookieSecrets;
 import io.swarmdns.zone.store.ServedZones;
@@ -53,7 +53,10 @@ final class QueryServer implements AutoCloseable {
     topQueries = new TopQueries(served);
     responders =
         new Responders(
-            served, settingsFactory.create(configuration), counters, () -> queryLog.tap().and(topQueries.tap()));
+            served,
+            settingsFactory.create(configuration),
+            counters,
+            () -> queryLog.tap().and(topQueries.tap()));
   }
 
   List<MetricSource> metrics() {

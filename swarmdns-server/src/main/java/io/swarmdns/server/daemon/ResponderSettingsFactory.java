@@ -33,7 +33,8 @@ final class ResponderSettingsFactory {
   private @Nullable RateTable table;
   private @Nullable CookieSecrets clusterSecrets;
 
-  /// @param startupConfig with it the node started: what cannot change while it runs is taken from here
+  /// @param startupConfig with it the node started: what cannot change while it runs is taken from
+  ///   here
   ResponderSettingsFactory(Configuration startupConfig) {
     // RFC 7828 §3.1: in units of 100 milliseconds.
     keepaliveTenths = (int) (startupConfig.tcp().idleTimeout().toMillis() / 100);

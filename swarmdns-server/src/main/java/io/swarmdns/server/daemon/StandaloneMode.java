@@ -1,15 +1,15 @@
 package io.swarmdns.server.daemon;
 
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.gossip.channel.ActivationSocket;
-import io.swarmdns.transport.core.Relay;
-import io.swarmdns.cluster.status.NodeState;
-import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.node.ClusterFounder;
 import io.swarmdns.cluster.node.ClusterNode;
+import io.swarmdns.cluster.relay.RelayEndpoints;
+import io.swarmdns.cluster.status.NodeState;
+import io.swarmdns.gossip.channel.ActivationSocket;
 import io.swarmdns.server.zones.LoadReport;
-import io.swarmdns.server.zones.ZoneImageCache;
 import io.swarmdns.server.zones.ZoneDirectory;
+import io.swarmdns.server.zones.ZoneImageCache;
+import io.swarmdns.transport.core.Relay;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -47,7 +47,8 @@ final class StandaloneMode implements NodeMode {
   StandaloneMode(NodeContext context, ZoneImageCache cache) throws IOException {
     this.context = context;
     if (context.file().isPresent()) {
-      MemberMarkerFile.forConfig(context.file().get()).requireAbsent(context.files().dataDirectory());
+      MemberMarkerFile.forConfig(context.file().get())
+          .requireAbsent(context.files().dataDirectory());
     }
     var zones = context.configuration().zones();
     // A node that started without would refuse its zones to the world.
@@ -165,7 +166,8 @@ final class StandaloneMode implements NodeMode {
 
   @Override
   public void reloadZoneFiles() throws InterruptedException {
-    var report = directory.load(origin -> cluster().filter(it -> it.state().has(origin)).isPresent());
+    var report =
+        directory.load(origin -> cluster().filter(it -> it.state().has(origin)).isPresent());
     context.loadStatus().update(report);
     gcAfterLargeLoad(report);
   }

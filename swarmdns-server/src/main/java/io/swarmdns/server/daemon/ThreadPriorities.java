@@ -1,8 +1,8 @@
 package io.swarmdns.server.daemon;
 
 import io.swarmdns.gossip.relay.QueryRelay;
-import io.swarmdns.transport.Frontends;
 import io.swarmdns.system.ThreadNice;
+import io.swarmdns.transport.Frontends;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
@@ -43,7 +43,8 @@ final class ThreadPriorities {
   /// What the names of threads begin with that keep the swarm together. Those of the log begin with
   /// the node's name. Any that begin later are to be started by one of these, not by a virtual
   /// thread: without privilege, a priority that was inherited cannot be raised.
-  private static final List<String> CLUSTER_THREADS = List.of("grpc-default", "sc-cluster", "swarm-");
+  private static final List<String> CLUSTER_THREADS =
+      List.of("grpc-default", "sc-cluster", "swarm-");
 
   /// The system's part of a thread's name.
   private static final int NAME_MAX = 15;

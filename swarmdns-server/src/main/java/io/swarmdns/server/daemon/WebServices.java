@@ -2,24 +2,24 @@ package io.swarmdns.server.daemon;
 
 import io.grpc.BindableService;
 import io.swarmdns.admin.http.AdminChannel;
-import io.swarmdns.admin.http.ApiMetrics;
 import io.swarmdns.admin.http.ApiKeyAuthenticator;
-import io.swarmdns.admin.http.Route;
+import io.swarmdns.admin.http.ApiMetrics;
 import io.swarmdns.admin.http.ApiRouter;
+import io.swarmdns.admin.http.Route;
 import io.swarmdns.admin.http.own.AdminRoutes;
 import io.swarmdns.admin.http.own.BrowseRoutes;
 import io.swarmdns.admin.http.own.ChangeRoutes;
 import io.swarmdns.admin.http.own.DynDnsRoutes;
-import io.swarmdns.admin.http.own.ServerSentEvents;
 import io.swarmdns.admin.http.own.OpenApi;
 import io.swarmdns.admin.http.own.OpenIdClient;
-import io.swarmdns.admin.http.own.WebUiFiles;
+import io.swarmdns.admin.http.own.ServerSentEvents;
 import io.swarmdns.admin.http.own.SessionRoutes;
+import io.swarmdns.admin.http.own.WebUiFiles;
 import io.swarmdns.admin.http.pdns.PowerDnsRoutes;
+import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.transport.core.SocketAddressText;
 import io.swarmdns.transport.http.WebServer;
-import io.swarmdns.cluster.node.ClusterContext;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,7 +49,8 @@ final class WebServices implements AutoCloseable {
   }
 
   /// @param adminServices what `swarmctl` asks
-  WebServices(Configuration configuration, ClusterContext context, List<BindableService> adminServices)
+  WebServices(
+      Configuration configuration, ClusterContext context, List<BindableService> adminServices)
       throws IOException {
     this.configuration = configuration;
     this.context = context;
@@ -85,7 +86,8 @@ final class WebServices implements AutoCloseable {
       server.open(
           options.http(api.port()),
           clients,
-          new WebUiFiles(counts.counting("api", new ApiRouter(routes(metrics), gate, context, admin))));
+          new WebUiFiles(
+              counts.counting("api", new ApiRouter(routes(metrics), gate, context, admin))));
       LOG.info("API and page at {}; swarmctl web signs in", options.webUrl().orElseThrow());
     }
     var dyndns = configuration.dyndns();
@@ -93,7 +95,8 @@ final class WebServices implements AutoCloseable {
       server.open(
           options.http(dyndns),
           Optional.empty(),
-          counts.counting("dyndns", new ApiRouter(new DynDnsRoutes(gate).routes(), gate, context, admin)));
+          counts.counting(
+              "dyndns", new ApiRouter(new DynDnsRoutes(gate).routes(), gate, context, admin)));
       LOG.info(
           "/nic/update {} TLS on {}",
           dyndns.isEncrypted() ? "with" : "without",

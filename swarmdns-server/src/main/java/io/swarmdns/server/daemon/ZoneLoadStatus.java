@@ -1,9 +1,9 @@
 package io.swarmdns.server.daemon;
 
 import io.swarmdns.cluster.status.NodeState;
-import io.swarmdns.server.observe.NodeStatus;
-import io.swarmdns.server.observe.ClusterReadiness;
 import io.swarmdns.cluster.status.NodeWarning;
+import io.swarmdns.server.observe.ClusterReadiness;
+import io.swarmdns.server.observe.NodeStatus;
 import io.swarmdns.server.warning.NodeWarnings;
 import io.swarmdns.server.zones.LoadReport;
 import io.swarmdns.zone.store.ZoneStore;

@@ -60,7 +60,10 @@ final class RepeatedFailureFilter extends Filter<ILoggingEvent> {
     var account =
         windows.computeIfAbsent(
             kind,
-            _ -> isPlain ? new Window(IDENTICAL_INTERVAL, IDENTICAL_MAX) : new Window(INTERVAL, LINES_MAX));
+            _ ->
+                isPlain
+                    ? new Window(IDENTICAL_INTERVAL, IDENTICAL_MAX)
+                    : new Window(INTERVAL, LINES_MAX));
     return account.tryAcquire() ? FilterReply.NEUTRAL : FilterReply.DENY;
   }
 

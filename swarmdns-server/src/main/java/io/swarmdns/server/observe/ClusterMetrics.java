@@ -1,10 +1,10 @@
 package io.swarmdns.server.observe;
 
-import io.swarmdns.cluster.status.Metric;
-import io.swarmdns.cluster.status.MetricSource;
-import io.swarmdns.cluster.status.MetricSamples;
-import io.swarmdns.cluster.status.ClusterSummary;
 import io.swarmdns.authority.leader.EditCounts;
+import io.swarmdns.cluster.status.ClusterSummary;
+import io.swarmdns.cluster.status.Metric;
+import io.swarmdns.cluster.status.MetricSamples;
+import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.proto.Refused;
 import java.util.Locale;
 import java.util.Optional;

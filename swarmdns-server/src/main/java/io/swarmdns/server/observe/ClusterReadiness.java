@@ -1,7 +1,7 @@
 package io.swarmdns.server.observe;
 
-import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.cluster.status.ClusterSummary;
+import io.swarmdns.cluster.status.NodeState;
 import java.util.List;
 import java.util.Locale;
 

@@ -1,8 +1,8 @@
 package io.swarmdns.server.observe;
 
 import io.swarmdns.cluster.status.Metric;
-import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.cluster.status.MetricSamples;
+import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.zone.answer.AnswerKind;
 import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.answer.LatencyBuckets;
@@ -94,7 +94,8 @@ public record EngineMetrics(EngineCounters counters) implements MetricSource {
   }
 
   /// Most codes and types are never seen: no series for them.
-  private static void addUnlessZero(MetricSamples samples, Metric metric, long value, String label) {
+  private static void addUnlessZero(
+      MetricSamples samples, Metric metric, long value, String label) {
     if (value != 0) {
       samples.add(metric, value, label);
     }

@@ -1,8 +1,8 @@
 package io.swarmdns.server.observe;
 
 import io.swarmdns.cluster.status.Metric;
-import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.cluster.status.MetricSamples;
+import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.zone.answer.Batch.Transport;

@@ -1,9 +1,9 @@
 package io.swarmdns.server.observe;
 
-import io.swarmdns.cluster.status.Metric;
-import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.cluster.status.HealthSnapshot;
+import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSamples;
+import io.swarmdns.cluster.status.MetricSource;
 import java.util.function.Supplier;
 
 /// Shows what a node sees coming.

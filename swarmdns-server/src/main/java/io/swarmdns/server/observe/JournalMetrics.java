@@ -2,8 +2,8 @@ package io.swarmdns.server.observe;
 
 import io.swarmdns.cluster.status.JournalSummary;
 import io.swarmdns.cluster.status.Metric;
-import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.cluster.status.MetricSamples;
+import io.swarmdns.cluster.status.MetricSource;
 import java.util.Optional;
 import java.util.function.Supplier;
 

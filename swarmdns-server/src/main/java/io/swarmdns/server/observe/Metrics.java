@@ -1,7 +1,5 @@
 package io.swarmdns.server.observe;
 
-import io.swarmdns.cluster.status.MetricSource;
-import io.swarmdns.cluster.status.MetricSamples;
 import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -13,6 +11,8 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.swarmdns.cluster.status.MetricSamples;
+import io.swarmdns.cluster.status.MetricSource;
 import java.util.List;
 
 /// Everything that `/metrics` shows: the node's own metrics, asked for when somebody looks, and the

@@ -1,9 +1,9 @@
 package io.swarmdns.server.observe;
 
 import io.swarmdns.cluster.status.Metric;
+import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.cluster.status.NodeState;
-import io.swarmdns.cluster.status.MetricSamples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

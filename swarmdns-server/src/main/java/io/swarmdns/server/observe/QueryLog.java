@@ -1,8 +1,8 @@
 package io.swarmdns.server.observe;
 
 import io.swarmdns.cluster.status.Metric;
-import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.cluster.status.MetricSamples;
+import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.server.config.QueryLogSection;
 import io.swarmdns.zone.answer.QueryTap;
 import java.util.ArrayList;

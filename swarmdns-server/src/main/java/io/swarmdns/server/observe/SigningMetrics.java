@@ -1,8 +1,8 @@
 package io.swarmdns.server.observe;
 
 import io.swarmdns.cluster.status.Metric;
-import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.cluster.status.MetricSamples;
+import io.swarmdns.cluster.status.MetricSource;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
@@ -11,8 +11,7 @@ import java.util.function.Supplier;
 ///
 /// @param secondsValid until the first signature ends
 /// @param hsm whether this node can use its device for keys; empty: it has none
-public record SigningMetrics(
-    Supplier<OptionalLong> secondsValid, Supplier<Optional<Boolean>> hsm)
+public record SigningMetrics(Supplier<OptionalLong> secondsValid, Supplier<Optional<Boolean>> hsm)
     implements MetricSource {
   @Override
   public void collect(MetricSamples samples) {

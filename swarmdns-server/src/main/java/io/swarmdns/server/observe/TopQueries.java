@@ -58,7 +58,8 @@ public final class TopQueries {
     try {
       for (var tap : taps) {
         rings.add(new QueryLogRing());
-        tap.setTarget(new QueryLogTap.Target(new QueryLogFilter(List.of(), List.of()), rings.getLast()));
+        tap.setTarget(
+            new QueryLogTap.Target(new QueryLogFilter(List.of(), List.of()), rings.getLast()));
       }
       for (int i = 0; i < POLLS; i++) {
         Thread.sleep(POLL_INTERVAL);

@@ -1,9 +1,9 @@
 package io.swarmdns.server.observe;
 
-import io.swarmdns.cluster.status.Metric;
-import io.swarmdns.cluster.status.MetricSource;
-import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.authority.xfrin.RefreshResult;
+import io.swarmdns.cluster.status.Metric;
+import io.swarmdns.cluster.status.MetricSamples;
+import io.swarmdns.cluster.status.MetricSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -1,10 +1,10 @@
 package io.swarmdns.server.warning;
 
-import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
-import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.cluster.status.BackupSummary;
 import io.swarmdns.cluster.status.JournalSummary;
+import io.swarmdns.cluster.status.NodeWarning;
+import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.server.observe.NodeStatus;
 import io.swarmdns.server.observe.SecondarySummary;
 import java.nio.file.Path;
@@ -68,7 +68,8 @@ public final class NodeWarnings {
   }
 
   /// @param reserveBytes the free space below which the node rejects changes
-  public static Optional<NodeWarning> ofDisk(Path dataDirectory, long freeBytes, long reserveBytes) {
+  public static Optional<NodeWarning> ofDisk(
+      Path dataDirectory, long freeBytes, long reserveBytes) {
     long warningBytes = diskWarningBytes(reserveBytes);
     long mebibytes = Math.ceilDiv(warningBytes, 1 << 20);
     return warnIf(
@@ -163,7 +164,9 @@ public final class NodeWarnings {
     return warnIf(
         secondaries.behind() > 0,
         "secondaries",
-        "a secondary" + andMore(secondaries.behind()) + " has lacked changes for more than a minute",
+        "a secondary"
+            + andMore(secondaries.behind())
+            + " has lacked changes for more than a minute",
         "See swarmctl secondary list");
   }
 
@@ -183,7 +186,8 @@ public final class NodeWarnings {
         "See swarmctl backup verify, and make a new one by swarmctl backup now");
   }
 
-  private static Optional<NodeWarning> warnIf(boolean condition, String kind, String what, String advice) {
+  private static Optional<NodeWarning> warnIf(
+      boolean condition, String kind, String what, String advice) {
     return condition ? Optional.of(new NodeWarning(kind, what, advice)) : Optional.empty();
   }
 

@@ -1,9 +1,9 @@
 package io.swarmdns.server.warning;
 
 import io.swarmdns.cluster.status.NodeWarning;
-import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.server.observe.EngineCounters;
 import io.swarmdns.server.observe.FrontendMetrics;
+import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.zone.answer.QueryEvent;
 import io.swarmdns.zone.name.Rcode;
 import java.time.Duration;
@@ -12,7 +12,8 @@ import java.util.List;
 /// Floods, and queries that fail, with about the limits of config/alerts.yaml. Belongs to one
 /// thread.
 public final class TrafficWarnings {
-  private static final String BUSIEST_HINT = "/busiest at its metrics address names zones and clients";
+  private static final String BUSIEST_HINT =
+      "/busiest at its metrics address names zones and clients";
 
   private static final Duration SLOW = Duration.ofMillis(50);
 
@@ -38,7 +39,8 @@ public final class TrafficWarnings {
                 new NodeWarning(
                     "overload",
                     "queries are lost, because they come faster than they are read",
-                    "Give the node more processor time, or filter a flood before it; " + BUSIEST_HINT)),
+                    "Give the node more processor time, or filter a flood before it; "
+                        + BUSIEST_HINT)),
             new SurgeDetector(
                 () -> frontends.sum(each -> each.waitedLongerThan(SLOW)),
                 new SurgeDetector.Threshold(0, 0.1),

@@ -1,16 +1,16 @@
 package io.swarmdns.server.zones;
 
-import io.swarmdns.authority.submit.ZoneFileGuard;
-import io.swarmdns.authority.submit.ImportTracker;
-import io.swarmdns.authority.submit.Refusals;
-import io.swarmdns.authority.submit.SettingsWriter;
-import io.swarmdns.authority.submit.ZoneImport;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.ImportTracker;
+import io.swarmdns.authority.submit.Refusals;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.submit.ZoneFileGuard;
+import io.swarmdns.authority.submit.ZoneImport;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.FollowedZone;
 import io.swarmdns.proto.ImportHeader;
@@ -120,7 +120,9 @@ public final class FollowedDirectory {
   public FollowedDirectory(ZoneFileLayout zoneFiles, Context context, InstantSource clock) {
     this.zoneFiles = zoneFiles;
     this.context = context;
-    reader = new StableFileReader(new ZoneFileLoader(zoneFiles.reader(), context.store().hasher(), clock));
+    reader =
+        new StableFileReader(
+            new ZoneFileLoader(zoneFiles.reader(), context.store().hasher(), clock));
   }
 
   /// Edits the swarm's zones by what is new, has changed or is gone. Problems are logged as they
@@ -178,7 +180,10 @@ public final class FollowedDirectory {
                         .build()));
         var refused = refusal(outcome).filter(why -> why.getKind() != Refused.Kind.NO_SUCH_ZONE);
         if (refused.isPresent()) {
-          fail(new ZoneFileEntry(origin, SourceFile.look(zoneFiles.directory())), refused.get(), builder);
+          fail(
+              new ZoneFileEntry(origin, SourceFile.look(zoneFiles.directory())),
+              refused.get(),
+              builder);
           continue;
         }
         builder.removed(1);
@@ -279,7 +284,8 @@ public final class FollowedDirectory {
   }
 
   /// @return whether the file is new or has changed; failures among them
-  private boolean importIfChanged(ZoneFileEntry file, LoadReportBuilder builder) throws InterruptedException, EditsUnavailableException {
+  private boolean importIfChanged(ZoneFileEntry file, LoadReportBuilder builder)
+      throws InterruptedException, EditsUnavailableException {
     var before = known.get(file.origin());
     if (before != null && before.isUpToDate(file) && hasSerial(file, before.serial())) {
       return false;
@@ -289,7 +295,8 @@ public final class FollowedDirectory {
     var stage = new ImportTracker();
     try {
       outcome =
-          context.imports()
+          context
+              .imports()
               .run(
                   new ZoneImport.Job(
                       this::submission,

@@ -38,7 +38,8 @@ record StableFileReader(ZoneFileLoader loader) {
         // Half of the old content and half of the new, or a part of the new: nobody's zone.
         zone.version().get().release();
         if (attempt == ATTEMPTS_MAX) {
-          zone.problems().error(file.path().toString(), 0, "it changes while it is read", ATOMIC_WRITE_ADVICE);
+          zone.problems()
+              .error(file.path().toString(), 0, "it changes while it is read", ATOMIC_WRITE_ADVICE);
           return new LoadedZone(Optional.empty(), zone.files(), zone.problems());
         }
       }

@@ -35,7 +35,11 @@ public final class ZoneDirectory {
   /// @param cache keeps the zones over a restart; its hasher is the store's
   /// @param clock tells which signatures have expired
   public ZoneDirectory(
-      ZoneFileLayout zoneFiles, int threads, ZoneStore store, ZoneImageCache cache, InstantSource clock) {
+      ZoneFileLayout zoneFiles,
+      int threads,
+      ZoneStore store,
+      ZoneImageCache cache,
+      InstantSource clock) {
     if (threads < 1) {
       throw new IllegalArgumentException(threads + " threads");
     }
@@ -77,7 +81,8 @@ public final class ZoneDirectory {
       }
     }
     pass.remove(
-        scan.removedZones(known.keySet(), "stop the node if it should serve nothing", pass::report));
+        scan.removedZones(
+            known.keySet(), "stop the node if it should serve nothing", pass::report));
     pass.load(toRead, threads);
     var report = pass.report(files.size() - toRead.size());
     if (report.loaded() + report.removed() > 0) {
@@ -87,7 +92,8 @@ public final class ZoneDirectory {
     return report;
   }
 
-  private static boolean skipIfReleased(ZoneFileEntry file, Predicate<DomainName> released, ZoneLoadPass pass) {
+  private static boolean skipIfReleased(
+      ZoneFileEntry file, Predicate<DomainName> released, ZoneLoadPass pass) {
     if (!released.test(file.origin())) {
       return false;
     }

@@ -49,7 +49,9 @@ public final class ZoneFileFollower implements AutoCloseable {
         } else {
           var _ = requests.tryAcquire(retry.toMillis(), TimeUnit.MILLISECONDS);
           retry =
-              retry.multipliedBy(2).compareTo(RETRY_DELAY_MAX) < 0 ? retry.multipliedBy(2) : RETRY_DELAY_MAX;
+              retry.multipliedBy(2).compareTo(RETRY_DELAY_MAX) < 0
+                  ? retry.multipliedBy(2)
+                  : RETRY_DELAY_MAX;
         }
       }
     } catch (InterruptedException e) {

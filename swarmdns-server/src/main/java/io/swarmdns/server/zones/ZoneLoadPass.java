@@ -46,7 +46,8 @@ final class ZoneLoadPass {
 
   /// A zone to be committed. What must be known of its version is here, because the version belongs
   /// to the store afterwards; nothing else is, because there may be tens of thousands of these.
-  private record Pending(ZoneFileEntry file, ZoneVersion version, ZoneFileState known, int records) {
+  private record Pending(
+      ZoneFileEntry file, ZoneVersion version, ZoneFileState known, int records) {
     static Pending of(ZoneFileEntry file, LoadedZone zone, ZoneVersion version) {
       var known = ZoneFileState.of(file, zone.files(), version.serial());
       return new Pending(file, version, known, version.recordCount());

@@ -2,8 +2,8 @@ package io.swarmdns.server.daemon;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.swarmdns.transport.Frontends;
 import io.swarmdns.testkit.thread.CurrentThread;
+import io.swarmdns.transport.Frontends;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;

@@ -78,7 +78,8 @@ final class ApiClusterIT {
     }
   }
 
-  private static void loseNodes(TestCluster cluster, ApiClient api, List<TestNode> nodes) throws Exception {
+  private static void loseNodes(TestCluster cluster, ApiClient api, List<TestNode> nodes)
+      throws Exception {
     var groups = nodes.getFirst().ctl("group", "list").mustSucceed();
     var holder = cluster.named(groups.replaceFirst("(?s).*\n *1 [^\n]*?(n\\d).*", "$1"));
     var others = nodes.stream().filter(node -> !node.equals(holder)).toList();

@@ -35,7 +35,8 @@ class BackupIT {
     var alice = directory.resolve("alice");
     var identity = directory.resolve("alice.key");
     try (var store = S3Server.mock(directory);
-        var cluster = new TestCluster(_ -> "default", List.of(TestCluster.SHARED_VAULT, bucketOf(store)))) {
+        var cluster =
+            new TestCluster(_ -> "default", List.of(TestCluster.SHARED_VAULT, bucketOf(store)))) {
       cluster.inProcessExcept("n1", "risen");
       var n1 = cluster.found("n1");
       var n2 = cluster.join(n1, "n2");

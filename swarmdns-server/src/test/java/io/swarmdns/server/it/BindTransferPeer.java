@@ -27,7 +27,8 @@ record BindTransferPeer(List<InetSocketAddress> nodes, String secondaryZone) imp
   }
 
   @Override
-  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
+  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones)
+      throws IOException {
     var given = zones.getFirst();
     var file =
         Files.writeString(

@@ -26,7 +26,10 @@ final class CatalogsIT {
   private static final String CATALOG = "catalog.example";
   private static final String KEY = "transfer.example";
   private static final List<GeneratedConfigPeer.Kind> CONSUMERS =
-      List.of(GeneratedConfigPeer.Kind.bind, GeneratedConfigPeer.Kind.knot, GeneratedConfigPeer.Kind.pdns);
+      List.of(
+          GeneratedConfigPeer.Kind.bind,
+          GeneratedConfigPeer.Kind.knot,
+          GeneratedConfigPeer.Kind.pdns);
   private static final Pattern SECRET = Pattern.compile("secret \"([^\"]+)\"");
 
   @TempDir Path directory;

@@ -85,7 +85,8 @@ class ClusterIT {
     assertTrue(ran.text().contains("expired"), ran.text());
   }
 
-  private static void theClusterSurvivesALeaderFailure(TestCluster cluster, List<TestNode> all) throws Exception {
+  private static void theClusterSurvivesALeaderFailure(TestCluster cluster, List<TestNode> all)
+      throws Exception {
     var leader = cluster.named(cluster.leader(all.getFirst()));
     var others = all.stream().filter(node -> node != leader).toList();
     leader.kill();
@@ -129,14 +130,16 @@ class ClusterIT {
   }
 
   /// A node that reads its log again must not answer with what once was.
-  private static boolean answersAsBeforeOrNotAtAll(TestNode node, String address) throws IOException {
+  private static boolean answersAsBeforeOrNotAtAll(TestNode node, String address)
+      throws IOException {
     int rcode = node.rcode(WWW);
     assertTrue(rcode == NO_ANSWER || node.answers(WWW, address), node.name() + ": " + rcode);
     return rcode != NO_ANSWER;
   }
 
   /// Time passes by what the node keeps of it: it was off for the zone's EXPIRE, a week.
-  private static void zonesExpireWithoutALeader(TestCluster cluster, List<TestNode> all) throws Exception {
+  private static void zonesExpireWithoutALeader(TestCluster cluster, List<TestNode> all)
+      throws Exception {
     for (var node : all) {
       node.stop();
     }
@@ -152,12 +155,13 @@ class ClusterIT {
     for (var node : all.subList(1, all.size())) {
       node.start();
     }
-    cluster.await("all answer", () -> all.stream().allMatch(node -> node.answers(WWW, "192.0.2.4")));
+    cluster.await(
+        "all answer", () -> all.stream().allMatch(node -> node.answers(WWW, "192.0.2.4")));
     cluster.awaitReady(all);
   }
 
-  private static void aNodeThatIsRemovedIsRefused(TestCluster cluster, TestNode at, TestNode removed)
-      throws Exception {
+  private static void aNodeThatIsRemovedIsRefused(
+      TestCluster cluster, TestNode at, TestNode removed) throws Exception {
     at.ctl("node", "drain", removed.name()).mustSucceed();
     cluster.await("it withdraws itself", () -> !removed.isReady());
     assertTrue(removed.answers(WWW, "192.0.2.4"), "who asks it all the same is answered");
@@ -252,7 +256,8 @@ class ClusterIT {
     return (int) VOTE.matcher(at.ctl("status", "-o", "json").text()).results().count();
   }
 
-  private static boolean votes(TestNode at, TestNode node) throws IOException, InterruptedException {
+  private static boolean votes(TestNode at, TestNode node)
+      throws IOException, InterruptedException {
     return VOTE.matcher(at.ctl("node", "show", node.name(), "-o", "json").text()).find();
   }
 }

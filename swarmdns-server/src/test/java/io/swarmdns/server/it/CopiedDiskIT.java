@@ -1,6 +1,5 @@
 package io.swarmdns.server.it;
 
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -69,9 +68,9 @@ class CopiedDiskIT {
           "n1 has resynchronized", () -> n1.isReady() && n1.answers("kept." + ZONE, "192.0.2.1"));
       assertEquals(Rcode.NXDOMAIN, n1.rcode("lost." + ZONE));
       String report;
-try (var reports = Files.list(n1.data().resolve("lost-changes"))) {
-report = Files.readString(reports.findFirst().orElseThrow());
-}
+      try (var reports = Files.list(n1.data().resolve("lost-changes"))) {
+        report = Files.readString(reports.findFirst().orElseThrow());
+      }
       assertTrue(
           report.lines().anyMatch(line -> line.matches("\\+lost\\." + ZONE + " .* 192.0.2.1")),
           report);

@@ -3,8 +3,8 @@ package io.swarmdns.server.it;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.server.daemon.Node;
 import io.swarmdns.server.config.Configuration;
+import io.swarmdns.server.daemon.Node;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.Commit;

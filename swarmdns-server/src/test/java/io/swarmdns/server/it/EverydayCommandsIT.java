@@ -30,7 +30,8 @@ final class EverydayCommandsIT {
     Files.createDirectories(node.configuration().resolveSibling("zones"));
     node.start();
     cluster.await("it takes calls", () -> node.ctl("zone", "list").code() == 0);
-    assertSucceeds("zone", "create", ZONE, "--ns", "ns1.example.net.", "--contact", "jo.doe@example.net");
+    assertSucceeds(
+        "zone", "create", ZONE, "--ns", "ns1.example.net.", "--contact", "jo.doe@example.net");
   }
 
   @AfterAll
@@ -66,7 +67,8 @@ final class EverydayCommandsIT {
     assertSucceeds("record", "add", ZONE, "@", "MX", "10", "mail.acme.example");
     assertEquals(List.of("\"10 mail.acme.example.\""), data("@", "MX"));
     assertSucceeds("record", "add", ZONE, "@", "CAA", "0", "issue", "ca.example");
-    assertSucceeds("record", "add", ZONE, "_sip._tcp", "SRV", "10", "5", "5060", "sip.acme.example");
+    assertSucceeds(
+        "record", "add", ZONE, "_sip._tcp", "SRV", "10", "5", "5060", "sip.acme.example");
     assertEquals(List.of("\"10 5 5060 sip.acme.example.\""), data("_sip._tcp", "SRV"));
     assertSucceeds("record", "add", ZONE, "@", "HTTPS", "1", ".", "alpn=h2");
   }
@@ -114,7 +116,8 @@ final class EverydayCommandsIT {
     assertFalse(other.contains("warning"), other);
     assertSucceeds("record", "set", ZONE, "past", "A", "192.0.2.8");
     assertSucceeds("record", "set", ZONE, "past", "A", "192.0.2.9");
-    assertEquals(4, assertSucceeds("zone", "history", ZONE, "past").lines().count()); // with the creation
+    assertEquals(
+        4, assertSucceeds("zone", "history", ZONE, "past").lines().count()); // with the creation
     assertEquals(2, assertSucceeds("zone", "history", ZONE, "past", "AAAA").lines().count());
   }
 

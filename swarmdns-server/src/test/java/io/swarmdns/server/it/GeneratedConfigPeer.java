@@ -96,7 +96,8 @@ record GeneratedConfigPeer(Kind kind, String generated) implements ServerKind {
 
   /// @param zones that it has already
   @Override
-  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
+  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones)
+      throws IOException {
     for (var zone : zones) {
       var origin = zone.origin().replaceFirst("\\.$", "");
       Files.copy(zone.file(), directory.resolve(origin + ".zone"));

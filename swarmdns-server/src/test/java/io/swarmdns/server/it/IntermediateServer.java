@@ -11,7 +11,8 @@ import java.util.Optional;
 ///
 /// @param algorithm of the key that all three share, and its name
 /// @param tls empty: zones go by TCP
-record IntermediateServer(GeneratedConfigPeer.Kind kind, String algorithm, TestNode from, TestNode to, Optional<Tls> tls)
+record IntermediateServer(
+    GeneratedConfigPeer.Kind kind, String algorithm, TestNode from, TestNode to, Optional<Tls> tls)
     implements ServerKind {
   static final String SECRET = "c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0MDA=";
   static final String DEFAULT_ALGORITHM = "hmac-sha256";
@@ -27,7 +28,8 @@ record IntermediateServer(GeneratedConfigPeer.Kind kind, String algorithm, TestN
   }
 
   @Override
-  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
+  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones)
+      throws IOException {
     var text =
         template()
             .replace("$ZONE", zones.getFirst().origin())

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.gossip.identity.CertifiedSubject;
-import io.swarmdns.gossip.identity.IdentityDirectory;
 import io.swarmdns.gossip.identity.AdminIdentityPem;
 import io.swarmdns.gossip.identity.CertificateRequest;
+import io.swarmdns.gossip.identity.CertifiedSubject;
+import io.swarmdns.gossip.identity.IdentityDirectory;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

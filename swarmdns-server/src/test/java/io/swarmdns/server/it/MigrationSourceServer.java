@@ -77,7 +77,8 @@ record MigrationSourceServer(Language language, String node, int secondary) impl
   }
 
   @Override
-  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
+  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones)
+      throws IOException {
     var names = zones.stream().map(TestZoneFile::origin).toList();
     var text =
         switch (language) {

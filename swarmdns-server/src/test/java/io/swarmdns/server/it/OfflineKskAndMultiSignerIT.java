@@ -100,7 +100,8 @@ class OfflineKskAndMultiSignerIT {
     await("the parent has it", () -> !isWanted(node), node);
   }
 
-  private static void assertRefused(String why, TestNode node, String... arguments) throws Exception {
+  private static void assertRefused(String why, TestNode node, String... arguments)
+      throws Exception {
     var ran = node.ctl(arguments);
     assertNotEquals(0, ran.code());
     assertTrue(ran.text().contains(why), ran::text);

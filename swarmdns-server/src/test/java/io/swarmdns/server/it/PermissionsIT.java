@@ -23,11 +23,11 @@ import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.PeerChannels;
+import io.swarmdns.gossip.identity.CertificateRequest;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.gossip.identity.IdentityDirectory;
-import io.swarmdns.gossip.identity.CertificateRequest;
-import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.Changeset;
@@ -425,7 +425,8 @@ class PermissionsIT {
   }
 
   private static String control(Channel channel) throws Exception {
-    if (AccessProbe.call(channel, AdminGrpc.getGetStatusMethod(), StatusRequest.getDefaultInstance())
+    if (AccessProbe.call(
+            channel, AdminGrpc.getGetStatusMethod(), StatusRequest.getDefaultInstance())
         .isAllowed()) {
       return YES;
     }

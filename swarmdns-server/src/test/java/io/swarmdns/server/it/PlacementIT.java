@@ -52,7 +52,9 @@ class PlacementIT {
             .mustSucceed();
         var live = at.ctl("record", "set", zone, "www", "A", "192.0.2." + group, "--wait", "live");
         assertEquals(
-            holders(first, group), liveNodesIn(live.mustSucceed()), "nodes that answer with the edit");
+            holders(first, group),
+            liveNodesIn(live.mustSucceed()),
+            "nodes that answer with the edit");
         var shown = at.ctl("zone", "show", zone, "-o", "json").mustSucceed();
         assertTrue(shown.contains("\"group\":" + group), shown);
         assertTrue(at.ctl("zone", "export", zone).mustSucceed().contains("192.0.2." + group));

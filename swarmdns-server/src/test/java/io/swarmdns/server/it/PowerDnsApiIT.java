@@ -147,7 +147,9 @@ final class PowerDnsApiIT {
           object.entrySet().stream()
               .map(field ->
                   field.getKey()
-                      + (SERVER_SPECIFIC_FIELDS.contains(field.getKey()) ? "" : "=" + comparable(field.getValue())))
+                      + (SERVER_SPECIFIC_FIELDS.contains(field.getKey())
+                          ? ""
+                          : "=" + comparable(field.getValue())))
               .toList()
               .toString();
       default -> value.toString();

@@ -77,7 +77,8 @@ final class SignedZoneMigrationIT {
     return RunningServer.start(peer, directory.resolve(name), FreePort.choose(), List.of(file));
   }
 
-  private void migrateIn(TestCluster cluster, TestNode node, RunningServer old, List<String> files, String ds)
+  private void migrateIn(
+      TestCluster cluster, TestNode node, RunningServer old, List<String> files, String ds)
       throws Exception {
     var primary = "127.0.0.1:" + old.address().getPort();
     cluster.await(
@@ -92,7 +93,8 @@ final class SignedZoneMigrationIT {
     assertTrue(validate(node.dns()).contains("192.0.2.9"));
   }
 
-  private void migrateOut(TestCluster cluster, TestNode node, GeneratedConfigPeer.Kind kind) throws Exception {
+  private void migrateOut(TestCluster cluster, TestNode node, GeneratedConfigPeer.Kind kind)
+      throws Exception {
     var exported = directory.resolve("keys");
     node.ctl("dnssec", "export", ZONE, exported.toString()).mustSucceed();
     var text = node.ctl("zone", "export", ZONE).mustSucceed();

@@ -56,7 +56,10 @@ final class SignerFailoverIT {
                   .contains("being signed as a whole"));
       replaceLeader(cluster);
       var leader = leader(cluster);
-      awaitLong(cluster, "the signed zone is on its way", () -> isSending(leader) || signedNodeCount() > 0);
+      awaitLong(
+          cluster,
+          "the signed zone is on its way",
+          () -> isSending(leader) || signedNodeCount() > 0);
       replaceLeader(cluster);
       awaitLong(cluster, "all have the signed zone", () -> signedNodeCount() == nodes.size());
 
@@ -109,7 +112,8 @@ final class SignerFailoverIT {
 
   private void replaceLeader(TestCluster cluster) throws Exception {
     var leader = leader(cluster);
-    assertEquals(0, signedNodeCount(), "the zone was signed before a leader could die: take a larger one");
+    assertEquals(
+        0, signedNodeCount(), "the zone was signed before a leader could die: take a larger one");
     leader.kill();
     cluster.await(
         "another one leads", () -> !List.of("", leader.name()).contains(cluster.leader(alive())));

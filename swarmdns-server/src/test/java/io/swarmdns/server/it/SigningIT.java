@@ -261,7 +261,8 @@ class SigningIT {
     var before = node.query(last, Type.RRSIG);
     var read = serial(node);
     node.ctl("dnssec", "roll", ZONE, "--now").mustSucceed();
-    daemons.await("the last name is signed anew", () -> !node.query(last, Type.RRSIG).equals(before));
+    daemons.await(
+        "the last name is signed anew", () -> !node.query(last, Type.RRSIG).equals(before));
     verify(node);
 
     // New signatures make no edit stale; other edits do.

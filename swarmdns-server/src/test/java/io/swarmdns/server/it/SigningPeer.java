@@ -12,16 +12,19 @@ import java.util.Optional;
 /// Another project's server that signs one zone, with keys that it makes or that it is given.
 ///
 /// @param keyDirectory a directory with keys in BIND's files; empty: it makes its own
-record SigningPeer(GeneratedConfigPeer.Kind kind, String zone, Optional<Path> keyDirectory) implements ServerKind {
+record SigningPeer(GeneratedConfigPeer.Kind kind, String zone, Optional<Path> keyDirectory)
+    implements ServerKind {
   @Override
   public String name() {
     return kind.name();
   }
 
   @Override
-  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
+  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones)
+      throws IOException {
     var command =
-        new GeneratedConfigPeer(kind, configuration().formatted(zone)).prepare(directory, port, zones);
+        new GeneratedConfigPeer(kind, configuration().formatted(zone))
+            .prepare(directory, port, zones);
     shell(
         directory,
         keyDirectory.isPresent()

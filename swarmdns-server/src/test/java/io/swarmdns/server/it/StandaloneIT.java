@@ -108,7 +108,8 @@ final class StandaloneIT {
         () -> first.ctl("record", "set", "two.test", "www", "A", "192.0.2.22").code() == 0);
   }
 
-  private static void assertJoinsAnotherCluster(TestCluster cluster, TestNode first) throws Exception {
+  private static void assertJoinsAnotherCluster(TestCluster cluster, TestNode first)
+      throws Exception {
     var second = cluster.add("n2");
     write(second, "two.test", "192.0.2.99");
     write(second, "three.test", "192.0.2.3");

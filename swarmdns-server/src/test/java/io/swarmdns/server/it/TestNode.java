@@ -278,7 +278,8 @@ final class TestNode implements AutoCloseable {
   /// What the node answers at its address for metrics.
   String httpGet(String path) throws IOException, InterruptedException {
     var uri = URI.create("http://" + address + ":" + STATUS_PORT + path);
-    return HTTP.send(HttpRequest.newBuilder(uri).timeout(STOP_TIMEOUT).build(), BodyHandlers.ofString())
+    return HTTP.send(
+            HttpRequest.newBuilder(uri).timeout(STOP_TIMEOUT).build(), BodyHandlers.ofString())
         .body();
   }
 

@@ -121,7 +121,8 @@ final class TransferChainIT {
   @EnumSource(names = {"bind", "nsd"})
   void transfersWorkOverTls(GeneratedConfigPeer.Kind kind) throws Exception {
     var tls = new IntermediateServer.Tls(directory, FreePort.choose());
-    transferThrough(new IntermediateServer(kind, DEFAULT_ALGORITHM, from, to, Optional.of(tls)), FEW_EDITS);
+    transferThrough(
+        new IntermediateServer(kind, DEFAULT_ALGORITHM, from, to, Optional.of(tls)), FEW_EDITS);
   }
 
   /// Beside each other: a zone has one NOTIFY a second.
@@ -192,7 +193,9 @@ final class TransferChainIT {
       for (var server : List.of(middle.address(), to.dns())) {
         var there = records(zone, server, key);
         assertEquals(
-            difference(wanted, there), difference(there, wanted), zone + " at " + server + " after edit " + i);
+            difference(wanted, there),
+            difference(there, wanted),
+            zone + " at " + server + " after edit " + i);
       }
     }
   }

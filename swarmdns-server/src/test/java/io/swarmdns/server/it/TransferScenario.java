@@ -54,7 +54,8 @@ final class TransferScenario implements AutoCloseable {
     var file = Files.writeString(directory.resolve("given.zone"), incoming.content.text(0));
     bind =
         RunningServer.start(
-            new BindTransferPeer(nodes.stream().map(TestNode::dns).toList(), outgoing.content.origin()),
+            new BindTransferPeer(
+                nodes.stream().map(TestNode::dns).toList(), outgoing.content.origin()),
             directory.resolve("bind"),
             FreePort.choose(),
             List.of(new TestZoneFile(incoming.content.origin(), file)));
@@ -68,7 +69,8 @@ final class TransferScenario implements AutoCloseable {
     var keys = directory.resolve("bind").resolve(BindTransferPeer.CONFIGURATION);
     at.ctl("key", "import", keys.toString()).mustSucceed();
     at.ctl("grant", "transfer", "--all-zones", "--key", key).mustSucceed();
-    at.ctl("secondary", "add", peer, "--key", key, "--zone", outgoing.content.origin()).mustSucceed();
+    at.ctl("secondary", "add", peer, "--key", key, "--zone", outgoing.content.origin())
+        .mustSucceed();
     at.ctl("zone", "create", incoming.content.origin(), "--from", peer, "--key", key).mustSucceed();
     edit(at);
     cluster.await("BIND has the zone", () -> outgoing.hasVersion(bind.address(), version));
@@ -91,7 +93,8 @@ final class TransferScenario implements AutoCloseable {
     update();
     Thread.sleep(random.nextInt(KILL_WITHIN_MILLIS));
     leader.kill();
-    var secondary = time("the secondary has followed", () -> outgoing.hasVersion(bind.address(), version));
+    var secondary =
+        time("the secondary has followed", () -> outgoing.hasVersion(bind.address(), version));
     var rest = time("the others have followed", () -> areNewest(others));
     secondary.get();
     rest.get();

@@ -47,7 +47,8 @@ final class TransfersIT {
     }
   }
 
-  private static String statistics(List<RecoveryTimes> all, Function<RecoveryTimes, Duration> part) {
+  private static String statistics(
+      List<RecoveryTimes> all, Function<RecoveryTimes, Duration> part) {
     var sorted = all.stream().map(part).sorted().toList();
     return "median " + sorted.get(sorted.size() / 2) + ", worst " + sorted.getLast();
   }

@@ -60,7 +60,8 @@ final class TsigKeysIT {
       var again = imported(assertSucceeds("key", "show", "a.example", "--format", format));
       assertTrue(again.contains("a.example.") && !again.contains("another key"), again);
     }
-    assertTrue(assertSucceeds("key", "show", "a.example", "--format", "pdns").startsWith("pdnsutil "));
+    assertTrue(
+        assertSucceeds("key", "show", "a.example", "--format", "pdns").startsWith("pdnsutil "));
     assertTrue(assertSucceeds("audit").contains("key a.example.: its secret was shown"));
     assertFalse(assertSucceeds("key", "list", "-o", "json").contains("secret"));
   }

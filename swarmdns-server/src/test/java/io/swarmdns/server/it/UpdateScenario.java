@@ -136,7 +136,8 @@ final class UpdateScenario implements AutoCloseable {
       client.get();
     }
     for (var node : nodes) {
-      cluster.await(node.name() + " has each once", () -> serial(node) - serialBefore == acknowledged.size());
+      cluster.await(
+          node.name() + " has each once", () -> serial(node) - serialBefore == acknowledged.size());
     }
     return acknowledged.size() + " updates";
   }

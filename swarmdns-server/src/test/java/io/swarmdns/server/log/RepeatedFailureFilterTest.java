@@ -37,20 +37,25 @@ final class RepeatedFailureFilterTest {
   @Test
   void aFewLinesOfEachFailureKindAreLogged() {
     var full = new IOException("No space left on device");
-    assertEquals(RepeatedFailureFilter.LINES_MAX, admitted("org.apache.ratis.Log", "entry {}", full));
-    assertEquals(RepeatedFailureFilter.LINES_MAX, admitted("org.apache.ratis.Log", "entry {}", null));
+    assertEquals(
+        RepeatedFailureFilter.LINES_MAX, admitted("org.apache.ratis.Log", "entry {}", full));
+    assertEquals(
+        RepeatedFailureFilter.LINES_MAX, admitted("org.apache.ratis.Log", "entry {}", null));
     assertEquals(RepeatedFailureFilter.LINES_MAX, admitted("io.swarmdns.A", "entry {}", full));
     assertEquals(RepeatedFailureFilter.LINES_MAX, admitted("io.swarmdns.A", "another {}", full));
     nanos.addAndGet(RepeatedFailureFilter.INTERVAL.toNanos());
-    assertEquals(RepeatedFailureFilter.LINES_MAX, admitted("org.apache.ratis.Log", "entry {}", full));
+    assertEquals(
+        RepeatedFailureFilter.LINES_MAX, admitted("org.apache.ratis.Log", "entry {}", full));
   }
 
   @Test
   void identicalWarningsAreSuppressedAndCounted() {
     assertEquals(MANY, admitted("io.swarmdns.A", "a line {}", null));
-    assertEquals(RepeatedFailureFilter.IDENTICAL_MAX, admitted("io.swarmdns.A", "the disk is full", null));
+    assertEquals(
+        RepeatedFailureFilter.IDENTICAL_MAX, admitted("io.swarmdns.A", "the disk is full", null));
     assertEquals(MANY, admitted("io.swarmdns.A", Level.INFO, "example.org changed", null));
     nanos.addAndGet(RepeatedFailureFilter.IDENTICAL_INTERVAL.toNanos());
-    assertEquals(RepeatedFailureFilter.IDENTICAL_MAX, admitted("io.swarmdns.A", "the disk is full", null));
+    assertEquals(
+        RepeatedFailureFilter.IDENTICAL_MAX, admitted("io.swarmdns.A", "the disk is full", null));
   }
 }

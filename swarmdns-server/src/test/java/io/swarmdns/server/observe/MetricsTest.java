@@ -1,24 +1,24 @@
 package io.swarmdns.server.observe;
 
-import io.swarmdns.cluster.status.BackupSummary;
-import io.swarmdns.cluster.status.JournalSummary;
-import io.swarmdns.cluster.status.Metric;
-import io.swarmdns.cluster.status.NodeState;
-import io.swarmdns.cluster.status.HealthSnapshot;
-import io.swarmdns.cluster.status.RelayMetrics;
-import io.swarmdns.cluster.status.ClusterSummary;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.admin.http.ApiMetrics;
 import io.swarmdns.authority.leader.EditCounts;
-import io.swarmdns.gossip.relay.RelayServiceCounters;
+import io.swarmdns.cluster.request.RequestMetrics;
+import io.swarmdns.cluster.status.BackupSummary;
+import io.swarmdns.cluster.status.ClusterSummary;
+import io.swarmdns.cluster.status.HealthSnapshot;
+import io.swarmdns.cluster.status.JournalSummary;
+import io.swarmdns.cluster.status.Metric;
+import io.swarmdns.cluster.status.NodeState;
+import io.swarmdns.cluster.status.RelayMetrics;
 import io.swarmdns.gossip.relay.PeerPheromone;
 import io.swarmdns.gossip.relay.RelayCounters;
-import io.swarmdns.admin.http.ApiMetrics;
+import io.swarmdns.gossip.relay.RelayServiceCounters;
 import io.swarmdns.transport.core.FrontendCounters;
-import io.swarmdns.cluster.request.RequestMetrics;
 import io.swarmdns.zone.answer.AnswerKind;
 import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.answer.QueryEvent;
@@ -97,7 +97,9 @@ class MetricsTest {
                   List.of(new HealthSnapshot.LeaderlessGroup(2, "n1,n2", "7534")))));
   private final RelayMetrics.Counters relaying =
       new RelayMetrics.Counters(
-          new RelayCounters(), new RelayServiceCounters(), List.of(pheromone("n2", false), pheromone("n3", true)));
+          new RelayCounters(),
+          new RelayServiceCounters(),
+          List.of(pheromone("n2", false), pheromone("n3", true)));
   private final Metrics metrics =
       new Metrics(
           List.of(

@@ -1,11 +1,11 @@
 package io.swarmdns.server.observe;
 
-import io.swarmdns.cluster.status.NodeState;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.server.observe.NodeStatus.FailedZone;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.store.ServedZones;

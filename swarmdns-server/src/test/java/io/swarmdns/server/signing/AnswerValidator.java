@@ -44,7 +44,8 @@ final class AnswerValidator implements AutoCloseable {
   /// What a resolver does not ask for, or answers by itself.
   private static final Set<Integer> OTHER_TYPES = Set.of(Type.ANY, Type.RRSIG, Type.NSEC3, 0);
 
-  private static final Set<Integer> ALIAS_SENSITIVE_TYPES = Set.of(Type.CNAME, Type.DNAME, Type.DS, Type.NSEC);
+  private static final Set<Integer> ALIAS_SENSITIVE_TYPES =
+      Set.of(Type.CNAME, Type.DNAME, Type.DS, Type.NSEC);
 
   private final Peer server;
   private final Peer resolver;

@@ -14,9 +14,7 @@ enum ExternalSigner {
     @Override
     String sign(String origin, Path file, Denial denial, Path directory) throws Exception {
       var key =
-          KEYGEN
-              .run(directory, List.of("-q", "-a", "ED25519", "-f", "KSK", origin))
-              .mustSucceed();
+          KEYGEN.run(directory, List.of("-q", "-a", "ED25519", "-f", "KSK", origin)).mustSucceed();
       var signed = directory.resolve(origin + "signed");
       var command = new ArrayList<>(List.of("-P", "-z", "-S", "-o", origin, "-f", signed + ""));
       if (denial != Denial.NSEC) {

@@ -180,8 +180,7 @@ final class RandomSignedZone {
   }
 
   /// BIND's signer refuses zones with a DS record where there is no delegation.
-  private static void removeOrphanDs(
-      List<RRsetEdit> present, Map<String, RRsetEdit> edits) {
+  private static void removeOrphanDs(List<RRsetEdit> present, Map<String, RRsetEdit> edits) {
     var next = new HashMap<String, RRsetEdit>();
     present.forEach(each -> next.put(each.owner() + " " + each.type(), each));
     next.putAll(edits);

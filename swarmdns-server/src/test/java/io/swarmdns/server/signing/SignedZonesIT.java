@@ -8,8 +8,8 @@ import io.swarmdns.testkit.peer.Nsd;
 import io.swarmdns.testkit.peer.RunningServer;
 import io.swarmdns.testkit.peer.ServerKind;
 import io.swarmdns.testkit.peer.TestZoneFile;
-import io.swarmdns.testkit.zone.Labels;
 import io.swarmdns.testkit.zone.DenialMode;
+import io.swarmdns.testkit.zone.Labels;
 import io.swarmdns.testkit.zone.TestZone;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
@@ -62,7 +62,8 @@ final class SignedZonesIT {
 
   private record VerifiedZone(TestZoneFile file, TestZone zone) {
     VerifiedZone withoutHidden() {
-      return new VerifiedZone(new TestZoneFile(file.origin(), Path.of(file.file() + ".plain")), zone);
+      return new VerifiedZone(
+          new TestZoneFile(file.origin(), Path.of(file.file() + ".plain")), zone);
     }
   }
 
@@ -192,9 +193,12 @@ final class SignedZonesIT {
             .toList();
     try (var nsd = start(new Nsd(), doubted, home)) {
       var alike =
-          validate(kind, nsd, doubted, home).failures().stream().map(SignedZonesIT::verdict).toList();
+          validate(kind, nsd, doubted, home).failures().stream()
+              .map(SignedZonesIT::verdict)
+              .toList();
       var own = found.stream().filter(fault -> !alike.contains(verdict(fault))).toList();
-      checkCounts.merge("refused by unbound from NSD, too", found.size() - own.size(), Integer::sum);
+      checkCounts.merge(
+          "refused by unbound from NSD, too", found.size() - own.size(), Integer::sum);
       return own;
     }
   }

@@ -16,7 +16,8 @@ record SwarmDnsServer() implements ServerKind {
   }
 
   @Override
-  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
+  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones)
+      throws IOException {
     var texts = Files.createDirectories(directory.resolve("zones"));
     for (var zone : zones) {
       Files.copy(zone.file(), texts.resolve(zone.origin() + "zone"));

@@ -40,7 +40,8 @@ record ValidatingResolver(Kind kind, int server, List<DNSKEYRecord> trusted) imp
   }
 
   @Override
-  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
+  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones)
+      throws IOException {
     var file = directory.resolve("resolver.conf");
     return switch (kind) {
       case BIND -> {

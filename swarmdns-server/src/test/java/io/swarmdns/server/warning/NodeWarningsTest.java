@@ -1,6 +1,5 @@
 package io.swarmdns.server.warning;
 
-import io.swarmdns.cluster.status.NodeWarning;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +8,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
+import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.zone.name.DomainName;
 import java.nio.file.Path;
@@ -31,7 +31,10 @@ class NodeWarningsTest {
   private final WarningTracker tracker = new WarningTracker();
   private long counted;
   private final SurgeDetector surge =
-      new SurgeDetector(() -> counted, new SurgeDetector.Threshold(10, 0.1), new NodeWarning("flood", "a flood", "Wait"));
+      new SurgeDetector(
+          () -> counted,
+          new SurgeDetector.Threshold(10, 0.1),
+          new NodeWarning("flood", "a flood", "Wait"));
   private Instant now = NOW;
 
   @BeforeEach
@@ -60,7 +63,8 @@ class NodeWarningsTest {
 
   @Test
   void aBurstyFloodIsLoggedOnceAndClearedWithTotals() {
-    assertEquals(List.of("a flood: 1000 in all, up to 100 a second. Wait"), logged(1_000, 500, 500));
+    assertEquals(
+        List.of("a flood: 1000 in all, up to 100 a second. Wait"), logged(1_000, 500, 500));
     assertEquals(List.of(), logged(1_000, 0, 0, 1_000, 0, 0, 0, 0, 0));
     assertEquals(
         List.of("over, after 45 s: a flood: 2000 in all, up to 200 a second"), logged(1_000, 0, 0));

@@ -1,16 +1,16 @@
 package io.swarmdns.server.zones;
 
-import io.swarmdns.admin.TestNode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.TestNode;
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneImport;
 import io.swarmdns.authority.submit.ZoneNameRegistry;
-import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.FollowRequest;

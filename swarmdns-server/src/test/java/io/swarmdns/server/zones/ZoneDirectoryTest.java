@@ -43,7 +43,8 @@ class ZoneDirectoryTest {
   private LoadReport load() throws InterruptedException {
     if (zones == null) {
       zones =
-          new ZoneDirectory(files(".zone"), 2, store, ZoneImageCache.open(null), InstantSource.system());
+          new ZoneDirectory(
+              files(".zone"), 2, store, ZoneImageCache.open(null), InstantSource.system());
     }
     return zones.load();
   }
@@ -174,7 +175,8 @@ class ZoneDirectoryTest {
       write(copy, zone(1));
     }
     write("named.conf", "options { directory \"/var/named\"; };\n");
-    zones = new ZoneDirectory(files("*"), 2, store, ZoneImageCache.open(null), InstantSource.system());
+    zones =
+        new ZoneDirectory(files("*"), 2, store, ZoneImageCache.open(null), InstantSource.system());
     assertEquals(6, load().loaded());
     for (var origin : List.of("a.test.", "b.test.", "c.test.", "d.test.", "xn--b-eha.test.")) {
       assertTrue(isServed(origin), origin);
@@ -219,7 +221,8 @@ class ZoneDirectoryTest {
     assertTrue(isServed("good.test"));
     assertFalse(isServed("bad.test"));
     assertTrue(
-        hasProblem(report, Severity.ERROR, "bad.test.zone:5: error: "), report.problems()::toString);
+        hasProblem(report, Severity.ERROR, "bad.test.zone:5: error: "),
+        report.problems()::toString);
     var failed = report.failures().stream().map(each -> each.zone().toString()).sorted().toList();
     assertEquals(List.of("bad.test.", "nothing.test."), failed);
   }
@@ -372,7 +375,8 @@ class ZoneDirectoryTest {
   @Test
   void aFileWithAnInvalidZoneNameIsReported() throws Exception {
     write("a..test.zone", zone(1));
-    assertTrue(hasProblem(load(), Severity.ERROR, "a..test.zone: error: the file's name is no zone's"));
+    assertTrue(
+        hasProblem(load(), Severity.ERROR, "a..test.zone: error: the file's name is no zone's"));
   }
 
   @Test

@@ -28,7 +28,13 @@ public final class Pkcs11Session {
   public static Pkcs11Session open(Pkcs11 library, long slot) throws Pkcs11Exception {
     try (var arena = Arena.ofConfined()) {
       var handle = arena.allocate(JAVA_LONG);
-      library.call(Pkcs11Function.OPEN_SESSION, slot, CKF_SERIAL_SESSION | CKF_RW_SESSION, 0, 0, handle.address());
+      library.call(
+          Pkcs11Function.OPEN_SESSION,
+          slot,
+          CKF_SERIAL_SESSION | CKF_RW_SESSION,
+          0,
+          0,
+          handle.address());
       return new Pkcs11Session(library, handle.get(JAVA_LONG, 0));
     }
   }
@@ -53,7 +59,8 @@ public final class Pkcs11Session {
       library.call(Pkcs11Function.FIND_OBJECTS_INIT, handle, template.address(), attributes.length);
       var found = arena.allocate(JAVA_LONG, FOUND_MAX);
       var count = arena.allocate(JAVA_LONG);
-      library.call(Pkcs11Function.FIND_OBJECTS, handle, found.address(), FOUND_MAX, count.address());
+      library.call(
+          Pkcs11Function.FIND_OBJECTS, handle, found.address(), FOUND_MAX, count.address());
       library.call(Pkcs11Function.FIND_OBJECTS_FINAL, handle);
       var objects = new ArrayList<Long>();
       for (long i = 0; i < count.get(JAVA_LONG, 0); i++) {
@@ -67,7 +74,8 @@ public final class Pkcs11Session {
   public byte[] value(long object, long type) throws Pkcs11Exception {
     try (var arena = Arena.ofConfined()) {
       var template =
-          Pkcs11Attribute.template(arena, List.of(new Pkcs11Attribute(type, new byte[VALUE_BYTES_MAX])));
+          Pkcs11Attribute.template(
+              arena, List.of(new Pkcs11Attribute(type, new byte[VALUE_BYTES_MAX])));
       library.call(Pkcs11Function.GET_ATTRIBUTE_VALUE, handle, object, template.address(), 1);
       long length = template.get(JAVA_LONG, 16);
       return MemorySegment.ofAddress(template.get(JAVA_LONG, 8))
@@ -104,7 +112,8 @@ public final class Pkcs11Session {
   /// Makes a pair of keys.
   ///
   /// @return the public one
-  public long generateKeyPair(long mechanism, List<Pkcs11Attribute> ofPublic, List<Pkcs11Attribute> ofPrivate)
+  public long generateKeyPair(
+      long mechanism, List<Pkcs11Attribute> ofPublic, List<Pkcs11Attribute> ofPrivate)
       throws Pkcs11Exception {
     try (var arena = Arena.ofConfined()) {
       var made = arena.allocate(JAVA_LONG, 2);

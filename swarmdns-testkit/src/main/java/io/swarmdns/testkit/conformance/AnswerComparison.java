@@ -1,8 +1,8 @@
 package io.swarmdns.testkit.conformance;
 
 import io.swarmdns.testkit.peer.ServerKind;
-import io.swarmdns.testkit.wire.WireReply;
 import io.swarmdns.testkit.wire.WireMessage;
+import io.swarmdns.testkit.wire.WireReply;
 import io.swarmdns.testkit.zone.TestZone;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.swarmdns.testkit.conformance;
 
 import io.swarmdns.testkit.peer.TestZoneFile;
-import io.swarmdns.testkit.wire.WireReply;
 import io.swarmdns.testkit.wire.WireMessage;
+import io.swarmdns.testkit.wire.WireReply;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

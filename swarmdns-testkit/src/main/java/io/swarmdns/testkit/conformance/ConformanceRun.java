@@ -45,7 +45,8 @@ public record ConformanceRun(
     return report;
   }
 
-  private static List<ZoneFamily> write(Path directory, long firstSeed, int count) throws IOException {
+  private static List<ZoneFamily> write(Path directory, long firstSeed, int count)
+      throws IOException {
     Files.createDirectories(directory);
     List<ZoneFamily> written = new ArrayList<>();
     for (int i = 0; i < count; i++) {

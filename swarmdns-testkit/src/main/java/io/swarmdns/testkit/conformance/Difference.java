@@ -1,8 +1,8 @@
 package io.swarmdns.testkit.conformance;
 
-import io.swarmdns.testkit.wire.WireReply;
 import io.swarmdns.testkit.wire.WireMessage;
 import io.swarmdns.testkit.wire.WireRecord;
+import io.swarmdns.testkit.wire.WireReply;
 import io.swarmdns.testkit.zone.TestZone;
 import io.swarmdns.testkit.zone.ZoneText;
 import java.util.List;
@@ -35,7 +35,8 @@ record Difference(List<TestZone> family, TestQuery query, Map<String, WireReply>
 
   /// What the judged server's answer differs in from each peer's.
   private String differingParts() {
-    var normal = replies.values().stream().map(reply -> AnswerComparison.normalise(query, reply)).toList();
+    var normal =
+        replies.values().stream().map(reply -> AnswerComparison.normalise(query, reply)).toList();
     return normal.stream()
         .skip(1)
         .map(peer -> String.join("+", normal.getFirst().differingParts(peer)))

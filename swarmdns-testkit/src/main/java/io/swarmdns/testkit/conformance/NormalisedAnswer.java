@@ -1,8 +1,8 @@
 package io.swarmdns.testkit.conformance;
 
-import io.swarmdns.testkit.wire.WireReply;
 import io.swarmdns.testkit.wire.WireMessage;
 import io.swarmdns.testkit.wire.WireRecord;
+import io.swarmdns.testkit.wire.WireReply;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

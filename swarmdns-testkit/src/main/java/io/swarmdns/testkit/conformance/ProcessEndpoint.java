@@ -2,9 +2,9 @@ package io.swarmdns.testkit.conformance;
 
 import io.swarmdns.testkit.peer.RunningServer;
 import io.swarmdns.testkit.peer.TestZoneFile;
-import io.swarmdns.testkit.wire.WireReply;
 import io.swarmdns.testkit.wire.TcpClient;
 import io.swarmdns.testkit.wire.UdpClient;
+import io.swarmdns.testkit.wire.WireReply;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -15,7 +15,8 @@ public record Bind() implements ServerKind {
   }
 
   @Override
-  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
+  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones)
+      throws IOException {
     var text = new StringBuilder();
     text.append(
         """

@@ -17,7 +17,8 @@ public record Knot() implements ServerKind {
   /// Semantic checks are soft: Knot would refuse zones with names below a DNAME, which must be
   /// answered too.
   @Override
-  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
+  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones)
+      throws IOException {
     var text = new StringBuilder();
     text.append(
         """

@@ -52,7 +52,8 @@ public record Program(String name, String debianPackage) {
   }
 
   /// Runs it to its end.
-  public Result run(Path directory, List<String> arguments) throws IOException, InterruptedException {
+  public Result run(Path directory, List<String> arguments)
+      throws IOException, InterruptedException {
     var command = new ArrayList<>(List.of(path()));
     command.addAll(arguments);
     var process =

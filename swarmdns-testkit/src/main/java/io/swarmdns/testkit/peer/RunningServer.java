@@ -55,7 +55,8 @@ public final class RunningServer implements AutoCloseable {
   ///
   /// @param directory for its configuration, state and log; made when missing
   /// @throws IOException when it ends, or serves no zone within [#START_MAX]; with its log's tail
-  public static RunningServer start(ServerKind kind, Path directory, int port, List<TestZoneFile> zones)
+  public static RunningServer start(
+      ServerKind kind, Path directory, int port, List<TestZoneFile> zones)
       throws IOException, InterruptedException {
     Path home = Files.createDirectories(directory).toAbsolutePath();
     Files.createDirectories(home.resolve("db"));
@@ -131,7 +132,8 @@ public final class RunningServer implements AutoCloseable {
     }
   }
 
-  private static List<TestZoneFile> answered(UdpClient client, Set<TestZoneFile> zones) throws IOException {
+  private static List<TestZoneFile> answered(UdpClient client, Set<TestZoneFile> zones)
+      throws IOException {
     List<TestZoneFile> answered = new ArrayList<>();
     for (TestZoneFile zone : zones) {
       if (answers(client, soaQuery(zone.origin()))) {

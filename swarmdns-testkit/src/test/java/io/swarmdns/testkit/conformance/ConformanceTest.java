@@ -34,7 +34,13 @@ final class ConformanceTest {
             new ExternalImplementation(new Bind()));
     var run =
         new ConformanceRun(
-            new InProcessImplementation(), peers, SEED, FAMILIES, QUERIES_PER_FAMILY, directory, PORT);
+            new InProcessImplementation(),
+            peers,
+            SEED,
+            FAMILIES,
+            QUERIES_PER_FAMILY,
+            directory,
+            PORT);
     var report = run.run();
     assertTrue(report.queries() > FAMILIES * QUERIES_PER_FAMILY / 2, report.summary(10));
     assertTrue(

@@ -22,8 +22,8 @@ public record ChannelListener(Channel channel) implements Listener {
   /// Waits until a socket is there.
   ///
   /// @param protocol for the message of a failure
-  public static ChannelListener of(ChannelFuture binding, String protocol, InetSocketAddress address)
-      throws IOException {
+  public static ChannelListener of(
+      ChannelFuture binding, String protocol, InetSocketAddress address) throws IOException {
     if (!binding.awaitUninterruptibly().isSuccess()) {
       String message =
           "cannot listen on "

@@ -27,7 +27,8 @@ public final class ConnectionLimits {
   /// Forgets an admitted connection.
   public void release(ClientPrefix client) {
     open.decrementAndGet();
-    byClient.computeIfPresent(client.truncate(options), (key, count) -> count == 1 ? null : count - 1);
+    byClient.computeIfPresent(
+        client.truncate(options), (key, count) -> count == 1 ? null : count - 1);
   }
 
   /// Whether there are more connections than there may be in total.

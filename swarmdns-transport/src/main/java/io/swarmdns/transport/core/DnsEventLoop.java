@@ -1,8 +1,8 @@
 package io.swarmdns.transport.core;
 
 import io.netty.channel.IoEventLoop;
-import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.system.RateLimitedLogger;
+import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.answer.Responder;
 import java.util.ArrayList;

@@ -104,7 +104,8 @@ public final class FrontendCounters {
   private final long[] values = new long[WAIT_NANOS_AT + 1 + PADDING_LONGS];
 
   /// Called by the owning event loop only.
-  @SuppressWarnings("EnumOrdinal") public // the index never leaves this object
+  @SuppressWarnings("EnumOrdinal")
+  public // the index never leaves this object
   void add(Counter counter, long amount) {
     add(PADDING_LONGS + counter.ordinal(), amount);
   }

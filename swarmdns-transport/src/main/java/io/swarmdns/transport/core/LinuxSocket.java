@@ -34,7 +34,8 @@ final class LinuxSocket {
       create(errno, Kind.UDP, address).close();
       return true;
     } catch (IOException e) {
-      return LinuxSyscalls.errno(errno) != LinuxSyscalls.EAFNOSUPPORT; // else whoever needs one is told
+      return LinuxSyscalls.errno(errno)
+          != LinuxSyscalls.EAFNOSUPPORT; // else whoever needs one is told
     }
   }
 
@@ -64,7 +65,12 @@ final class LinuxSocket {
 
   private static IOException cannotListen(Kind kind, InetSocketAddress address, IOException cause) {
     String message =
-        "cannot listen on " + kind + " " + SocketAddressText.of(address) + ": " + cause.getMessage();
+        "cannot listen on "
+            + kind
+            + " "
+            + SocketAddressText.of(address)
+            + ": "
+            + cause.getMessage();
     return (IOException) new BindException(message).initCause(cause);
   }
 

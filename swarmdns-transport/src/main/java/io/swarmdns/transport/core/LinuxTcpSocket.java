@@ -7,8 +7,8 @@ import java.net.InetSocketAddress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Opens the sockets that [NativeTcpListener] accepts connections on. All numbers are those of Linux on
-/// x86-64 and ARM.
+/// Opens the sockets that [NativeTcpListener] accepts connections on. All numbers are those of
+/// Linux on x86-64 and ARM.
 public final class LinuxTcpSocket {
   private static final Logger LOG = LoggerFactory.getLogger(LinuxTcpSocket.class);
 

@@ -54,7 +54,8 @@ public final class LinuxUdpSocket {
   }
 
   /// A nonblocking socket, bound with SO_REUSEPORT beside those of the other event loops.
-  public static FileDescriptor open(InetSocketAddress address, UdpOptions options) throws IOException {
+  public static FileDescriptor open(InetSocketAddress address, UdpOptions options)
+      throws IOException {
     MemorySegment errno = LinuxSyscalls.newErrno();
     FileDescriptor socket = LinuxSocket.create(errno, Kind.UDP, address);
     try {

@@ -92,7 +92,8 @@ public final class NettyChannels {
     return epoll;
   }
 
-  public void configureDatagram(Bootstrap bootstrap, InetSocketAddress address, UdpOptions options) {
+  public void configureDatagram(
+      Bootstrap bootstrap, InetSocketAddress address, UdpOptions options) {
     SocketProtocolFamily family = family(address);
     bootstrap
         .option(ChannelOption.SO_RCVBUF, options.receiveBufferBytes())

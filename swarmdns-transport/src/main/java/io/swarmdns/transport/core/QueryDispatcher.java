@@ -1,8 +1,8 @@
 package io.swarmdns.transport.core;
 
 import io.netty.buffer.Unpooled;
-import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.system.RateLimitedLogger;
+import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.memory.Memory;
 import java.util.HashSet;
@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /// Answers the batches of one place where queries come in: at once what the engine can answer. What
-/// it cannot leaves the batch as an [DeferredQuery], whose messages come back here. Belongs to its event
-/// loop; other threads only [#execute] something on it.
+/// it cannot leaves the batch as an [DeferredQuery], whose messages come back here. Belongs to its
+/// event loop; other threads only [#execute] something on it.
 public final class QueryDispatcher {
   /// Longest question that is relayed: only padding makes one longer. Updates are as long as they
   /// come.

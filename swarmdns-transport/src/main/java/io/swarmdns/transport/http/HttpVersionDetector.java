@@ -1,7 +1,5 @@
 package io.swarmdns.transport.http;
 
-import io.swarmdns.transport.core.HttpOptions;
-import io.swarmdns.transport.tcp.NettyStream;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -15,6 +13,8 @@ import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.handler.codec.http2.HttpToHttp2ConnectionHandlerBuilder;
 import io.netty.handler.codec.http2.InboundHttp2ToHttpAdapterBuilder;
+import io.swarmdns.transport.core.HttpOptions;
+import io.swarmdns.transport.tcp.NettyStream;
 import java.net.InetSocketAddress;
 import java.util.List;
 

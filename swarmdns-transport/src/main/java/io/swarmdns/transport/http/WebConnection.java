@@ -1,6 +1,5 @@
 package io.swarmdns.transport.http;
 
-import io.swarmdns.transport.core.HttpOptions;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -12,6 +11,7 @@ import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.ssl.SslHandler;
+import io.swarmdns.transport.core.HttpOptions;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;

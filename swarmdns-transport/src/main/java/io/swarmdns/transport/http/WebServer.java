@@ -1,5 +1,12 @@
 package io.swarmdns.transport.http;
 
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.swarmdns.transport.core.ChannelListener;
 import io.swarmdns.transport.core.ClientPrefix;
 import io.swarmdns.transport.core.ConnectionLimits;
@@ -9,13 +16,6 @@ import io.swarmdns.transport.core.LocalAddresses;
 import io.swarmdns.transport.core.NettyChannels;
 import io.swarmdns.transport.core.StreamOptions;
 import io.swarmdns.transport.tls.TlsIdentity;
-import io.netty.bootstrap.ServerBootstrap;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.handler.codec.http.HttpServerCodec;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

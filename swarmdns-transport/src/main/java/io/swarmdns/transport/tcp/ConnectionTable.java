@@ -2,8 +2,8 @@ package io.swarmdns.transport.tcp;
 
 import io.swarmdns.transport.core.ConnectionLimits;
 import io.swarmdns.transport.core.DnsEventLoop;
-import io.swarmdns.transport.core.StreamOptions;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
+import io.swarmdns.transport.core.StreamOptions;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.swarmdns.transport.tcp;
 
-import io.swarmdns.transport.core.LinuxSyscalls;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.IoEventLoop;
+import io.swarmdns.transport.core.LinuxSyscalls;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 

@@ -1,15 +1,15 @@
 package io.swarmdns.transport.tcp;
 
-import io.swarmdns.transport.core.LinuxAddress;
-import io.swarmdns.transport.core.LinuxSyscalls;
-import io.swarmdns.transport.core.LinuxTcpSocket;
-import io.swarmdns.transport.core.NativeListener;
 import io.netty.channel.IoEvent;
 import io.netty.channel.IoRegistration;
 import io.netty.channel.epoll.EpollIoOps;
 import io.netty.channel.unix.FileDescriptor;
 import io.netty.util.concurrent.Future;
 import io.swarmdns.system.RateLimitedLogger;
+import io.swarmdns.transport.core.LinuxAddress;
+import io.swarmdns.transport.core.LinuxSyscalls;
+import io.swarmdns.transport.core.LinuxTcpSocket;
+import io.swarmdns.transport.core.NativeListener;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -49,10 +49,12 @@ public final class NativeTcpListener extends NativeListener {
   }
 
   /// Listens on the address, and accepts on the thread of `own`, one of the loops.
-  public static NativeTcpListener open(List<NativeTcpContext> loops, NativeTcpContext own, InetSocketAddress address)
+  public static NativeTcpListener open(
+      List<NativeTcpContext> loops, NativeTcpContext own, InetSocketAddress address)
       throws IOException {
     FileDescriptor socket = LinuxTcpSocket.listen(address);
-    NativeTcpListener tcp = new NativeTcpListener(loops, own, socket, LinuxTcpSocket.boundAddress(socket, address));
+    NativeTcpListener tcp =
+        new NativeTcpListener(loops, own, socket, LinuxTcpSocket.boundAddress(socket, address));
     tcp.listen(own.eventLoop());
     return tcp;
   }
@@ -98,7 +100,10 @@ public final class NativeTcpListener extends NativeListener {
     setInterestOps(EpollIoOps.EPOLLERR);
     var _ =
         own.eventLoop()
-            .schedule(() -> setInterestOps(EpollIoOps.EPOLLIN), ACCEPT_BACKOFF_MILLIS, TimeUnit.MILLISECONDS);
+            .schedule(
+                () -> setInterestOps(EpollIoOps.EPOLLIN),
+                ACCEPT_BACKOFF_MILLIS,
+                TimeUnit.MILLISECONDS);
   }
 
   @Override

@@ -1,8 +1,5 @@
 package io.swarmdns.transport.tcp;
 
-import io.swarmdns.transport.core.ClientPrefix;
-import io.swarmdns.transport.core.LinuxSyscalls;
-import io.swarmdns.transport.core.LinuxTcpSocket;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.IoEvent;
 import io.netty.channel.IoRegistration;
@@ -11,6 +8,9 @@ import io.netty.channel.epoll.EpollIoHandle;
 import io.netty.channel.epoll.EpollIoOps;
 import io.netty.channel.unix.FileDescriptor;
 import io.swarmdns.system.RateLimitedLogger;
+import io.swarmdns.transport.core.ClientPrefix;
+import io.swarmdns.transport.core.LinuxSyscalls;
+import io.swarmdns.transport.core.LinuxTcpSocket;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;

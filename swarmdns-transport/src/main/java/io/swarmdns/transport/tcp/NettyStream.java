@@ -1,7 +1,5 @@
 package io.swarmdns.transport.tcp;
 
-import io.swarmdns.transport.core.ClientPrefix;
-import io.swarmdns.transport.core.NettyChannels;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -14,7 +12,9 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.swarmdns.transport.core.ClientPrefix;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
+import io.swarmdns.transport.core.NettyChannels;
 import java.net.InetSocketAddress;
 
 /// A connection on a channel of Netty's: TLS, and TCP where [NativeTcpListener] cannot be had.

@@ -1,11 +1,11 @@
 package io.swarmdns.transport.tcp;
 
-import io.swarmdns.transport.core.ClientPrefix;
-import io.swarmdns.transport.core.DeferredQuery;
-import io.swarmdns.transport.core.ReturnPath;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.swarmdns.transport.core.ClientPrefix;
+import io.swarmdns.transport.core.DeferredQuery;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
+import io.swarmdns.transport.core.ReturnPath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

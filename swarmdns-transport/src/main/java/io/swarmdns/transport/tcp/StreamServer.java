@@ -1,15 +1,15 @@
 package io.swarmdns.transport.tcp;
 
-import io.swarmdns.transport.core.ChannelListener;
-import io.swarmdns.transport.core.Listener;
-import io.swarmdns.transport.core.NettyChannels;
-import io.swarmdns.transport.core.StreamOptions;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoEventLoop;
+import io.swarmdns.transport.core.ChannelListener;
+import io.swarmdns.transport.core.Listener;
+import io.swarmdns.transport.core.NettyChannels;
+import io.swarmdns.transport.core.StreamOptions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;

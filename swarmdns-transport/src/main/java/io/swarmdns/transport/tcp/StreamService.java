@@ -1,15 +1,15 @@
 package io.swarmdns.transport.tcp;
 
-import io.swarmdns.transport.core.ClientPrefix;
-import io.swarmdns.transport.core.MessageLimits;
-import io.swarmdns.transport.core.QueryDispatcher;
-import io.swarmdns.transport.core.DnsEventLoop;
-import io.swarmdns.transport.core.StagedBatch;
-import io.swarmdns.transport.core.StreamOptions;
-import io.swarmdns.transport.core.ReturnPath;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.swarmdns.transport.core.ClientPrefix;
+import io.swarmdns.transport.core.DnsEventLoop;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
+import io.swarmdns.transport.core.MessageLimits;
+import io.swarmdns.transport.core.QueryDispatcher;
+import io.swarmdns.transport.core.ReturnPath;
+import io.swarmdns.transport.core.StagedBatch;
+import io.swarmdns.transport.core.StreamOptions;
 import io.swarmdns.zone.answer.Batch;
 
 /// What the connections of one event loop and protocol share: the batch that their queries are
@@ -47,7 +47,8 @@ public final class StreamService {
         new StagedBatch(
             protocol.transport, SLOTS, QUERY_AREA_BYTES, MessageLimits.MESSAGE_BYTES_MAX);
     this.dispatcher =
-        new QueryDispatcher(loop, protocol.transport, _ -> returnPath, MessageLimits.MESSAGE_BYTES_MAX);
+        new QueryDispatcher(
+            loop, protocol.transport, _ -> returnPath, MessageLimits.MESSAGE_BYTES_MAX);
   }
 
   StreamOptions options() {

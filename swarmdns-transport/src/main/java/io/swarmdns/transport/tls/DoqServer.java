@@ -1,13 +1,5 @@
 package io.swarmdns.transport.tls;
 
-import io.swarmdns.transport.core.ChannelListener;
-import io.swarmdns.transport.core.ClientPrefix;
-import io.swarmdns.transport.core.ConnectionLimits;
-import io.swarmdns.transport.core.FrontendOptions;
-import io.swarmdns.transport.core.Listener;
-import io.swarmdns.transport.core.NettyChannels;
-import io.swarmdns.transport.tcp.NettyStream;
-import io.swarmdns.transport.tcp.StreamService;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -23,6 +15,14 @@ import io.netty.handler.codec.quic.QuicSslContext;
 import io.netty.handler.codec.quic.QuicSslContextBuilder;
 import io.netty.handler.codec.quic.QuicStreamChannel;
 import io.netty.handler.ssl.SslContext;
+import io.swarmdns.transport.core.ChannelListener;
+import io.swarmdns.transport.core.ClientPrefix;
+import io.swarmdns.transport.core.ConnectionLimits;
+import io.swarmdns.transport.core.FrontendOptions;
+import io.swarmdns.transport.core.Listener;
+import io.swarmdns.transport.core.NettyChannels;
+import io.swarmdns.transport.tcp.NettyStream;
+import io.swarmdns.transport.tcp.StreamService;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;

@@ -1,9 +1,9 @@
 package io.swarmdns.transport.tls;
 
-import io.swarmdns.transport.core.ClientPrefix;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.quic.QuicTokenHandler;
+import io.swarmdns.transport.core.ClientPrefix;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;

@@ -1,6 +1,5 @@
 package io.swarmdns.transport.tls;
 
-import io.swarmdns.transport.core.TlsOptions;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
@@ -15,6 +14,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
+import io.swarmdns.transport.core.TlsOptions;
 import io.swarmdns.zone.text.SourceFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -79,13 +79,15 @@ public final class TlsIdentity {
     public static final Profile DOQ = new Profile(List.of("doq"), Optional.empty());
   }
 
-  /// @param handshakeExecutor where the signatures of handshakes are made, so that queries do not wait
+  /// @param handshakeExecutor where the signatures of handshakes are made, so that queries do not
+  ///   wait
   /// @throws IOException when the files cannot be read or do not hold what they should
   public TlsIdentity(TlsOptions options, Executor handshakeExecutor) throws IOException {
     this(options, handshakeExecutor, Profile.DOT);
   }
 
-  public TlsIdentity(TlsOptions options, Executor handshakeExecutor, Profile profile) throws IOException {
+  public TlsIdentity(TlsOptions options, Executor handshakeExecutor, Profile profile)
+      throws IOException {
     this.profile = profile;
     this.options = options;
     this.handshakeExecutor = handshakeExecutor;
@@ -105,7 +107,10 @@ public final class TlsIdentity {
     long millis = options.certificatePoll().toMillis();
     var _ =
         timer.scheduleWithFixedDelay(
-            () -> handshakeExecutor.execute(this::reloadIfChanged), millis, millis, TimeUnit.MILLISECONDS);
+            () -> handshakeExecutor.execute(this::reloadIfChanged),
+            millis,
+            millis,
+            TimeUnit.MILLISECONDS);
     return this;
   }
 
@@ -180,7 +185,9 @@ public final class TlsIdentity {
             .protocols("TLSv1.3", "TLSv1.2")
             .ciphers(CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
             .applicationProtocolConfig(alpn());
-    profile.clients().ifPresent(trust -> builder.trustManager(trust).clientAuth(ClientAuth.OPTIONAL));
+    profile
+        .clients()
+        .ifPresent(trust -> builder.trustManager(trust).clientAuth(ClientAuth.OPTIONAL));
     return builder.build();
   }
 

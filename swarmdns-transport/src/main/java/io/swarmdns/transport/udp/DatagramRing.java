@@ -2,11 +2,11 @@ package io.swarmdns.transport.udp;
 
 import io.swarmdns.transport.core.ClientPrefix;
 import io.swarmdns.transport.core.FrontendCounters;
+import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.transport.core.LinuxAddress;
 import io.swarmdns.transport.core.LinuxSyscalls;
 import io.swarmdns.transport.core.LinuxUdpSocket;
 import io.swarmdns.transport.core.MessageLimits;
-import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.memory.Memory;
 import java.lang.foreign.Arena;
@@ -18,9 +18,10 @@ import java.lang.foreign.MemorySegment;
 /// A slot has a place for the client's address, one for the control message that says to which of
 /// our addresses the query came, one for the query and one for the answer. Receiving and sending
 /// headers point at the same addresses and control messages, so that an answer goes back by the way
-/// its query came without copying; [UdpGsoGroups] says which go back together. Shared by all sockets
-/// of the loop: nothing stays in the ring between two wakeups. For an answer that comes later the
-/// way back is taken out ([#returnPath]) and put in again with it ([#add]). Belongs to one thread.
+/// its query came without copying; [UdpGsoGroups] says which go back together. Shared by all
+/// sockets of the loop: nothing stays in the ring between two wakeups. For an answer that comes
+/// later the way back is taken out ([#returnPath]) and put in again with it ([#add]). Belongs to
+/// one thread.
 public final class DatagramRing {
   static final int SLOTS = MessageLimits.UDP_BATCH_MAX;
   public static final int QUERY_BYTES = MessageLimits.UDP_QUERY_BYTES_MAX;
@@ -268,7 +269,9 @@ public final class DatagramRing {
   /// @return how many messages there are
   int stageWithoutGso(int sent) {
     for (int run = 0; run < sent; run++) {
-      for (int query = gsoGroups.first(run); query != UdpGsoGroups.END; query = gsoGroups.next(query)) {
+      for (int query = gsoGroups.first(run);
+          query != UdpGsoGroups.END;
+          query = gsoGroups.next(query)) {
         batch.answerLength(query, 0);
       }
     }

@@ -1,19 +1,19 @@
 package io.swarmdns.transport.udp;
 
-import io.swarmdns.transport.core.FrontendCounters;
-import io.swarmdns.transport.core.LinuxSyscalls;
-import io.swarmdns.transport.core.LinuxUdpSocket;
-import io.swarmdns.transport.core.NativeListener;
-import io.swarmdns.transport.core.QueryDispatcher;
-import io.swarmdns.transport.core.DnsEventLoop;
-import io.swarmdns.transport.core.UdpOptions;
-import io.swarmdns.transport.core.UdpLatencyProbe;
-import io.swarmdns.transport.core.ReturnPath;
 import io.netty.channel.IoEvent;
 import io.netty.channel.IoRegistration;
 import io.netty.channel.unix.FileDescriptor;
 import io.netty.util.concurrent.Future;
+import io.swarmdns.transport.core.DnsEventLoop;
+import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
+import io.swarmdns.transport.core.LinuxSyscalls;
+import io.swarmdns.transport.core.LinuxUdpSocket;
+import io.swarmdns.transport.core.NativeListener;
+import io.swarmdns.transport.core.QueryDispatcher;
+import io.swarmdns.transport.core.ReturnPath;
+import io.swarmdns.transport.core.UdpLatencyProbe;
+import io.swarmdns.transport.core.UdpOptions;
 import io.swarmdns.zone.answer.Batch;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -60,7 +60,8 @@ public final class NativeUdpListener extends NativeListener {
   public static NativeUdpListener open(
       DnsEventLoop loop, DatagramRing ring, InetSocketAddress address, UdpOptions options)
       throws IOException {
-    NativeUdpListener udp = new NativeUdpListener(loop, ring, address, LinuxUdpSocket.open(address, options));
+    NativeUdpListener udp =
+        new NativeUdpListener(loop, ring, address, LinuxUdpSocket.open(address, options));
     udp.listen(loop.eventLoop());
     loop.eventLoop().submit(() -> loop.add(udp::answerWaiting)).syncUninterruptibly();
     return udp;
@@ -136,11 +137,15 @@ public final class NativeUdpListener extends NativeListener {
   /// Whether a message was refused because the interface it leaves by does not take it to be cut
   /// up.
   private static boolean isGsoUnsupported(int errno) {
-    return errno == LinuxSyscalls.EIO || errno == LinuxSyscalls.EINVAL || errno == LinuxSyscalls.EMSGSIZE;
+    return errno == LinuxSyscalls.EIO
+        || errno == LinuxSyscalls.EINVAL
+        || errno == LinuxSyscalls.EMSGSIZE;
   }
 
   private static boolean isRetryable(int errno) {
-    return errno == LinuxSyscalls.EAGAIN || errno == LinuxSyscalls.ENOBUFS || errno == LinuxSyscalls.EINTR;
+    return errno == LinuxSyscalls.EAGAIN
+        || errno == LinuxSyscalls.ENOBUFS
+        || errno == LinuxSyscalls.EINTR;
   }
 
   @Override

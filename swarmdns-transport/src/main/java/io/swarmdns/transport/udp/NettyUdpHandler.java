@@ -1,15 +1,5 @@
 package io.swarmdns.transport.udp;
 
-import io.swarmdns.transport.core.SocketAddressText;
-import io.swarmdns.transport.core.ClientPrefix;
-import io.swarmdns.transport.core.FrontendCounters;
-import io.swarmdns.transport.core.Listener;
-import io.swarmdns.transport.core.NettyChannels;
-import io.swarmdns.transport.core.QueryDispatcher;
-import io.swarmdns.transport.core.DnsEventLoop;
-import io.swarmdns.transport.core.StagedBatch;
-import io.swarmdns.transport.core.UdpOptions;
-import io.swarmdns.transport.core.ReturnPath;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -18,7 +8,17 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.DatagramPacket;
 import io.netty.util.concurrent.Future;
+import io.swarmdns.transport.core.ClientPrefix;
+import io.swarmdns.transport.core.DnsEventLoop;
+import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
+import io.swarmdns.transport.core.Listener;
+import io.swarmdns.transport.core.NettyChannels;
+import io.swarmdns.transport.core.QueryDispatcher;
+import io.swarmdns.transport.core.ReturnPath;
+import io.swarmdns.transport.core.SocketAddressText;
+import io.swarmdns.transport.core.StagedBatch;
+import io.swarmdns.transport.core.UdpOptions;
 import io.swarmdns.zone.answer.Batch;
 import java.io.IOException;
 import java.net.BindException;
@@ -29,8 +29,8 @@ import java.net.StandardProtocolFamily;
 import java.nio.channels.DatagramChannel;
 import java.util.concurrent.TimeUnit;
 
-/// UDP by Netty's datagram channels: the transport for systems without [NativeUdpListener]. Answers leave
-/// from the address that the socket is bound to, so it must not be a wildcard.
+/// UDP by Netty's datagram channels: the transport for systems without [NativeUdpListener]. Answers
+/// leave from the address that the socket is bound to, so it must not be a wildcard.
 public final class NettyUdpHandler extends ChannelInboundHandlerAdapter {
   private static final int SLOTS = DatagramRing.SLOTS;
   private static final long STOP_AFTER_MILLIS = 20;
@@ -74,7 +74,10 @@ public final class NettyUdpHandler extends ChannelInboundHandlerAdapter {
       DnsEventLoop loop, NettyChannels channels, InetSocketAddress address, UdpOptions options)
       throws IOException {
     Bootstrap bootstrap =
-        new Bootstrap().group(loop.eventLoop()).handler(new NettyUdpHandler(loop)).localAddress(address);
+        new Bootstrap()
+            .group(loop.eventLoop())
+            .handler(new NettyUdpHandler(loop))
+            .localAddress(address);
     channels.configureDatagram(bootstrap, address, options);
     ChannelFuture bound = bootstrap.bind().awaitUninterruptibly();
     if (!bound.isSuccess()) {
@@ -85,7 +88,8 @@ public final class NettyUdpHandler extends ChannelInboundHandlerAdapter {
   }
 
   private static IOException cannotListen(InetSocketAddress address, Throwable cause) {
-    String message = "cannot listen on UDP " + SocketAddressText.of(address) + ": " + cause.getMessage();
+    String message =
+        "cannot listen on UDP " + SocketAddressText.of(address) + ": " + cause.getMessage();
     return (IOException) new BindException(message).initCause(cause);
   }
 

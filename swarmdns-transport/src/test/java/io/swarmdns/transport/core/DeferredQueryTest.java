@@ -1,12 +1,5 @@
 package io.swarmdns.transport.core;
 
-import io.swarmdns.transport.Engines;
-import io.swarmdns.transport.FakeRelay;
-import io.swarmdns.transport.Frontends;
-import io.swarmdns.transport.Queries;
-import io.swarmdns.transport.StreamClient;
-import io.swarmdns.transport.TlsContract;
-import io.swarmdns.transport.UdpContract;
 import static io.swarmdns.transport.UdpContract.address;
 import static io.swarmdns.transport.UdpContract.total;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -15,6 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufAllocatorMetricProvider;
+import io.swarmdns.transport.Engines;
+import io.swarmdns.transport.FakeRelay;
+import io.swarmdns.transport.Frontends;
+import io.swarmdns.transport.Queries;
+import io.swarmdns.transport.StreamClient;
+import io.swarmdns.transport.TlsContract;
+import io.swarmdns.transport.UdpContract;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.zone.name.Rcode;
 import java.io.IOException;

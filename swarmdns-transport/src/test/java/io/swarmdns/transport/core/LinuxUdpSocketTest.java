@@ -1,6 +1,5 @@
 package io.swarmdns.transport.core;
 
-import io.swarmdns.transport.UdpContract;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.netty.bootstrap.Bootstrap;
@@ -11,6 +10,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.unix.FileDescriptor;
+import io.swarmdns.transport.UdpContract;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

@@ -1,5 +1,8 @@
 package io.swarmdns.transport.tcp;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.management.ThreadMXBean;
 import io.swarmdns.transport.Engines;
 import io.swarmdns.transport.FakeRelay;
 import io.swarmdns.transport.Frontends;
@@ -7,14 +10,11 @@ import io.swarmdns.transport.Queries;
 import io.swarmdns.transport.StreamClient;
 import io.swarmdns.transport.TcpContract;
 import io.swarmdns.transport.UdpContract;
+import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.transport.core.FrontendOptions;
 import io.swarmdns.transport.core.IoTransport;
 import io.swarmdns.transport.core.Relay;
 import io.swarmdns.transport.core.StreamOptions;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
-import com.sun.management.ThreadMXBean;
-import io.swarmdns.transport.core.FrontendCounters.Counter;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.DatagramPacket;
@@ -61,7 +61,8 @@ class NativeTcpListenerTest extends TcpContract {
             .withEventLoops(1)
             .withStreams(StreamOptions.DEFAULTS.withMaxConnectionsPerClient(CONNECTIONS));
     try (Frontends frontends =
-            Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
+            Frontends.start(
+                options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
         DatagramSocket client = new DatagramSocket()) {
       client.connect(frontends.udpAddresses().getFirst());
       client.setSoTimeout(5000);

@@ -1,8 +1,8 @@
 package io.swarmdns.transport.udp;
 
-import io.swarmdns.transport.core.LinuxAddress;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.swarmdns.transport.core.LinuxAddress;
 import java.lang.foreign.ValueLayout;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

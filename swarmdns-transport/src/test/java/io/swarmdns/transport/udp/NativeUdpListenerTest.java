@@ -1,21 +1,21 @@
 package io.swarmdns.transport.udp;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.management.ThreadMXBean;
+import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.transport.Engines;
 import io.swarmdns.transport.FakeRelay;
 import io.swarmdns.transport.Frontends;
 import io.swarmdns.transport.Queries;
 import io.swarmdns.transport.UdpContract;
 import io.swarmdns.transport.core.FrontendCounters;
+import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.transport.core.FrontendOptions;
 import io.swarmdns.transport.core.IoTransport;
 import io.swarmdns.transport.core.Relay;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
-import com.sun.management.ThreadMXBean;
-import io.swarmdns.transport.core.FrontendCounters.Counter;
-import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.answer.QueryCounters;
 import io.swarmdns.zone.answer.Responder;
 import io.swarmdns.zone.answer.ResponderSettings;
@@ -64,7 +64,8 @@ class NativeUdpListenerTest extends UdpContract {
   void aWildcardAnswersFromAddressesThatNoInterfaceLists() throws IOException {
     FrontendOptions options = FrontendOptions.on(address("0.0.0.0", 0)).withTransport(transport());
     try (Frontends frontends =
-            Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
+            Frontends.start(
+                options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
         DatagramSocket client = new DatagramSocket()) {
       int port = frontends.udpAddresses().getFirst().getPort();
       client.setSoTimeout(5000);
@@ -83,7 +84,8 @@ class NativeUdpListenerTest extends UdpContract {
             .withTransport(transport())
             .withEventLoops(1);
     try (Frontends frontends =
-            Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
+            Frontends.start(
+                options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
         DatagramSocket one = new DatagramSocket();
         DatagramSocket other = new DatagramSocket()) {
       for (int round = 0; round < 50; round++) {
@@ -151,7 +153,8 @@ class NativeUdpListenerTest extends UdpContract {
       int port = v4.udpAddresses().getFirst().getPort();
       FrontendOptions options = FrontendOptions.on(address("::", port));
       try (Frontends v6 =
-              Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
+              Frontends.start(
+                  options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
           DatagramSocket client = new DatagramSocket()) {
         assertAnswered(client, "127.0.0.1", port, 1);
         assertAnswered(client, "::1", port, 2);
@@ -180,7 +183,8 @@ class NativeUdpListenerTest extends UdpContract {
         FrontendOptions.on(address("127.0.0.1", 0)).withTransport(transport()).withEventLoops(1);
     AtomicLong thread = new AtomicLong();
     try (Frontends frontends =
-            Frontends.start(options, () -> onThread(thread), Relay.NONE, Engines::recordLoopFailure);
+            Frontends.start(
+                options, () -> onThread(thread), Relay.NONE, Engines::recordLoopFailure);
         DatagramSocket client = new DatagramSocket()) {
       client.setSoTimeout(5000);
       int port = frontends.udpAddresses().getFirst().getPort();

@@ -78,7 +78,13 @@ final class AdditionalSection {
 
   /// Adds addresses of some name servers; false when some of them do not fit.
   private boolean glue(
-      ZoneVersion zone, long ns, int nsAt, int cutAt, int cutLength, GlueScope which, boolean dnssec) {
+      ZoneVersion zone,
+      long ns,
+      int nsAt,
+      int cutAt,
+      int cutLength,
+      GlueScope which,
+      boolean dnssec) {
     if (which != GlueScope.ELSEWHERE) {
       seenCount = 0;
     }

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 /// The engine: a function from a batch of queries to their answers.
 ///
 /// Most of what an answer costs is waiting for memory, so a batch goes through in stages: all
-/// queries are read, then what they need is read ahead ([MemoryPrefetcher]), then all answers are written,
-/// and at last the rate limits decide what becomes of them. Allocates nothing, locks nothing, and
-/// throws nothing for any bytes. One instance belongs to one thread.
+/// queries are read, then what they need is read ahead ([MemoryPrefetcher]), then all answers are
+/// written, and at last the rate limits decide what becomes of them. Allocates nothing, locks
+/// nothing, and throws nothing for any bytes. One instance belongs to one thread.
 public final class Responder implements AutoCloseable {
   /// Queries that go through the stages together.
   private static final int WINDOW = 32;
@@ -239,10 +239,13 @@ public final class Responder implements AutoCloseable {
   }
 
   /// Decides what becomes of the answer written.
-  private void applyRateLimit(Batch batch, int slot, QueryState pending, ResponderSettings settings) {
+  private void applyRateLimit(
+      Batch batch, int slot, QueryState pending, ResponderSettings settings) {
     int length = pending.length;
     var limiting = settings.limiting();
-    if (limiting != null && pending.isLimited() && !isWithinRateLimit(batch, slot, pending, limiting)) {
+    if (limiting != null
+        && pending.isLimited()
+        && !isWithinRateLimit(batch, slot, pending, limiting)) {
       length = limited(batch, slot, pending, settings);
     } else if (pending.truncated) {
       length = truncated(batch, slot, pending);
@@ -268,7 +271,8 @@ public final class Responder implements AutoCloseable {
   }
 
   /// Whether the rate limit leaves room for the answer.
-  private boolean isWithinRateLimit(Batch batch, int slot, QueryState pending, RateLimiting limiting) {
+  private boolean isWithinRateLimit(
+      Batch batch, int slot, QueryState pending, RateLimiting limiting) {
     int rate = pending.account.rate(limiting.limits());
     return rate == 0
         || limiting.table().take(pending.accountHash, rate, nowMillis)
@@ -460,7 +464,8 @@ public final class Responder implements AutoCloseable {
   }
 
   /// Answers a question that no zone answers.
-  private int finishError(Batch batch, int slot, QueryState pending, ResolvedSettings rules, int limit) {
+  private int finishError(
+      Batch batch, int slot, QueryState pending, ResolvedSettings rules, int limit) {
     var query = pending.query;
     long answer = batch.answerAddress(slot);
     if (pending.verdict == Verdict.WELL_FORMED

@@ -403,7 +403,9 @@ final class ZoneAnswer {
   private boolean nxdomain(int encloser) {
     kind = AnswerKind.NXDOMAIN;
     rcode = Rcode.NXDOMAIN; // RFC 6604 §3: also at the end of a chain
-    return negative() && (!dnssec || (setProofSubject(hops) && denial.nxdomain(encloser))) && countAuthority();
+    return negative()
+        && (!dnssec || (setProofSubject(hops) && denial.nxdomain(encloser)))
+        && countAuthority();
   }
 
   private boolean nodata(long node) {
@@ -415,10 +417,7 @@ final class ZoneAnswer {
       return countAuthority();
     }
     setProofSubject(hops);
-    boolean fits =
-        OwnerNode.has(node, OwnerNode.CUT)
-            ? denial.noDs(0, node)
-            : denial.nodata(node);
+    boolean fits = OwnerNode.has(node, OwnerNode.CUT) ? denial.noDs(0, node) : denial.nodata(node);
     return fits && countAuthority();
   }
 

@@ -64,7 +64,8 @@ record ImageFileReader(FileChannel channel) {
     var memory = Region.allocate(header.directoryLength());
     try {
       var bytes = Memory.view(memory.address(), memory.length()).asByteBuffer();
-      if (!fill(channel, bytes, header.directoryOffset()) || !ImageFileHeader.isIntact(headerBytes, bytes)) {
+      if (!fill(channel, bytes, header.directoryOffset())
+          || !ImageFileHeader.isIntact(headerBytes, bytes)) {
         return new Outcome.Unusable("directory damaged");
       }
       var entries = ImageDirectory.decode(bytes, header.zoneCount(), header.directoryOffset());
@@ -93,7 +94,10 @@ record ImageFileReader(FileChannel channel) {
   }
 
   private static Outcome loaded(
-      long hashSeed, List<ImageDirectory.Entry> entries, List<Location> places, ChunkReader chunks) {
+      long hashSeed,
+      List<ImageDirectory.Entry> entries,
+      List<Location> places,
+      ChunkReader chunks) {
     List<StoredZone> zones = new ArrayList<>(entries.size());
     List<DomainName> damaged = new ArrayList<>();
     for (int i = 0; i < entries.size(); i++) {

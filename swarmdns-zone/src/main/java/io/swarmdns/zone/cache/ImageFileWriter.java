@@ -83,7 +83,8 @@ final class ImageFileWriter {
   private void finish(long hashSeed, int layoutVersion) throws IOException {
     var directory = ImageDirectory.encode(entries);
     var header =
-        new ImageFileHeader(layoutVersion, hashSeed, entries.size(), position, directory.remaining());
+        new ImageFileHeader(
+            layoutVersion, hashSeed, entries.size(), position, directory.remaining());
     put(header.encode(directory), 0);
     put(directory, position);
   }

@@ -73,7 +73,8 @@ public final class SerialChange {
   /// Changes the beginning of the stream, as far as [StreamedApex] was read from it.
   public void begin(byte[] beginning) {
     Soa.putSerial(beginning, soaEnd, serial);
-    soaSignaturesAt.forEach(at -> ByteBuffer.wrap(beginning).putInt(at + EXPIRATION_AT, EXPIRED_SECONDS));
+    soaSignaturesAt.forEach(
+        at -> ByteBuffer.wrap(beginning).putInt(at + EXPIRATION_AT, EXPIRED_SECONDS));
   }
 
   /// Takes note of a piece, as it is now.

@@ -112,7 +112,9 @@ public final class ZoneDiff {
     int j = 0;
     while (wanted && (i < oldCount || j < youngCount)) {
       int order =
-          i == oldCount ? 1 : j == youngCount ? -1 : Integer.compare(oldSide.type(i), newSide.type(j));
+          i == oldCount
+              ? 1
+              : j == youngCount ? -1 : Integer.compare(oldSide.type(i), newSide.type(j));
       if (order != 0 || !oldSide.isSame(i, newSide, j)) {
         var owner = NodeNames.absolute(from == 0 ? to : from, before.origin());
         wanted =

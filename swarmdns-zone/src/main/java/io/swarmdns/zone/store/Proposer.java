@@ -63,7 +63,8 @@ final class Proposer {
     }
     Set<DomainName> seen = new HashSet<>();
     for (var change : changes) {
-      var refusal = seen.add(change.origin()) ? step(change, steps) : duplicateZone(change.origin());
+      var refusal =
+          seen.add(change.origin()) ? step(change, steps) : duplicateZone(change.origin());
       if (refusal != null) {
         return refusal;
       }
@@ -76,7 +77,8 @@ final class Proposer {
   @Nullable Refusal adopt(List<ZoneResult> results, List<ZoneStep> steps) {
     Set<DomainName> seen = new HashSet<>();
     for (var result : results) {
-      var refusal = seen.add(result.origin()) ? adopt(result, steps) : duplicateZone(result.origin());
+      var refusal =
+          seen.add(result.origin()) ? adopt(result, steps) : duplicateZone(result.origin());
       if (refusal != null) {
         return refusal;
       }
@@ -125,7 +127,8 @@ final class Proposer {
               : edit(
                   base,
                   EditChecks.operations(origin, operations),
-                  draft -> operations.forEach(each -> IgnoredUpdates.applyUnlessIgnored(draft, each)),
+                  draft ->
+                      operations.forEach(each -> IgnoredUpdates.applyUnlessIgnored(draft, each)),
                   ZoneChange.Unsigning.REFUSED,
                   /* byUpdate= */ true,
                   steps);

@@ -230,7 +230,8 @@ public final class ZoneStore {
   ///
   /// @throws IllegalStateException when proposals wait: they come first
   public synchronized Commit commit(List<ZoneChange> changes) {
-    return commitNow(Proposer.ownedVersions(changes), steps -> proposer.propose(changes, List.of(), steps));
+    return commitNow(
+        Proposer.ownedVersions(changes), steps -> proposer.propose(changes, List.of(), steps));
   }
 
   /// The same, once no proposal waits.

@@ -59,7 +59,8 @@ final class DnssecRdata {
     int before = out.length();
     EncodingParser.putHexRest(in, what, out);
     if (expected > 0 && out.length() - before != expected) {
-      throw new SyntaxException(first, what + " of type " + type + " must have " + expected + " bytes", "");
+      throw new SyntaxException(
+          first, what + " of type " + type + " must have " + expected + " bytes", "");
     }
   }
 
@@ -84,7 +85,8 @@ final class DnssecRdata {
   }
 
   /// RFC 4398 §2.1.
-  static void putCertificateType(FieldParser in, String what, RdataBuffer out) throws SyntaxException {
+  static void putCertificateType(FieldParser in, String what, RdataBuffer out)
+      throws SyntaxException {
     int token = in.position();
     var tokens = in.tokens();
     var number =

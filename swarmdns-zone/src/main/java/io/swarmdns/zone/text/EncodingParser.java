@@ -36,7 +36,8 @@ final class EncodingParser {
   }
 
   /// One field of hexadecimal digits.
-  static void putHexField(FieldParser in, int token, String what, RdataBuffer out) throws SyntaxException {
+  static void putHexField(FieldParser in, int token, String what, RdataBuffer out)
+      throws SyntaxException {
     requireWhole(in, token, what, putHex(in, token, what, out, -1));
   }
 
@@ -59,7 +60,8 @@ final class EncodingParser {
     return half;
   }
 
-  private static void requireWhole(FieldParser in, int token, String what, int carry) throws SyntaxException {
+  private static void requireWhole(FieldParser in, int token, String what, int carry)
+      throws SyntaxException {
     if (carry >= 0) {
       throw new SyntaxException(
           token,

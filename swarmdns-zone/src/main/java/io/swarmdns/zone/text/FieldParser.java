@@ -2,8 +2,8 @@ package io.swarmdns.zone.text;
 
 /// The fields of a record's data, read one after the other.
 ///
-/// Every method that takes `what` throws [SyntaxException] with that word in it when the field is missing
-/// or is not of its kind. Not thread-safe.
+/// Every method that takes `what` throws [SyntaxException] with that word in it when the field is
+/// missing or is not of its kind. Not thread-safe.
 final class FieldParser {
   private static final long U32_MAX = 0xffff_ffffL;
   private static final ZoneTokenizer NONE = new ZoneTokenizer();
@@ -55,7 +55,8 @@ final class FieldParser {
   /// Refuses anything after the last field.
   void end() throws SyntaxException {
     if (more()) {
-      throw new SyntaxException(at, "the record goes on where it should end: " + tokens.shown(at), "");
+      throw new SyntaxException(
+          at, "the record goes on where it should end: " + tokens.shown(at), "");
     }
   }
 
@@ -206,6 +207,7 @@ final class FieldParser {
 
   /// The complaint that the record's data does not fit into 16 bits of length.
   SyntaxException tooLong() {
-    return new SyntaxException(at, "record data longer than " + RdataBuffer.LENGTH_MAX + " bytes", "");
+    return new SyntaxException(
+        at, "record data longer than " + RdataBuffer.LENGTH_MAX + " bytes", "");
   }
 }

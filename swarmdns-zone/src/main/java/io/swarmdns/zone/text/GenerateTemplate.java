@@ -84,7 +84,8 @@ final class GenerateTemplate {
         case Part.Counter(var offset, var width, var base) -> {
           long value = (long) round + offset;
           if (value < 0 || value > Integer.MAX_VALUE) {
-            throw new SyntaxException(token, "$GENERATE makes the number " + value, "mend the offset");
+            throw new SyntaxException(
+                token, "$GENERATE makes the number " + value, "mend the offset");
           }
           out.writeBytes(digits(value, width, base).getBytes(StandardCharsets.US_ASCII));
         }

@@ -34,7 +34,8 @@ final class LocRdata {
 
   /// Degrees, minutes and seconds, the last two optional, and the hemisphere; in thousandths of a
   /// second.
-  private static long angle(FieldParser in, String what, int degreesMax, char positive, char negative)
+  private static long angle(
+      FieldParser in, String what, int degreesMax, char positive, char negative)
       throws SyntaxException {
     int first = in.position();
     long angle = in.number(what, degreesMax) * DEGREE;
@@ -71,7 +72,8 @@ final class LocRdata {
   }
 
   /// Metres with or without their unit, in centimetres.
-  private static long metres(FieldParser in, String what, long min, long max) throws SyntaxException {
+  private static long metres(FieldParser in, String what, long min, long max)
+      throws SyntaxException {
     int token = in.next(what);
     byte[] text = in.tokens().bytes();
     int start = in.tokens().start(token);

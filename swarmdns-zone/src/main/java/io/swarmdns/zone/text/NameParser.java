@@ -19,7 +19,8 @@ final class NameParser {
   ///
   /// @param origin what relative names end in and `@` means, in wire format
   /// @param to has at least [#BUFFER_BYTES] bytes at `at`
-  static int parse(ZoneTokenizer tokens, int token, byte[] origin, byte[] to, int at) throws SyntaxException {
+  static int parse(ZoneTokenizer tokens, int token, byte[] origin, byte[] to, int at)
+      throws SyntaxException {
     if (tokens.quoted(token)) {
       throw new SyntaxException(token, "a name is not quoted: " + tokens.shown(token), "");
     }

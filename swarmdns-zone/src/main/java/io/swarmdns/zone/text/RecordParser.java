@@ -135,7 +135,8 @@ final class RecordParser {
               : "a type without a name here is written TYPEnnn \\# length hexadecimal");
     }
     if (RecordTypes.isMeta(found)) {
-      throw new SyntaxException(at, "type " + RecordTypes.name(found) + " has no place in a zone", "");
+      throw new SyntaxException(
+          at, "type " + RecordTypes.name(found) + " has no place in a zone", "");
     }
     at++;
     return found;

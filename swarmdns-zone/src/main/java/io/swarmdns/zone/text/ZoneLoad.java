@@ -193,9 +193,11 @@ final class ZoneLoad {
     }
   }
 
-  private static void requireCount(ZoneTokenizer tokens, int min, int max, String form) throws SyntaxException {
+  private static void requireCount(ZoneTokenizer tokens, int min, int max, String form)
+      throws SyntaxException {
     if (tokens.count() < min || tokens.count() > max) {
-      throw new SyntaxException(Math.min(tokens.count() - 1, max), "bad directive", "write " + form);
+      throw new SyntaxException(
+          Math.min(tokens.count() - 1, max), "bad directive", "write " + form);
     }
   }
 

@@ -136,7 +136,8 @@ final class ResponderTest {
     try (var fixture = fixture(null, null)) {
       var query = ResponderFixture.message("www.example.test.", Type.A);
       var nsid = new GenericEDNSOption(EDNSOption.Code.NSID, new byte[0]);
-      var answer = fixture.send(ResponderFixture.withOpt(query, new OPTRecord(1232, 0, 0, 0, nsid)));
+      var answer =
+          fixture.send(ResponderFixture.withOpt(query, new OPTRecord(1232, 0, 0, 0, nsid)));
       assertEquals(1, options(answer.orElseThrow(), EDNSOption.Code.NSID).size());
     }
   }

@@ -102,7 +102,8 @@ final class SizeLimitTest {
       byte[] query = query("version.bind.", Type.TXT, 512);
       query[12 + "version.bind.".length() + 4] = 3; // class CH
       for (var transport : Batch.Transport.values()) {
-        var answer = fixture.send(transport, List.of(query), 512, (byte) 0).getFirst().orElseThrow();
+        var answer =
+            fixture.send(transport, List.of(query), 512, (byte) 0).getFirst().orElseThrow();
         assertTrue(answer.length <= 512);
         assertEquals(1, ResponderFixture.parse(answer).getSection(Section.ANSWER).size());
       }

@@ -125,7 +125,8 @@ class ZoneAnswerTest {
         "NOERROR aa | | example.test. SOA; |", fixture.query("x.wild.example.test.", Type.A));
     // RFC 4592 §2.2.1: an existing name below the wildcard's parent stops it.
     assertEquals(
-        "NXDOMAIN aa | | example.test. SOA; |", fixture.query("y.sub.wild.example.test.", Type.TXT));
+        "NXDOMAIN aa | | example.test. SOA; |",
+        fixture.query("y.sub.wild.example.test.", Type.TXT));
     assertEquals(
         "NOERROR aa | *.wild.example.test. TXT \"wild\"; | |",
         fixture.query("*.wild.example.test.", Type.TXT));

@@ -21,7 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RealWorldZoneFilesTest {
   private static Path directory() throws URISyntaxException {
     return Path.of(
-            Objects.requireNonNull(RealWorldZoneFilesTest.class.getResource("/inputs/cr.zone")).toURI())
+            Objects.requireNonNull(RealWorldZoneFilesTest.class.getResource("/inputs/cr.zone"))
+                .toURI())
         .resolveSibling("");
   }
 

@@ -70,7 +70,8 @@ class RdataTextTest {
         for (int i = random.nextInt(1, 4); i > 0 && data.length > 0; i--) {
           data[random.nextInt(data.length)] = (byte) random.nextInt(random.nextBoolean() ? 4 : 256);
         }
-        assertRoundTrip(type, Arrays.copyOf(data, Math.max(0, data.length + random.nextInt(-2, 2))));
+        assertRoundTrip(
+            type, Arrays.copyOf(data, Math.max(0, data.length + random.nextInt(-2, 2))));
       }
     }
   }

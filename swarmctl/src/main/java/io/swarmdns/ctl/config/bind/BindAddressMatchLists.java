@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.config.bind;
 
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.config.ConfigLocation;
 import io.swarmdns.ctl.config.ImportNotes;
+import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import java.util.List;
 import java.util.Locale;
@@ -99,7 +99,8 @@ final class BindAddressMatchLists {
   private static AddressSet network(ConfigLocation place, String text) {
     var parts = SHORT_NETWORK.matcher(text);
     try {
-      return AddressSet.network(parts.matches() ? padAddress(parts.group(1)) + parts.group(2) : text);
+      return AddressSet.network(
+          parts.matches() ? padAddress(parts.group(1)) + parts.group(2) : text);
     } catch (IllegalArgumentException e) {
       throw place.failure("'" + text + "' is neither a network nor the name of an acl");
     }

@@ -1,10 +1,10 @@
 package io.swarmdns.ctl.config.bind;
 
-import io.swarmdns.ctl.config.LegacyTsigKey;
-import io.swarmdns.ctl.config.LegacyServer;
-import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.config.LegacyConfigFile;
+import io.swarmdns.ctl.config.LegacyServer;
+import io.swarmdns.ctl.config.LegacyTsigKey;
+import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +52,8 @@ public final class BindConfigReader {
 
   private List<LegacyZone> zones() {
     var reader =
-        new BindZoneReader(matchLists, new BindServerLists(statements, remarks), catalogs(), remarks);
+        new BindZoneReader(
+            matchLists, new BindServerLists(statements, remarks), catalogs(), remarks);
     return statements.stream()
         .filter(statement -> statement.is("zone"))
         .map(views::find)
@@ -84,7 +85,8 @@ public final class BindConfigReader {
         continue;
       }
       var inside = new BindOptionScope(List.of(key.block()));
-      LegacyTsigKey.add(keys, remarks, key.place(), name, inside.word("algorithm"), inside.word("secret"));
+      LegacyTsigKey.add(
+          keys, remarks, key.place(), name, inside.word("algorithm"), inside.word("secret"));
     }
     return keys;
   }

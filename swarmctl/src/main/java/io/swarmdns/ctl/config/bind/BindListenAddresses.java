@@ -30,7 +30,8 @@ final class BindListenAddresses {
     int own = option.numberAfter("port");
     return option.block().stream()
         .filter(element -> address(element).matches(ADDRESS))
-        .map(element -> RemoteServer.of(element.place(), address(element), own == 0 ? defaultPort : own));
+        .map(element ->
+            RemoteServer.of(element.place(), address(element), own == 0 ? defaultPort : own));
   }
 
   private static String address(BindStatement element) {

@@ -8,7 +8,8 @@ import java.util.List;
 /// One of a list such as `{ !192.0.2.5; key "transfer"; }`.
 ///
 /// @param words without the `!`; none: a list in the list
-record BindMatchElement(ConfigLocation place, boolean isNegated, List<ConfigToken> words, List<BindStatement> block) {
+record BindMatchElement(
+    ConfigLocation place, boolean isNegated, List<ConfigToken> words, List<BindStatement> block) {
   private static final String NOT = "!";
 
   static BindMatchElement of(BindStatement statement) {

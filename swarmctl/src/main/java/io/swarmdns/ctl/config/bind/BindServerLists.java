@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.config.bind;
 
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.RemoteServer;
 import io.swarmdns.ctl.config.ImportNotes;
+import io.swarmdns.ctl.config.RemoteServer;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.PrimarySource.Trust;
 import java.util.ArrayList;
@@ -80,7 +80,12 @@ final class BindServerLists {
         return Optional.empty();
       }
       return Optional.of(
-          RemoteServer.of(element.place(), address, port, key.isEmpty() ? "" : ZoneOrigins.canonical(key), trust));
+          RemoteServer.of(
+              element.place(),
+              address,
+              port,
+              key.isEmpty() ? "" : ZoneOrigins.canonical(key),
+              trust));
     } catch (IllegalArgumentException e) {
       throw element
           .place()

@@ -9,7 +9,10 @@ import java.util.Optional;
 ///
 /// @param blockPositions behind how many of the words each block stands
 record BindStatement(
-    ConfigLocation place, List<ConfigToken> words, List<List<BindStatement>> blocks, List<Integer> blockPositions) {
+    ConfigLocation place,
+    List<ConfigToken> words,
+    List<List<BindStatement>> blocks,
+    List<Integer> blockPositions) {
   boolean is(String word) {
     return !words.isEmpty() && words.getFirst().is(word);
   }

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.config.bind;
 
-import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.config.ImportNotes;
+import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.config.UpdateAcl;
 import io.swarmdns.ctl.key.ConfigToken;
 import io.swarmdns.ctl.typed.ZoneOrigins;
@@ -68,7 +68,8 @@ record BindUpdatePolicy(String origin, ImportNotes remarks) {
       }
       records.addTypes(upper(type));
     }
-    var who = isForAnyKey ? Requesters.ANYBODY : Requesters.withKey(ZoneOrigins.canonical(rule.word(1)));
+    var who =
+        isForAnyKey ? Requesters.ANYBODY : Requesters.withKey(ZoneOrigins.canonical(rule.word(1)));
     return Optional.of(new UpdateAcl.RestrictedRule(who, records.build()));
   }
 

@@ -24,8 +24,8 @@ record BindViews(List<BindStatement> all, List<BindStatement> chosen) {
         .filter(view -> view.word(1).equalsIgnoreCase(wanted))
         .findFirst()
         .map(view -> new BindViews(all, view.block()))
-        .orElseThrow(
-            () -> CommandFailure.usage("there is no view " + wanted + ", but these: " + names(all)));
+        .orElseThrow(() ->
+            CommandFailure.usage("there is no view " + wanted + ", but these: " + names(all)));
   }
 
   private static void requireUnambiguous(List<BindStatement> all, BindAddressMatchLists lists) {

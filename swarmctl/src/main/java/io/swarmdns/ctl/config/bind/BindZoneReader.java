@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.config.bind;
 
-import io.swarmdns.ctl.config.Requesters;
+import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.config.RemoteServer;
-import io.swarmdns.ctl.config.ImportNotes;
+import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.config.UpdateAcl;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import java.util.List;
@@ -16,7 +16,10 @@ import java.util.TreeSet;
 ///
 /// @param catalogs names of zones that BIND takes other zones from
 record BindZoneReader(
-    BindAddressMatchLists matchLists, BindServerLists serverLists, Set<String> catalogs, ImportNotes remarks) {
+    BindAddressMatchLists matchLists,
+    BindServerLists serverLists,
+    Set<String> catalogs,
+    ImportNotes remarks) {
   private static final Set<String> PRIMARY = Set.of("primary", "master");
   private static final Set<String> SECONDARY = Set.of("secondary", "slave");
 
@@ -55,7 +58,10 @@ record BindZoneReader(
       }
       return Optional.empty();
     }
-    if (scope.find("allow-query").filter(option -> !matchLists.matchesEveryone(option)).isPresent()) {
+    if (scope
+        .find("allow-query")
+        .filter(option -> !matchLists.matchesEveryone(option))
+        .isPresent()) {
       remarks.add(
           statement.place(),
           "zones that not everybody may ask for (allow-query) are left out: nodes answer everybody");
@@ -78,7 +84,8 @@ record BindZoneReader(
     return scope.word("file").replaceFirst(".*/", "");
   }
 
-  private LegacyZone zone(BindStatement statement, String origin, BindOptionScope scope, List<RemoteServer> primaries) {
+  private LegacyZone zone(
+      BindStatement statement, String origin, BindOptionScope scope, List<RemoteServer> primaries) {
     boolean isPrimary = primaries.isEmpty();
     var notify = scope.word("notify").toLowerCase(Locale.ROOT);
     boolean notifies = !notify.equals("no") && !(notify.endsWith("-only") && !isPrimary);
@@ -111,7 +118,8 @@ record BindZoneReader(
   private UpdateAcl updateAcl(BindStatement statement, BindOptionScope scope) {
     return new BindOptionScope(List.of(statement.block()))
         .find("update-policy")
-        .map(policy -> new BindUpdatePolicy(ZoneOrigins.canonical(statement.word(1)), remarks).read(policy))
+        .map(policy ->
+            new BindUpdatePolicy(ZoneOrigins.canonical(statement.word(1)), remarks).read(policy))
         .orElseGet(() -> UpdateAcl.unrestricted(acl(scope, "allow-update")));
   }
 

@@ -1,10 +1,10 @@
 package io.swarmdns.ctl.config.knot;
 
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.config.ImportNotes;
-import io.swarmdns.ctl.config.LegacyConfigSection;
 import io.swarmdns.ctl.config.LegacyConfigLine;
+import io.swarmdns.ctl.config.LegacyConfigSection;
+import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +13,11 @@ import java.util.Set;
 /// Who may do what by the rules in `acl:`: of those that a zone names, the first that fits decides.
 ///
 /// @param isAutomatic whether secondaries that are told of changes may transfer without a rule
-record KnotAcls(List<LegacyConfigSection> items, KnotRemotes remotes, boolean isAutomatic, ImportNotes remarks) {
+record KnotAcls(
+    List<LegacyConfigSection> items,
+    KnotRemotes remotes,
+    boolean isAutomatic,
+    ImportNotes remarks) {
   /// Conditions that grants do not have.
   private static final Set<String> UNSUPPORTED = Set.of("protocol", "cert-key", "cert-hostname");
 
@@ -34,7 +38,8 @@ record KnotAcls(List<LegacyConfigSection> items, KnotRemotes remotes, boolean is
       if (appliesTo(rule, action, isDenial)) {
         var fitting = requesters(rule, isDenial).and(undecided);
         if (!isDenial && isRestricted(rule)) {
-          restricted.add(new RestrictedRule(rule, fitting)); // other records are for the rules behind it
+          restricted.add(
+              new RestrictedRule(rule, fitting)); // other records are for the rules behind it
           continue;
         }
         allowed = isDenial ? allowed : allowed.or(fitting);

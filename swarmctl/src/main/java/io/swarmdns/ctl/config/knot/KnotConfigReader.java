@@ -1,14 +1,14 @@
 package io.swarmdns.ctl.config.knot;
 
-import io.swarmdns.ctl.config.Requesters;
-import io.swarmdns.ctl.config.LegacyTsigKey;
+import io.swarmdns.ctl.config.ImportNotes;
+import io.swarmdns.ctl.config.LegacyConfigFile;
+import io.swarmdns.ctl.config.LegacyConfigLine;
+import io.swarmdns.ctl.config.LegacyConfigSection;
 import io.swarmdns.ctl.config.LegacyServer;
+import io.swarmdns.ctl.config.LegacyTsigKey;
 import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.config.RemoteServer;
-import io.swarmdns.ctl.config.ImportNotes;
-import io.swarmdns.ctl.config.LegacyConfigSection;
-import io.swarmdns.ctl.config.LegacyConfigLine;
-import io.swarmdns.ctl.config.LegacyConfigFile;
+import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.config.UpdateAcl;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import java.util.ArrayList;
@@ -85,7 +85,8 @@ public final class KnotConfigReader {
         .flatMap(line ->
             line.values().stream()
                 .filter(address -> !address.startsWith("/"))
-                .map(address -> RemoteServer.parseAtSyntax(line.place(), address, 0, "", Optional.empty())))
+                .map(address ->
+                    RemoteServer.parseAtSyntax(line.place(), address, 0, "", Optional.empty())))
         .toList();
   }
 

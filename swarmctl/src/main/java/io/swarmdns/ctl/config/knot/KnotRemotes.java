@@ -2,11 +2,11 @@ package io.swarmdns.ctl.config.knot;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.Requesters;
-import io.swarmdns.ctl.config.RemoteServer;
 import io.swarmdns.ctl.config.ImportNotes;
-import io.swarmdns.ctl.config.LegacyConfigSection;
 import io.swarmdns.ctl.config.LegacyConfigLine;
+import io.swarmdns.ctl.config.LegacyConfigSection;
+import io.swarmdns.ctl.config.RemoteServer;
+import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.PrimarySource.Trust;
 import java.util.Base64;
@@ -100,6 +100,8 @@ record KnotRemotes(List<LegacyConfigSection> items, ImportNotes remarks) {
             .map(address -> AddressSet.network(address.replaceFirst("@.*", "")))
             .reduce(AddressSet.NONE, AddressSet::or);
     var key = key(remote);
-    return key.isEmpty() ? Requesters.from(from) : Requesters.from(from).and(Requesters.withKey(key));
+    return key.isEmpty()
+        ? Requesters.from(from)
+        : Requesters.from(from).and(Requesters.withKey(key));
   }
 }

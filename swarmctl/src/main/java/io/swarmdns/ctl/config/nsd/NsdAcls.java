@@ -1,10 +1,10 @@
 package io.swarmdns.ctl.config.nsd;
 
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.config.ImportNotes;
-import io.swarmdns.ctl.config.LegacyConfigSection;
 import io.swarmdns.ctl.config.LegacyConfigLine;
+import io.swarmdns.ctl.config.LegacyConfigSection;
+import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import java.net.InetAddress;
 import java.util.regex.Pattern;
@@ -36,7 +36,8 @@ record NsdAcls(ImportNotes remarks) {
   private static Requesters parseEntry(LegacyConfigLine line) {
     var from = Requesters.from(addresses(line));
     if (line.value(1).isEmpty()) {
-      throw line.place().failure(line.keyword() + ": a key is missing behind the address, or NOKEY");
+      throw line.place()
+          .failure(line.keyword() + ": a key is missing behind the address, or NOKEY");
     }
     return line.value(1).equals("NOKEY")
         ? from

@@ -1,14 +1,14 @@
 package io.swarmdns.ctl.config.nsd;
 
-import io.swarmdns.ctl.config.Requesters;
-import io.swarmdns.ctl.config.LegacyTsigKey;
+import io.swarmdns.ctl.config.ImportNotes;
+import io.swarmdns.ctl.config.LegacyConfigFile;
+import io.swarmdns.ctl.config.LegacyConfigLine;
+import io.swarmdns.ctl.config.LegacyConfigSection;
 import io.swarmdns.ctl.config.LegacyServer;
+import io.swarmdns.ctl.config.LegacyTsigKey;
 import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.config.RemoteServer;
-import io.swarmdns.ctl.config.ImportNotes;
-import io.swarmdns.ctl.config.LegacyConfigSection;
-import io.swarmdns.ctl.config.LegacyConfigLine;
-import io.swarmdns.ctl.config.LegacyConfigFile;
+import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.config.UpdateAcl;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.PrimarySource.Trust;
@@ -104,7 +104,9 @@ public final class NsdConfigReader {
     return settings.stream()
         .filter(setting -> Set.of("ip-address", "interface").contains(setting.keyword()))
         .filter(setting -> setting.value().matches("[0-9a-fA-F:.]+(@\\d+)?"))
-        .map(setting -> RemoteServer.parseAtSyntax(setting.place(), setting.value(), defaultPort, "", Optional.empty()))
+        .map(setting ->
+            RemoteServer.parseAtSyntax(
+                setting.place(), setting.value(), defaultPort, "", Optional.empty()))
         .toList();
   }
 
@@ -113,7 +115,8 @@ public final class NsdConfigReader {
   }
 
   private static RemoteServer notifyTarget(LegacyConfigLine line) {
-    return RemoteServer.parseAtSyntax(line.place(), line.value(), 0, key(line.value(1)), Optional.empty());
+    return RemoteServer.parseAtSyntax(
+        line.place(), line.value(), 0, key(line.value(1)), Optional.empty());
   }
 
   private Optional<LegacyZone> zone(LegacyConfigSection zone) {
@@ -142,7 +145,9 @@ public final class NsdConfigReader {
             acls.of(zone, "provide-xfr"),
             primaries.isEmpty() ? Requesters.NOBODY : acls.of(zone, "allow-notify"),
             UpdateAcl.NONE,
-            zone.all("notify").map(NsdConfigReader::notifyTarget).collect(Collectors.toCollection(TreeSet::new)),
+            zone.all("notify")
+                .map(NsdConfigReader::notifyTarget)
+                .collect(Collectors.toCollection(TreeSet::new)),
             false));
   }
 
@@ -155,7 +160,8 @@ public final class NsdConfigReader {
       return Optional.empty();
     }
     return Optional.of(
-        RemoteServer.parseAtSyntax(line.place(), line.value(at), 0, key(line.value(at + 1)), trust));
+        RemoteServer.parseAtSyntax(
+            line.place(), line.value(at), 0, key(line.value(at + 1)), trust));
   }
 
   private Optional<Trust> trust(String name) {

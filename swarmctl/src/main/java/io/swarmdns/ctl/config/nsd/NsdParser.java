@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.config.nsd;
 
 import io.swarmdns.ctl.config.ConfigLocation;
-import io.swarmdns.ctl.config.LegacyConfigSection;
-import io.swarmdns.ctl.config.LegacyConfigLine;
 import io.swarmdns.ctl.config.LegacyConfigFile;
+import io.swarmdns.ctl.config.LegacyConfigLine;
+import io.swarmdns.ctl.config.LegacyConfigSection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.config.nsd;
 
-import io.swarmdns.ctl.config.LegacyConfigSection;
 import io.swarmdns.ctl.config.LegacyConfigLine;
+import io.swarmdns.ctl.config.LegacyConfigSection;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,13 +1,13 @@
 package io.swarmdns.ctl.config.pdns;
 
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.Requesters;
+import io.swarmdns.ctl.config.LegacyConfigFile;
+import io.swarmdns.ctl.config.LegacyConfigLine;
+import io.swarmdns.ctl.config.LegacyConfigSection;
 import io.swarmdns.ctl.config.LegacyServer;
 import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.config.RemoteServer;
-import io.swarmdns.ctl.config.LegacyConfigSection;
-import io.swarmdns.ctl.config.LegacyConfigLine;
-import io.swarmdns.ctl.config.LegacyConfigFile;
+import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.config.UpdateAcl;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import java.util.List;
@@ -60,16 +60,21 @@ public final class PdnsConfigReader {
         .filter(setting -> !SUPPORTED.contains(setting.keyword()))
         .forEach(setting -> lines.remarks().addIgnoredSetting(setting.place(), setting.keyword()));
     int port =
-        settings.find("local-port").map(line -> RemoteServer.port(line.place(), line.value())).orElse(0);
+        settings
+            .find("local-port")
+            .map(line -> RemoteServer.port(line.place(), line.value()))
+            .orElse(0);
     var addresses = peers(settings, "local-address", port, "").toList();
-    return new LegacyServer(LegacyServer.Software.PDNS, lines.keys(), zones, addresses, lines.remarks());
+    return new LegacyServer(
+        LegacyServer.Software.PDNS, lines.keys(), zones, addresses, lines.remarks());
   }
 
   private static Stream<String> words(LegacyConfigSection section, String word) {
     return section.all(word).flatMap(line -> line.values().stream()).filter(v -> !v.isEmpty());
   }
 
-  private static Stream<RemoteServer> peers(LegacyConfigSection section, String word, int defaultPort, String key) {
+  private static Stream<RemoteServer> peers(
+      LegacyConfigSection section, String word, int defaultPort, String key) {
     return section
         .all(word)
         .flatMap(line ->
@@ -85,7 +90,8 @@ public final class PdnsConfigReader {
   private Optional<LegacyZone> zone(LegacyConfigSection zone) {
     var kind = zone.value(PdnsParser.KIND);
     if (kind.isEmpty()) {
-      throw zone.place().failure("what pdnsutil show-zone " + zone.keyword() + " prints is missing");
+      throw zone.place()
+          .failure("what pdnsutil show-zone " + zone.keyword() + " prints is missing");
     }
     if (kind.equals("producer")) {
       lines
@@ -138,7 +144,10 @@ public final class PdnsConfigReader {
   private Requesters mayUpdate(LegacyConfigSection zone) {
     return isEnabled("dnsupdate")
         ? Requesters.from(addresses("allow-dnsupdate-from", zone, "allow-dnsupdate-from"))
-            .and(tsigRequesters(zone, "tsig-allow-dnsupdate").reduce(Requesters::or).orElse(Requesters.ANYBODY))
+            .and(
+                tsigRequesters(zone, "tsig-allow-dnsupdate")
+                    .reduce(Requesters::or)
+                    .orElse(Requesters.ANYBODY))
         : Requesters.NOBODY;
   }
 

@@ -1,10 +1,10 @@
 package io.swarmdns.ctl.config.pdns;
 
-import io.swarmdns.ctl.config.LegacyTsigKey;
 import io.swarmdns.ctl.config.ImportNotes;
-import io.swarmdns.ctl.config.LegacyConfigSection;
-import io.swarmdns.ctl.config.LegacyConfigLine;
 import io.swarmdns.ctl.config.LegacyConfigFile;
+import io.swarmdns.ctl.config.LegacyConfigLine;
+import io.swarmdns.ctl.config.LegacyConfigSection;
+import io.swarmdns.ctl.config.LegacyTsigKey;
 import java.io.File;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -16,7 +16,11 @@ import java.util.regex.Pattern;
 ///
 /// @param settings of the server
 /// @param zones with what `pdnsutil show-zone` prints, and metadata by their names
-record PdnsParser(LegacyConfigSection settings, List<LegacyTsigKey> keys, List<LegacyConfigSection> zones, ImportNotes remarks) {
+record PdnsParser(
+    LegacyConfigSection settings,
+    List<LegacyTsigKey> keys,
+    List<LegacyConfigSection> zones,
+    ImportNotes remarks) {
   static final String KIND = "kind";
   static final String PRIMARIES = "primaries";
   static final String SIGNED = "signed";

@@ -1,11 +1,11 @@
 package io.swarmdns.ctl.config.plan;
 
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.Requesters;
-import io.swarmdns.ctl.config.LegacyZone;
-import io.swarmdns.ctl.config.RemoteServer;
 import io.swarmdns.ctl.config.ConfigLocation;
 import io.swarmdns.ctl.config.ImportNotes;
+import io.swarmdns.ctl.config.LegacyZone;
+import io.swarmdns.ctl.config.RemoteServer;
+import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
 import java.util.ArrayList;
@@ -27,7 +27,8 @@ record AclPlan(List<LegacyZone> zones, ExistingClusterState cluster, ImportNotes
     grants.addAll(grants(zones, Verb.UPDATE, zone -> zone.updates().unrestricted()));
     var known = new HashSet<>(cluster.zones().keySet());
     zones.forEach(zone -> known.add(zone.origin()));
-    grants.addAll(new UpdateGrantPlan(known, cluster.hosts(), remarks).missing(zones, cluster.grants()));
+    grants.addAll(
+        new UpdateGrantPlan(known, cluster.hosts(), remarks).missing(zones, cluster.grants()));
     return grants.stream().map(AclPlan::step).toList();
   }
 
@@ -35,10 +36,13 @@ record AclPlan(List<LegacyZone> zones, ExistingClusterState cluster, ImportNotes
   private static Requesters mayNotify(LegacyZone zone) {
     var primaries =
         zone.primaries().stream().map(RemoteServer::host).reduce(AddressSet.NONE, AddressSet::or);
-    return zone.mayNotify().isWithin(Requesters.from(primaries)) ? Requesters.NOBODY : zone.mayNotify();
+    return zone.mayNotify().isWithin(Requesters.from(primaries))
+        ? Requesters.NOBODY
+        : zone.mayNotify();
   }
 
-  private List<Grant> grants(List<LegacyZone> theirs, Verb verb, Function<LegacyZone, Requesters> may) {
+  private List<Grant> grants(
+      List<LegacyZone> theirs, Verb verb, Function<LegacyZone, Requesters> may) {
     var wanted = new TreeMap<String, Requesters>();
     var places = new TreeMap<String, ConfigLocation>();
     for (var zone : theirs) {
@@ -70,7 +74,9 @@ record AclPlan(List<LegacyZone> zones, ExistingClusterState cluster, ImportNotes
     var who = new GrantCondition(grant.getKeysList(), grant.getNetworksList());
     var text =
         grant.getException()
-            ? who.equals(GrantCondition.EVERYBODY) ? "let nobody " : "do not let " + who.text() + " "
+            ? who.equals(GrantCondition.EVERYBODY)
+                ? "let nobody "
+                : "do not let " + who.text() + " "
             : "let " + who.text() + " ";
     return MigrationStep.of(
         text

@@ -4,8 +4,8 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.config.AddressSet;
 import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.connect.ZoneListPager;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.peer.NodeDnsAddress;
 import io.swarmdns.proto.CatalogInfo;
 import io.swarmdns.proto.Grant;
@@ -47,7 +47,8 @@ record ExistingClusterState(
     var grants = cluster.call(admin -> admin.listGrants(ListGrantsRequest.getDefaultInstance()));
     var secondaries =
         cluster.call(admin -> admin.listSecondaries(ListSecondariesRequest.getDefaultInstance()));
-    var catalogs = cluster.call(admin -> admin.listCatalogs(ListCatalogsRequest.getDefaultInstance()));
+    var catalogs =
+        cluster.call(admin -> admin.listCatalogs(ListCatalogsRequest.getDefaultInstance()));
     var status = cluster.call(admin -> admin.getStatus(StatusRequest.getDefaultInstance()));
     return new ExistingClusterState(
         zones(session),
@@ -78,7 +79,8 @@ record ExistingClusterState(
   }
 
   /// Whether a zone is to come from a primary that has not given it yet.
-  static boolean awaitsFirstTransfer(CommandSession session, String origin) throws InterruptedException {
+  static boolean awaitsFirstTransfer(CommandSession session, String origin)
+      throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(origin).build();
     try {
       session.cluster().call(admin -> admin.getPrimaries(request));
@@ -97,7 +99,8 @@ record ExistingClusterState(
     for (var zone : wanted) {
       var existing = zones.get(zone.origin());
       if (existing != null && existing.getAwaited()) {
-        late.put(zone.origin(), existing.getFailure().isEmpty() ? "on its way" : existing.getFailure());
+        late.put(
+            zone.origin(), existing.getFailure().isEmpty() ? "on its way" : existing.getFailure());
       }
     }
     return late;

@@ -13,7 +13,8 @@ import java.util.TreeMap;
 ///
 /// @param keys none: signed or not
 /// @param networks none: from anywhere
-record GrantCondition(List<String> keys, List<String> networks) implements Comparable<GrantCondition> {
+record GrantCondition(List<String> keys, List<String> networks)
+    implements Comparable<GrantCondition> {
   static final GrantCondition EVERYBODY = new GrantCondition(List.of(), List.of());
 
   /// Conditions that together fit nobody else than these. They may fit fewer: who signs can always
@@ -32,7 +33,8 @@ record GrantCondition(List<String> keys, List<String> networks) implements Compa
             keys.computeIfAbsent(from.toString(), _ -> new ArrayList<>()).add(key);
           }
         });
-    keys.values().forEach(same -> add(conditions, same, requesters.addressesFor(same.getFirst()), nodes));
+    keys.values()
+        .forEach(same -> add(conditions, same, requesters.addressesFor(same.getFirst()), nodes));
     return conditions;
   }
 
@@ -72,7 +74,8 @@ record GrantCondition(List<String> keys, List<String> networks) implements Compa
   }
 
   Requesters toRequesters() {
-    var signing = keys.stream().map(Requesters::withKey).reduce(Requesters::or).orElse(Requesters.ANYBODY);
+    var signing =
+        keys.stream().map(Requesters::withKey).reduce(Requesters::or).orElse(Requesters.ANYBODY);
     return networks.isEmpty() ? signing : signing.and(Requesters.from(set(networks)));
   }
 
@@ -84,7 +87,9 @@ record GrantCondition(List<String> keys, List<String> networks) implements Compa
   /// For people.
   String text() {
     var who =
-        networks.isEmpty() ? "" : ZoneHierarchy.abbreviate(networks.stream().map(GrantCondition::displayText).toList());
+        networks.isEmpty()
+            ? ""
+            : ZoneHierarchy.abbreviate(networks.stream().map(GrantCondition::displayText).toList());
     if (keys.isEmpty()) {
       return who.isEmpty() ? "everybody" : who;
     }

@@ -32,7 +32,8 @@ record GrantPlan(
   List<Grant> missing(List<Grant> existing) {
     var granted = new HashSet<String>();
     wanted.forEach((zone, requesters) -> {
-      if (GrantCondition.of(requesters, nodes).stream().allMatch(who -> isGranted(who, zone, existing))) {
+      if (GrantCondition.of(requesters, nodes).stream()
+          .allMatch(who -> isGranted(who, zone, existing))) {
         granted.add(zone);
       }
     });
@@ -68,7 +69,8 @@ record GrantPlan(
     }
     var covering =
         existing.stream()
-            .filter(grant -> grant.getException() == isException && !UpdateGrantPlan.isRestricted(grant))
+            .filter(grant ->
+                grant.getException() == isException && !UpdateGrantPlan.isRestricted(grant))
             .filter(grant -> grant.getVerbsList().contains(verb) && who.isWithin(grant))
             .toList();
     var missing =
@@ -91,6 +93,8 @@ record GrantPlan(
 
   private static boolean covers(Grant grant, String zone) {
     var zones = grant.getZonesList();
-    return zones.isEmpty() || zones.contains(zone) || ZoneHierarchy.ancestors(zone).anyMatch(zones::contains);
+    return zones.isEmpty()
+        || zones.contains(zone)
+        || ZoneHierarchy.ancestors(zone).anyMatch(zones::contains);
   }
 }

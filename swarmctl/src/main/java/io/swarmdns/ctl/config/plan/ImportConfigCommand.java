@@ -1,11 +1,11 @@
 package io.swarmdns.ctl.config.plan;
 
-import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
-import io.swarmdns.ctl.config.RemoteServer;
+import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.config.ConfigLocation;
+import io.swarmdns.ctl.config.RemoteServer;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.config.plan;
 
-import io.swarmdns.ctl.config.LegacyServer;
 import io.swarmdns.ctl.config.LegacyConfigFile;
+import io.swarmdns.ctl.config.LegacyServer;
 import io.swarmdns.ctl.config.bind.BindConfigReader;
 import io.swarmdns.ctl.config.knot.KnotConfigReader;
 import io.swarmdns.ctl.config.nsd.NsdConfigReader;
@@ -16,7 +16,8 @@ final class LegacyConfigReader {
   private static final Pattern SECTION = Pattern.compile("\\s*[A-Za-z0-9-]+:(\\s.*)?");
   private static final Pattern PDNS_ZONE_LINE = Pattern.compile("(?m)^This is an? \\w+ zone$");
   private static final Pattern KNOT_ITEM = Pattern.compile("(?m)^ *- *(id|domain|target):");
-  private static final Pattern NSD_KEYWORD = Pattern.compile("(?m)^\\s*(name|ip-address|zonesdir):");
+  private static final Pattern NSD_KEYWORD =
+      Pattern.compile("(?m)^\\s*(name|ip-address|zonesdir):");
 
   private LegacyConfigReader() {}
 
@@ -25,7 +26,8 @@ final class LegacyConfigReader {
     var file = LegacyConfigFile.read(path);
     var program = detectSoftware(file);
     if (!view.isEmpty() && program != LegacyServer.Software.BIND) {
-      throw CommandFailure.usage("--view is for BIND, and " + file.name() + " is of " + program.title());
+      throw CommandFailure.usage(
+          "--view is for BIND, and " + file.name() + " is of " + program.title());
     }
     return switch (program) {
       case BIND -> BindConfigReader.read(file, view);
@@ -44,7 +46,9 @@ final class LegacyConfigReader {
     if (SETTING.matcher(first).matches() || PDNS_ZONE_LINE.matcher(text).find()) {
       return LegacyServer.Software.PDNS;
     }
-    return SECTION.matcher(first).matches() ? detectKnotOrNsd(file, text) : LegacyServer.Software.BIND;
+    return SECTION.matcher(first).matches()
+        ? detectKnotOrNsd(file, text)
+        : LegacyServer.Software.BIND;
   }
 
   /// Knot and NSD both have sections. Where nothing tells them apart, the file's name does.
@@ -55,6 +59,7 @@ final class LegacyConfigReader {
     if (NSD_KEYWORD.matcher(text).find() || file.name().contains("nsd")) {
       return LegacyServer.Software.NSD;
     }
-    throw CommandFailure.usage(file.name() + " can be of Knot DNS or NSD: name it knot.conf or nsd.conf");
+    throw CommandFailure.usage(
+        file.name() + " can be of Knot DNS or NSD: name it knot.conf or nsd.conf");
   }
 }

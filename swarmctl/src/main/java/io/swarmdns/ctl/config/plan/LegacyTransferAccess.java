@@ -18,7 +18,10 @@ record LegacyTransferAccess(Software program, AddressSet nodes, String key) {
       return Optional.of(key).filter(wanted -> allowsAllNodes(may.addressesFor(wanted)));
     }
     var unsigned = Optional.of("").filter(_ -> allowsAllNodes(may.others()));
-    var signed = may.byKey().keySet().stream().filter(each -> allowsAllNodes(may.addressesFor(each))).findFirst();
+    var signed =
+        may.byKey().keySet().stream()
+            .filter(each -> allowsAllNodes(may.addressesFor(each)))
+            .findFirst();
     // To Knot and NSD, a rule without a key is for nobody who signs.
     boolean isForUnsigned = program == Software.KNOT || program == Software.NSD;
     return isForUnsigned ? unsigned.or(() -> signed) : signed.or(() -> unsigned);

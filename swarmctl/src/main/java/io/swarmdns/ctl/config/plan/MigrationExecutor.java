@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.config.plan;
 
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.PrimaryStatus;
 import io.swarmdns.proto.ZoneRequest;

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.config.plan;
 
-import io.swarmdns.ctl.config.LegacyServer.Software;
 import io.swarmdns.ctl.config.ImportNotes;
+import io.swarmdns.ctl.config.LegacyServer.Software;
 import java.util.List;
 import java.util.Map;
 

@@ -2,10 +2,10 @@ package io.swarmdns.ctl.config.plan;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.config.AddressSet;
+import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.config.LegacyServer;
 import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.config.RemoteServer;
-import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.SecondarySetting;
 import java.util.ArrayList;
@@ -18,7 +18,12 @@ import java.util.Set;
 ///
 /// @param from the old server's address; not there: what its configuration says
 /// @param key that nodes are to sign with; empty: one that the old server takes
-record MigrationPlanner(CommandSession session, LegacyServer server, ExistingClusterState cluster, Optional<RemoteServer> from, String key) {
+record MigrationPlanner(
+    CommandSession session,
+    LegacyServer server,
+    ExistingClusterState cluster,
+    Optional<RemoteServer> from,
+    String key) {
   private static final AddressSet LOOPBACK =
       AddressSet.network("127.0.0.0/8").or(AddressSet.network("::1"));
 
@@ -46,7 +51,10 @@ record MigrationPlanner(CommandSession session, LegacyServer server, ExistingClu
         remarks,
         new LegacyConfigSnippet(server.program(), cluster.nodes(), key),
         zonePlan.inaccessibleZones(zones),
-        arriving.stream().flatMap(step -> step.tasks().stream()).map(MigrationStep.Task::subject).toList(),
+        arriving.stream()
+            .flatMap(step -> step.tasks().stream())
+            .map(MigrationStep.Task::subject)
+            .toList(),
         cluster.pendingZones(zones));
   }
 
@@ -85,8 +93,8 @@ record MigrationPlanner(CommandSession session, LegacyServer server, ExistingClu
     return from.or(() ->
             server.addresses().stream()
                 .filter(address -> !address.ip().isAnyLocalAddress())
-                .filter(
-                    address -> !address.host().isWithin(LOOPBACK) || cluster.hosts().isWithin(LOOPBACK))
+                .filter(address ->
+                    !address.host().isWithin(LOOPBACK) || cluster.hosts().isWithin(LOOPBACK))
                 .findFirst())
         .orElseThrow(() ->
             CommandFailure.usage(

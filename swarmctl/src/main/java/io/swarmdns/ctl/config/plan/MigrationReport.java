@@ -3,9 +3,9 @@ package io.swarmdns.ctl.config.plan;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.config.ConfigLocation;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
-import io.swarmdns.ctl.output.Cells;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -44,7 +44,9 @@ record MigrationReport(CommandSession session, String file, MigrationPlan plan) 
     }
     if (!plan.inaccessibleZones().isEmpty()) {
       section(
-          "At the old server, so that the nodes get " + ZoneHierarchy.abbreviate(plan.inaccessibleZones()) + ":",
+          "At the old server, so that the nodes get "
+              + ZoneHierarchy.abbreviate(plan.inaccessibleZones())
+              + ":",
           plan.legacySnippet().text().lines().toList());
       print("  then: " + plan.legacySnippet().reloadCommand());
     }
@@ -87,13 +89,16 @@ record MigrationReport(CommandSession session, String file, MigrationPlan plan) 
     writeJson(json, "left_out", plan.remarks().messages());
     writeJson(json, "settings", plan.remarks().ignoredSettings());
     json.field("closed_zones", plan.inaccessibleZones())
-        .field("at_old_server", plan.inaccessibleZones().isEmpty() ? null : plan.legacySnippet().text())
+        .field(
+            "at_old_server",
+            plan.inaccessibleZones().isEmpty() ? null : plan.legacySnippet().text())
         .field("problems", problems)
         .endObject()
         .end();
   }
 
-  private static void writeJson(JsonOutput json, String key, Map<String, SortedSet<ConfigLocation>> remarks) {
+  private static void writeJson(
+      JsonOutput json, String key, Map<String, SortedSet<ConfigLocation>> remarks) {
     json.array(key);
     remarks.forEach((text, places) ->
         json.object()

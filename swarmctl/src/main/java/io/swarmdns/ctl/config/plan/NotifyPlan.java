@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.config.plan;
 
+import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.config.RemoteServer;
-import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.proto.SecondarySetting;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,10 +38,12 @@ record NotifyPlan(ExistingClusterState cluster, ImportNotes remarks) {
     return wanted.computeIfAbsent(address, _ -> SecondarySetting.newBuilder().setAddress(address));
   }
 
-  private void add(Map<String, SecondarySetting.Builder> wanted, LegacyZone zone, RemoteServer peer) {
+  private void add(
+      Map<String, SecondarySetting.Builder> wanted, LegacyZone zone, RemoteServer peer) {
     if (peer.trust().isPresent()) {
       remarks.add(
-          zone.place(), peer.displayText() + " is told by TLS: nodes cannot, so it is not told by them");
+          zone.place(),
+          peer.displayText() + " is told by TLS: nodes cannot, so it is not told by them");
       return;
     }
     boolean isNew = !wanted.containsKey(peer.address());
@@ -79,8 +81,8 @@ record NotifyPlan(ExistingClusterState cluster, ImportNotes remarks) {
   private static boolean areWithin(Collection<String> zones, List<String> others) {
     return new ArrayList<>(zones)
         .stream()
-            .allMatch(
-                zone -> others.contains(zone) || ZoneHierarchy.ancestors(zone).anyMatch(others::contains));
+            .allMatch(zone ->
+                others.contains(zone) || ZoneHierarchy.ancestors(zone).anyMatch(others::contains));
   }
 
   /// For people.
@@ -92,7 +94,9 @@ record NotifyPlan(ExistingClusterState cluster, ImportNotes remarks) {
     return "tell "
         + who
         + " of changes to "
-        + (setting.getZonesCount() == 0 ? "every zone" : ZoneHierarchy.abbreviate(setting.getZonesList()))
+        + (setting.getZonesCount() == 0
+            ? "every zone"
+            : ZoneHierarchy.abbreviate(setting.getZonesList()))
         + (setting.getKey().isEmpty() ? "" : ", with key " + setting.getKey());
   }
 }

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 ///
 /// @param exceptions who may not, and for which zones
 /// @param wanted what is left for grants, by zone
-record SubzoneExceptions(Map<GrantCondition, List<String>> exceptions, Map<String, Requesters> wanted) {
+record SubzoneExceptions(
+    Map<GrantCondition, List<String>> exceptions, Map<String, Requesters> wanted) {
   /// @param wanted who may, by zone
   /// @param others zones that the swarm has already: what holds for them stays as it is
   /// @param granted zones that need no new grant
@@ -68,7 +69,9 @@ record SubzoneExceptions(Map<GrantCondition, List<String>> exceptions, Map<Strin
               .filter(wanted::containsKey)
               .forEach(above -> compare(above, zone, requesters)));
       for (var zone : others) {
-        ZoneHierarchy.ancestors(zone).filter(remaining::containsKey).forEach(above -> narrow(above, zone));
+        ZoneHierarchy.ancestors(zone)
+            .filter(remaining::containsKey)
+            .forEach(above -> narrow(above, zone));
       }
       return new SubzoneExceptions(exceptions, remaining);
     }
@@ -86,7 +89,10 @@ record SubzoneExceptions(Map<GrantCondition, List<String>> exceptions, Map<Strin
           isAllowed(zone, Requesters.ANYBODY)
               ? GrantCondition.of(tooMany, AddressSet.NONE)
               : List.of(GrantCondition.EVERYBODY);
-      var refused = conditions.stream().map(GrantCondition::toRequesters).reduce(Requesters.NOBODY, Requesters::or);
+      var refused =
+          conditions.stream()
+              .map(GrantCondition::toRequesters)
+              .reduce(Requesters.NOBODY, Requesters::or);
       if (!tooMany.isWithin(refused) || isAllowed(zone, refused) || hasOthers(zone)) {
         narrow(above, zone);
         return;

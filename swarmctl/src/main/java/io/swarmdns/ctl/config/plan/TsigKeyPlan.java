@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.config.plan;
 
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.config.LegacyTsigKey;
 import io.swarmdns.ctl.config.ImportNotes;
+import io.swarmdns.ctl.config.LegacyTsigKey;
 import io.swarmdns.proto.PutKeysReply.Outcome;
 import io.swarmdns.proto.PutKeysRequest;
 import java.util.HashSet;
@@ -35,7 +35,9 @@ record TsigKeyPlan(CommandSession session, Set<String> existing, ImportNotes rem
   }
 
   private static PutKeysRequest request(List<LegacyTsigKey> keys) {
-    return PutKeysRequest.newBuilder().addAllKeys(keys.stream().map(LegacyTsigKey::key).toList()).build();
+    return PutKeysRequest.newBuilder()
+        .addAllKeys(keys.stream().map(LegacyTsigKey::key).toList())
+        .build();
   }
 
   /// The names of keys that are others here: who has one of the two must not get what the other

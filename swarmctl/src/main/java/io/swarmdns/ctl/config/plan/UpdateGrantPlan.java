@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.config.plan;
 
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.config.ImportNotes;
+import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.config.UpdateAcl;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;

@@ -30,7 +30,10 @@ final class ZoneHierarchy {
   /// Without those that are below others: what holds for a zone holds for all below it.
   static List<String> topmost(Collection<String> names) {
     var all = Set.copyOf(names);
-    return names.stream().filter(name -> ancestors(name).noneMatch(all::contains)).sorted().toList();
+    return names.stream()
+        .filter(name -> ancestors(name).noneMatch(all::contains))
+        .sorted()
+        .toList();
   }
 
   /// For people: not all where there are thousands.

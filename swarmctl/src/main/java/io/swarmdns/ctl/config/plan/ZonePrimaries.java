@@ -40,7 +40,8 @@ record ZonePrimaries(List<String> addresses, String key, Optional<Trust> trust) 
 
   /// For people.
   String text() {
-    return ZoneHierarchy.abbreviate(addresses.stream().map(address -> address.replaceFirst(":53$", "")).toList())
+    return ZoneHierarchy.abbreviate(
+            addresses.stream().map(address -> address.replaceFirst(":53$", "")).toList())
         + (key.isEmpty() ? "" : " with key " + key)
         + (trust.isPresent() ? " by TLS" : "");
   }

@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.config.plan;
 
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.config.RemoteServer;
-import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.proto.FollowCatalogRequest;
 import io.swarmdns.proto.FollowPrimariesRequest;
 import java.util.ArrayList;
@@ -15,7 +15,11 @@ import java.util.Optional;
 ///
 /// @param legacyAddress the old server's address; not there: it has no original
 record ZoneTransferPlan(
-    CommandSession session, ExistingClusterState cluster, Optional<RemoteServer> legacyAddress, LegacyTransferAccess access, ImportNotes remarks) {
+    CommandSession session,
+    ExistingClusterState cluster,
+    Optional<RemoteServer> legacyAddress,
+    LegacyTransferAccess access,
+    ImportNotes remarks) {
   /// For each source what comes from there.
   List<MigrationStep> steps(List<LegacyZone> zones) throws InterruptedException {
     var bySource = new LinkedHashMap<ZonePrimaries, List<LegacyZone>>();
@@ -37,7 +41,8 @@ record ZoneTransferPlan(
   private ZonePrimaries source(LegacyZone zone) {
     if (zone.primaries().isEmpty()) {
       var key = access.keyFor(zone).orElse(access.key());
-      return new ZonePrimaries(List.of(legacyAddress.orElseThrow().address()), key, Optional.empty());
+      return new ZonePrimaries(
+          List.of(legacyAddress.orElseThrow().address()), key, Optional.empty());
     }
     var peers = zone.primaries();
     remarks.add(
@@ -45,7 +50,8 @@ record ZoneTransferPlan(
         "zones of other primaries need these to let the nodes have them, too, and to tell them of"
             + " changes: swarmctl zone show ZONE --peer bind (or knot, nsd, pdns) prints what to add"
             + " there");
-    if (!peers.stream().allMatch(peer -> ZonePrimaries.hasSameCredentials(peers.getFirst(), peer))) {
+    if (!peers.stream()
+        .allMatch(peer -> ZonePrimaries.hasSameCredentials(peers.getFirst(), peer))) {
       remarks.add(
           zone.place(),
           "primaries of one zone have one key here: those with another than the first are left out");
@@ -79,7 +85,8 @@ record ZoneTransferPlan(
                       return "";
                     }))
             .toList();
-    return new MigrationStep("get from " + source.text() + ": " + ZoneHierarchy.abbreviate(names), tasks);
+    return new MigrationStep(
+        "get from " + source.text() + ": " + ZoneHierarchy.abbreviate(names), tasks);
   }
 
   private static MigrationStep catalog(LegacyZone zone, ZonePrimaries source) {

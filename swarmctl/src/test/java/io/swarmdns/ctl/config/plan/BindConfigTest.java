@@ -87,7 +87,8 @@ class BindConfigTest {
 
     var one = ConfigFixture.zone(server, "one.example.");
     assertEquals("192.0.2.53, 192.0.2.54", ConfigFixture.describe(one.mayTransfer()));
-    assertEquals(List.of("192.0.2.53", "192.0.2.54:5353"), ConfigFixture.peers(one.notifyTargets()));
+    assertEquals(
+        List.of("192.0.2.53", "192.0.2.54:5353"), ConfigFixture.peers(one.notifyTargets()));
     assertFalse(one.notifiesNameServers());
 
     var two = ConfigFixture.zone(server, "two.example.");
@@ -100,8 +101,10 @@ class BindConfigTest {
         ConfigFixture.peers(three.primaries()));
 
     var four = ConfigFixture.zone(server, "four.example.");
-    assertEquals("whoever signs with key transfer.example.", ConfigFixture.describe(four.mayTransfer()));
-    assertEquals(List.of("192.0.2.99 transfer.example."), ConfigFixture.peers(four.notifyTargets()));
+    assertEquals(
+        "whoever signs with key transfer.example.", ConfigFixture.describe(four.mayTransfer()));
+    assertEquals(
+        List.of("192.0.2.99 transfer.example."), ConfigFixture.peers(four.notifyTargets()));
     assertTrue(four.notifiesNameServers());
 
     assertEquals(1, server.keys().size());
@@ -164,8 +167,12 @@ class BindConfigTest {
     assertTrue(
         config.errorMessage("named.conf").startsWith("named.conf:7: nodes answer everybody alike"));
     var server = config.read("named.conf", "External");
-    assertEquals("192.0.2.53", ConfigFixture.describe(ConfigFixture.zone(server, "z.example.").mayTransfer()));
-    assertEquals("10.0.0.1", ConfigFixture.describe(ConfigFixture.zone(server, "only.example.").mayTransfer()));
+    assertEquals(
+        "192.0.2.53",
+        ConfigFixture.describe(ConfigFixture.zone(server, "z.example.").mayTransfer()));
+    assertEquals(
+        "10.0.0.1",
+        ConfigFixture.describe(ConfigFixture.zone(server, "only.example.").mayTransfer()));
     config.with("one.conf", "view v { match-clients { 10.0.0.0/8; }; zone z { type master; }; };");
     assertTrue(config.errorMessage("one.conf").contains("--view v"));
   }
@@ -205,7 +212,8 @@ class BindConfigTest {
     var server = config.read("named.conf");
     assertEquals(
         "10.0.0.1; whoever signs with key k.",
-        ConfigFixture.describe(ConfigFixture.zone(server, "open.example.").updates().unrestricted()));
+        ConfigFixture.describe(
+            ConfigFixture.zone(server, "open.example.").updates().unrestricted()));
     assertEquals(
         List.of(
             "whoever signs with key acme.: TXT of _acme-challenge.z.example. in ",

@@ -3,10 +3,10 @@ package io.swarmdns.ctl.config.plan;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.config.LegacyServer;
 import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.config.RemoteServer;
+import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;

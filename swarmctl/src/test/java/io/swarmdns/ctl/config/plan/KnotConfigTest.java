@@ -145,7 +145,9 @@ class KnotConfigTest {
                 .formatted(rules));
     var may = config.read("knot.conf").zones().getFirst().mayTransfer();
     if (who != null && who.endsWith("is not in it")) {
-      assertTrue(ConfigFixture.describe(may).startsWith("10.0.0.8/29, 10.0.0.16/28"), ConfigFixture.describe(may));
+      assertTrue(
+          ConfigFixture.describe(may).startsWith("10.0.0.8/29, 10.0.0.16/28"),
+          ConfigFixture.describe(may));
     } else {
       assertEquals(who == null ? "" : who, ConfigFixture.describe(may));
     }

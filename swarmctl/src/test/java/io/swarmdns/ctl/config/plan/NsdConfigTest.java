@@ -79,14 +79,18 @@ class NsdConfigTest {
     assertEquals(
         "192.0.2.53 with key transfer.",
         ConfigFixture.describe(ConfigFixture.zone(server, "four.example.").mayTransfer()));
-    assertEquals(List.of("192.0.2.1", "[2001:db8::1]:5300"), ConfigFixture.peers(server.addresses()));
+    assertEquals(
+        List.of("192.0.2.1", "[2001:db8::1]:5300"), ConfigFixture.peers(server.addresses()));
     assertEquals("hmac-sha256", server.keys().getFirst().key().getAlgorithm());
 
     var one = ConfigFixture.zone(server, "one.example.");
     var free = "10.0.0.0/30, 10.0.0.8/29, 10.0.0.16/28, 10.0.0.32/27, 10.0.0.64/26, 10.0.0.128/25";
     assertEquals(
-        free + "; " + free + ", 192.0.2.53 with key transfer.", ConfigFixture.describe(one.mayTransfer()));
-    assertEquals(List.of("192.0.2.53 transfer.", "192.0.2.55:5353"), ConfigFixture.peers(one.notifyTargets()));
+        free + "; " + free + ", 192.0.2.53 with key transfer.",
+        ConfigFixture.describe(one.mayTransfer()));
+    assertEquals(
+        List.of("192.0.2.53 transfer.", "192.0.2.55:5353"),
+        ConfigFixture.peers(one.notifyTargets()));
     assertTrue(ConfigFixture.zone(server, "two.example.").mayTransfer().isNobody());
 
     var three = ConfigFixture.zone(server, "three.example.");

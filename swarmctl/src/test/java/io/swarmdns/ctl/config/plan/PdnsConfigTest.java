@@ -68,7 +68,8 @@ class PdnsConfigTest {
     assertEquals(
         List.of("one.example.", "two.example.", "cat.example.", "three.example."),
         ConfigFixture.names(server));
-    assertEquals(List.of("0.0.0.0:5300", "192.0.2.1:5300"), ConfigFixture.peers(server.addresses()));
+    assertEquals(
+        List.of("0.0.0.0:5300", "192.0.2.1:5300"), ConfigFixture.peers(server.addresses()));
     assertEquals("transfer.", server.keys().getFirst().key().getName());
 
     var one = ConfigFixture.zone(server, "one.example.");
@@ -78,9 +79,11 @@ class PdnsConfigTest {
         "10.0.0.0/8, 127.0.0.0/8, 192.0.2.53; whoever signs with key transfer.",
         ConfigFixture.describe(one.mayTransfer()));
     assertEquals(
-        List.of("192.0.2.53 transfer.", "192.0.2.54:5353 transfer."), ConfigFixture.peers(one.notifyTargets()));
+        List.of("192.0.2.53 transfer.", "192.0.2.54:5353 transfer."),
+        ConfigFixture.peers(one.notifyTargets()));
     assertTrue(ConfigFixture.remarks(server).contains("AUTO-NS"));
-    assertEquals("10.0.0.1 with key transfer.", ConfigFixture.describe(one.updates().unrestricted()));
+    assertEquals(
+        "10.0.0.1 with key transfer.", ConfigFixture.describe(one.updates().unrestricted()));
 
     assertEquals(
         List.of("203.0.113.1 transfer.", "[2001:db8::1]:5300 transfer."),
@@ -95,6 +98,7 @@ class PdnsConfigTest {
     assertTrue(config.errorMessage("pdns.conf").contains("has them in its database"));
     var file = Path.of("/etc/powerdns/pdns.conf");
     assumeTrue(Files.isReadable(file), "PowerDNS is not installed");
-    assertTrue(new ConfigFixture(Path.of("/etc/powerdns")).errorMessage("pdns.conf").contains("database"));
+    assertTrue(
+        new ConfigFixture(Path.of("/etc/powerdns")).errorMessage("pdns.conf").contains("database"));
   }
 }

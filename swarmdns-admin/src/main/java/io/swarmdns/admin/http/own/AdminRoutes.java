@@ -8,12 +8,12 @@ import com.google.protobuf.util.JsonFormat;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
-import io.swarmdns.proto.AdminGrpc;
-import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiCall;
+import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
 import io.swarmdns.admin.http.Route.RequiredScope;
+import io.swarmdns.proto.AdminGrpc;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -87,7 +87,11 @@ public final class AdminRoutes {
             RequiredScope.ALL,
             "Revokes one",
             AdminGrpc.getRemoveGrantsMethod()),
-        of("GET api-keys", RequiredScope.ALL, "Keys for this API", AdminGrpc.getListApiKeysMethod()),
+        of(
+            "GET api-keys",
+            RequiredScope.ALL,
+            "Keys for this API",
+            AdminGrpc.getListApiKeysMethod()),
         of(
             "POST api-keys 201",
             RequiredScope.ALL,
@@ -132,7 +136,8 @@ public final class AdminRoutes {
         case "{name}" -> all.addProperty("name", call.pathParameter("name"));
         case "{numbers}" ->
             all.add(
-                "numbers", JsonParser.parseString(Json.text(call.pathParameter("numbers").split(",", -1))));
+                "numbers",
+                JsonParser.parseString(Json.text(call.pathParameter("numbers").split(",", -1))));
         default -> {}
       }
     }

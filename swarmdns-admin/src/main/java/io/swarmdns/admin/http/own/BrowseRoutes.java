@@ -1,17 +1,17 @@
 package io.swarmdns.admin.http.own;
 
+import io.swarmdns.admin.http.ApiCall;
+import io.swarmdns.admin.http.ApiException;
+import io.swarmdns.admin.http.ApiZonePager;
+import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.http.JsonArrayWriter;
+import io.swarmdns.admin.http.Route;
+import io.swarmdns.admin.http.Route.RequiredScope;
 import io.swarmdns.proto.ListZonesReply;
 import io.swarmdns.proto.ListZonesRequest;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZonePiece;
-import io.swarmdns.admin.http.ApiException;
-import io.swarmdns.admin.http.ApiCall;
-import io.swarmdns.admin.http.Json;
-import io.swarmdns.admin.http.JsonArrayWriter;
-import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.http.Route.RequiredScope;
-import io.swarmdns.admin.http.ApiZonePager;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,7 +53,8 @@ public final class BrowseRoutes {
           case "secondary" -> zone -> zone.getPrimariesCount() > 0;
           case "troubled" ->
               zone -> zone.getUnreachable() || zone.getAwaited() || !zone.getFailure().isEmpty();
-          default -> throw ApiException.invalid("'only' is changed, unsigned, secondary or troubled");
+          default ->
+              throw ApiException.invalid("'only' is changed, unsigned, secondary or troubled");
         };
     var found = new ArrayList<ZoneInfo>();
     new ApiZonePager(call)

@@ -1,5 +1,12 @@
 package io.swarmdns.admin.http.own;
 
+import io.swarmdns.admin.http.ApiCall;
+import io.swarmdns.admin.http.ApiEditSubmitter;
+import io.swarmdns.admin.http.ApiException;
+import io.swarmdns.admin.http.ApiNames;
+import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.http.Route;
+import io.swarmdns.admin.http.Route.RequiredScope;
 import io.swarmdns.authority.state.Resigning;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.DiffRequest;
@@ -9,13 +16,6 @@ import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.ZoneEdit;
-import io.swarmdns.admin.http.ApiException;
-import io.swarmdns.admin.http.ApiNames;
-import io.swarmdns.admin.http.ApiCall;
-import io.swarmdns.admin.http.ApiEditSubmitter;
-import io.swarmdns.admin.http.Json;
-import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.http.Route.RequiredScope;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;

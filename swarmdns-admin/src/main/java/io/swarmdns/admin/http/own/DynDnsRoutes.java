@@ -1,6 +1,13 @@
 package io.swarmdns.admin.http.own;
 
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.http.ApiCall;
+import io.swarmdns.admin.http.ApiEditSubmitter;
+import io.swarmdns.admin.http.ApiException;
+import io.swarmdns.admin.http.ApiKeyAuthenticator;
+import io.swarmdns.admin.http.ApiNames;
+import io.swarmdns.admin.http.Route;
+import io.swarmdns.admin.http.Route.RequiredScope;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.Changeset;
@@ -10,15 +17,8 @@ import io.swarmdns.proto.RRsetText;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZonePiece;
-import io.swarmdns.admin.http.ApiException;
-import io.swarmdns.admin.http.ApiNames;
-import io.swarmdns.admin.http.ApiCall;
-import io.swarmdns.admin.http.ApiEditSubmitter;
-import io.swarmdns.admin.http.ApiKeyAuthenticator;
-import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.http.Route.RequiredScope;
-import io.swarmdns.transport.http.WebExchange;
 import io.swarmdns.system.RateLimitedLogger;
+import io.swarmdns.transport.http.WebExchange;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.text.AddressText;
@@ -49,7 +49,8 @@ public record DynDnsRoutes(ApiKeyAuthenticator authenticator) {
 
   public List<Route> routes() {
     return Stream.of("GET /nic/update", "POST /nic/update", "GET /v3/update")
-        .map(line -> Route.of(line, RequiredScope.NONE, "Sets the addresses of hosts", this::handle))
+        .map(
+            line -> Route.of(line, RequiredScope.NONE, "Sets the addresses of hosts", this::handle))
         .toList();
   }
 
@@ -63,7 +64,8 @@ public record DynDnsRoutes(ApiKeyAuthenticator authenticator) {
           WebExchange.TEXT,
           isOfPage
               ? "badagent"
-              : update(call.withKey(authenticator.authenticate(password(exchange), exchange.client()))));
+              : update(
+                  call.withKey(authenticator.authenticate(password(exchange), exchange.client()))));
     } catch (ApiException e) {
       exchange.setHeader("WWW-Authenticate", "Basic realm=\"SwarmDNS\"");
       exchange.send(e.status(), WebExchange.TEXT, e.status() == 401 ? "badauth" : "911");

@@ -71,7 +71,9 @@ public final class OpenApi {
             "summary", route.summary(),
             "parameters", parameters.toList(),
             "security",
-                route.requiredScope() == RequiredScope.NONE ? List.of() : List.of(Json.object("key", List.of())),
+                route.requiredScope() == RequiredScope.NONE
+                    ? List.of()
+                    : List.of(Json.object("key", List.of())),
             "responses",
                 Json.object(Integer.toString(route.status()), success, "default", failure));
     if (List.of("POST", "PUT", "PATCH").contains(route.method())) {

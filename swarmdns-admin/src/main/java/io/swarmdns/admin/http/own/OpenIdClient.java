@@ -10,10 +10,10 @@ import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
-import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.admin.http.ApiException;
-import io.swarmdns.admin.http.JsonFields;
 import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.http.JsonFields;
+import io.swarmdns.proto.AdminPolicy.Level;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -130,7 +130,8 @@ public final class OpenIdClient implements AutoCloseable {
         return new User(names.getFirst(), level.getKey());
       }
     }
-    throw new ApiException(403, "none of " + names + " is among openid.owners, editors and readers");
+    throw new ApiException(
+        403, "none of " + names + " is among openid.owners, editors and readers");
   }
 
   /// Addresses are in any case of ASCII's letters.
@@ -143,7 +144,9 @@ public final class OpenIdClient implements AutoCloseable {
 
   private JsonFields discover() throws InterruptedException {
     return JsonFields.parse(
-        fetch(requestTo(options.issuer().replaceFirst("/$", "") + "/.well-known/openid-configuration")));
+        fetch(
+            requestTo(
+                options.issuer().replaceFirst("/$", "") + "/.well-known/openid-configuration")));
   }
 
   private String basicAuth(Path secret) {

@@ -1,21 +1,21 @@
 package io.swarmdns.admin.http.own;
 
-import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.admin.http.ApiCall;
+import io.swarmdns.admin.http.ApiException;
+import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.http.Route;
+import io.swarmdns.admin.http.Route.RequiredScope;
+import io.swarmdns.admin.rpc.ApiKeys;
 import io.swarmdns.authority.state.ApplyResult;
 import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.StatusRequest;
 import io.swarmdns.proto.SwarmStatus;
 import io.swarmdns.proto.ZoneSerial;
-import io.swarmdns.admin.rpc.ApiKeys;
-import io.swarmdns.admin.http.ApiException;
-import io.swarmdns.admin.http.ApiCall;
-import io.swarmdns.admin.http.Json;
-import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.http.Route.RequiredScope;
 import io.swarmdns.transport.http.WebExchange;
-import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.zone.name.DomainName;
 import java.io.IOException;
 import java.util.Collections;
@@ -56,7 +56,8 @@ public final class ServerSentEvents {
 
   public List<Route> routes() {
     return List.of(
-        Route.of("GET events", RequiredScope.ZONES, "Server-sent events: zone, and swarm", this::send));
+        Route.of(
+            "GET events", RequiredScope.ZONES, "Server-sent events: zone, and swarm", this::send));
   }
 
   private void send(ApiCall call) throws IOException, InterruptedException {
@@ -100,7 +101,8 @@ public final class ServerSentEvents {
   }
 
   /// For one period.
-  private static void sendZones(ApiCall call, BlockingQueue<ZoneSerial> waiting, WebExchange.Body body)
+  private static void sendZones(
+      ApiCall call, BlockingQueue<ZoneSerial> waiting, WebExchange.Body body)
       throws IOException, InterruptedException {
     for (long end = System.nanoTime() + PERIOD_NANOS; end - System.nanoTime() > 0; ) {
       var zone = waiting.poll(end - System.nanoTime(), TimeUnit.NANOSECONDS);

@@ -1,16 +1,16 @@
 package io.swarmdns.admin.http.own;
 
+import io.swarmdns.admin.http.ApiCall;
+import io.swarmdns.admin.http.ApiException;
+import io.swarmdns.admin.http.ApiKeyAuthenticator;
+import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.http.Route;
+import io.swarmdns.admin.http.Route.RequiredScope;
+import io.swarmdns.admin.rpc.ApiKeys;
 import io.swarmdns.gossip.identity.CertifiedKey;
 import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.NewApiKey;
-import io.swarmdns.admin.rpc.ApiKeys;
-import io.swarmdns.admin.http.ApiException;
-import io.swarmdns.admin.http.ApiCall;
-import io.swarmdns.admin.http.Json;
-import io.swarmdns.admin.http.ApiKeyAuthenticator;
-import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.http.Route.RequiredScope;
 import java.io.IOException;
 import java.security.cert.CertificateParsingException;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.swarmdns.admin.http.pdns;
 
-import io.swarmdns.proto.AutoPrimary;
-import io.swarmdns.proto.AutoPrimaryChange;
-import io.swarmdns.proto.Setting;
-import io.swarmdns.proto.SettingKey;
 import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
 import io.swarmdns.admin.http.Route.RequiredScope;
+import io.swarmdns.proto.AutoPrimary;
+import io.swarmdns.proto.AutoPrimaryChange;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey;
 import java.io.IOException;
 import java.util.List;
 
@@ -60,7 +60,9 @@ final class AutoPrimaryRoutes {
 
   private static void remove(ApiCall call) throws IOException {
     var primary =
-        AutoPrimary.newBuilder().setAddress(call.pathParameter("ip")).setNameServer(call.pathParameter("nameserver"));
+        AutoPrimary.newBuilder()
+            .setAddress(call.pathParameter("ip"))
+            .setNameServer(call.pathParameter("nameserver"));
     call.admin()
         .changeAutoPrimary(
             AutoPrimaryChange.newBuilder().setPrimary(primary).setRemove(true).build());

@@ -1,15 +1,15 @@
 package io.swarmdns.admin.http.pdns;
 
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.http.ApiCall;
+import io.swarmdns.admin.http.ApiEditSubmitter;
+import io.swarmdns.admin.http.ApiException;
+import io.swarmdns.admin.http.ApiNames;
+import io.swarmdns.admin.http.JsonFields;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.RRsetPatch;
 import io.swarmdns.proto.ZoneInfo;
-import io.swarmdns.admin.http.ApiException;
-import io.swarmdns.admin.http.ApiNames;
-import io.swarmdns.admin.http.ApiCall;
-import io.swarmdns.admin.http.ApiEditSubmitter;
-import io.swarmdns.admin.http.JsonFields;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.SerialArithmetic;
@@ -114,7 +114,8 @@ record CreateZoneAction(ApiCall call, DomainName origin, JsonFields fields) {
   private String soa(String server) {
     var contact = call.settings().zoneDefaults().getContact();
     int serial =
-        SerialArithmetic.ofDay(LocalDate.ofInstant(call.cluster().clock().instant(), ZoneOffset.UTC))
+        SerialArithmetic.ofDay(
+                LocalDate.ofInstant(call.cluster().clock().instant(), ZoneOffset.UTC))
             + 1;
     return "@ %d SOA %s %s %d 10800 3600 604800 3600"
         .formatted(TTL_SECONDS, server, contact.isEmpty() ? "hostmaster" : contact, serial);
@@ -152,7 +153,8 @@ record CreateZoneAction(ApiCall call, DomainName origin, JsonFields fields) {
                     sent.type() == RrType.SOA ? RRsetPatch.Records.KEEP : RRsetPatch.Records.EXTEND)
                 .build())
         .gather(Gatherers.windowFixed(PATCHES_PER_EDIT))
-        .forEach(some -> new ApiEditSubmitter(call).commit(ApiEditSubmitter.changeset(origin, some)));
+        .forEach(
+            some -> new ApiEditSubmitter(call).commit(ApiEditSubmitter.changeset(origin, some)));
   }
 
   private boolean hasNotes(RRsetJson sent) {

@@ -1,5 +1,10 @@
 package io.swarmdns.admin.http.pdns;
 
+import io.swarmdns.admin.http.ApiCall;
+import io.swarmdns.admin.http.ApiException;
+import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.http.Route;
+import io.swarmdns.admin.http.Route.RequiredScope;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.EndSigningRequest;
 import io.swarmdns.proto.SignZoneRequest;
@@ -7,11 +12,6 @@ import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.proto.SigningPolicySetting;
 import io.swarmdns.proto.ZoneKeyInfo;
-import io.swarmdns.admin.http.ApiException;
-import io.swarmdns.admin.http.ApiCall;
-import io.swarmdns.admin.http.Json;
-import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.http.Route.RequiredScope;
 import io.swarmdns.zone.sign.BindPrivateKey;
 import io.swarmdns.zone.sign.SigningAlgorithm;
 import java.io.IOException;
@@ -109,9 +109,7 @@ final class CryptokeyRoutes {
           algorithm(fields.object().get("algorithm").toString().replace("\"", "")).number());
     }
     sign(call, zone, policy.build());
-    show(
-        call,
-        keys(call).stream().max(Comparator.comparing(CryptokeyRoutes::isKsk)).orElseThrow());
+    show(call, keys(call).stream().max(Comparator.comparing(CryptokeyRoutes::isKsk)).orElseThrow());
   }
 
   private static SigningAlgorithm algorithm(String text) {
@@ -150,7 +148,8 @@ final class CryptokeyRoutes {
 
   private static void delete(ApiCall call) throws IOException {
     if (!List.of(key(call)).equals(keys(call))) {
-      throw ApiException.invalid(AUTOMATIC_ROLLOVER + "; to end signing, set the zone's dnssec to false");
+      throw ApiException.invalid(
+          AUTOMATIC_ROLLOVER + "; to end signing, set the zone's dnssec to false");
     }
     call.admin()
         .endSigning(EndSigningRequest.newBuilder().setOrigin(call.zone().toString()).build());

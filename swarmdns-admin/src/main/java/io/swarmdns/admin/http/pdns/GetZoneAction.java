@@ -2,13 +2,13 @@ package io.swarmdns.admin.http.pdns;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.http.ApiCall;
+import io.swarmdns.admin.http.ApiNames;
+import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.http.JsonArrayWriter;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZonePiece;
-import io.swarmdns.admin.http.ApiNames;
-import io.swarmdns.admin.http.ApiCall;
-import io.swarmdns.admin.http.Json;
-import io.swarmdns.admin.http.JsonArrayWriter;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.text.RecordTypes;

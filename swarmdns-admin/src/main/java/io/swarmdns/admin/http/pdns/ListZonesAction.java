@@ -1,11 +1,11 @@
 package io.swarmdns.admin.http.pdns;
 
+import io.swarmdns.admin.http.ApiCall;
+import io.swarmdns.admin.http.ApiNames;
+import io.swarmdns.admin.http.ApiZonePager;
+import io.swarmdns.admin.http.JsonArrayWriter;
 import io.swarmdns.proto.ListZonesRequest;
 import io.swarmdns.proto.ZoneInfo;
-import io.swarmdns.admin.http.ApiNames;
-import io.swarmdns.admin.http.ApiCall;
-import io.swarmdns.admin.http.JsonArrayWriter;
-import io.swarmdns.admin.http.ApiZonePager;
 import io.swarmdns.zone.name.DomainName;
 import java.io.IOException;
 import java.util.HashSet;

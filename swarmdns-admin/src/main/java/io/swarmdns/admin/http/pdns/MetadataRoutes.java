@@ -1,13 +1,13 @@
 package io.swarmdns.admin.http.pdns;
 
-import io.swarmdns.authority.state.ZoneMetadataView;
-import io.swarmdns.proto.MetadataChange;
-import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiCall;
-import io.swarmdns.admin.http.JsonFields;
+import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.http.JsonFields;
 import io.swarmdns.admin.http.Route;
 import io.swarmdns.admin.http.Route.RequiredScope;
+import io.swarmdns.authority.state.ZoneMetadataView;
+import io.swarmdns.proto.MetadataChange;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +47,10 @@ final class MetadataRoutes {
   static List<Route> routes() {
     return List.of(
         Route.of(
-            "GET zones/{zone}/metadata", RequiredScope.ZONES, "A zone's metadata", MetadataRoutes::list),
+            "GET zones/{zone}/metadata",
+            RequiredScope.ZONES,
+            "A zone's metadata",
+            MetadataRoutes::list),
         Route.of(
             "POST zones/{zone}/metadata 201",
             RequiredScope.ZONES,
@@ -83,7 +86,10 @@ final class MetadataRoutes {
   }
 
   private static void show(ApiCall call, String kind) throws IOException {
-    call.reply(json(kind, current(call).values(ALTERNATIVES.containsKey(kind) ? kind : requireSupported(kind))));
+    call.reply(
+        json(
+            kind,
+            current(call).values(ALTERNATIVES.containsKey(kind) ? kind : requireSupported(kind))));
   }
 
   private static void add(ApiCall call) throws IOException, InterruptedException {
@@ -94,7 +100,8 @@ final class MetadataRoutes {
   }
 
   private static void replace(ApiCall call) throws IOException, InterruptedException {
-    call.admin().changeMetadata(change(call, call.pathParameter("kind"), values(call.readJson())).build());
+    call.admin()
+        .changeMetadata(change(call, call.pathParameter("kind"), values(call.readJson())).build());
     show(call, call.pathParameter("kind"));
   }
 

@@ -1,10 +1,10 @@
 package io.swarmdns.admin.http.pdns;
 
-import io.swarmdns.proto.Committed;
-import io.swarmdns.proto.RRsetPatch;
-import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiEditSubmitter;
+import io.swarmdns.admin.http.ApiException;
+import io.swarmdns.proto.Committed;
+import io.swarmdns.proto.RRsetPatch;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.sign.SigningPlan;
@@ -43,7 +43,8 @@ record PatchZoneAction(ApiCall call) {
     commit(patches)
         .getZonesList()
         .forEach(zone ->
-            call.exchange().setHeader("X-PDNS-New-Serial", Integer.toUnsignedString(zone.getSerial())));
+            call.exchange()
+                .setHeader("X-PDNS-New-Serial", Integer.toUnsignedString(zone.getSerial())));
     call.replyEmpty();
   }
 
@@ -63,7 +64,9 @@ record PatchZoneAction(ApiCall call) {
     for (int attempt = 1; ; attempt++) {
       try {
         return new ApiEditSubmitter(call)
-            .commit(ApiEditSubmitter.changeset(call.zone(), patches.stream().map(this::withNextSerial).toList()))
+            .commit(
+                ApiEditSubmitter.changeset(
+                    call.zone(), patches.stream().map(this::withNextSerial).toList()))
             .committed();
       } catch (ApiException e) {
         if (e.status() != 412 || attempt == ATTEMPTS_MAX) {

@@ -1,8 +1,8 @@
 package io.swarmdns.admin.http.pdns;
 
+import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
-import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
 import io.swarmdns.admin.http.Route.RequiredScope;
@@ -61,8 +61,15 @@ public record PowerDnsRoutes(String version, Supplier<String> metrics) {
                 "The one server",
                 call -> call.reply(List.of(server()))),
             Route.of(
-                "GET " + Route.SERVER, RequiredScope.RECORDS, "The server", call -> call.reply(server())),
-            Route.of("GET config", RequiredScope.RECORDS, "What PowerDNS' settings would be", this::config),
+                "GET " + Route.SERVER,
+                RequiredScope.RECORDS,
+                "The server",
+                call -> call.reply(server())),
+            Route.of(
+                "GET config",
+                RequiredScope.RECORDS,
+                "What PowerDNS' settings would be",
+                this::config),
             Route.of(
                 "GET statistics?statistic",
                 RequiredScope.ALL,

@@ -1,12 +1,12 @@
 package io.swarmdns.admin.http.pdns;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.proto.NotedRRset;
-import io.swarmdns.proto.RRsetPatch;
-import io.swarmdns.proto.RRsetPatch.Records;
 import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
 import io.swarmdns.admin.http.JsonFields;
+import io.swarmdns.proto.NotedRRset;
+import io.swarmdns.proto.RRsetPatch;
+import io.swarmdns.proto.RRsetPatch.Records;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.text.RdataText;
 import io.swarmdns.zone.text.RecordTexts;

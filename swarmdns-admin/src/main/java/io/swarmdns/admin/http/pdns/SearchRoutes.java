@@ -1,13 +1,13 @@
 package io.swarmdns.admin.http.pdns;
 
-import io.swarmdns.proto.SearchReply;
-import io.swarmdns.proto.SearchRequest;
+import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
-import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
 import io.swarmdns.admin.http.Route.RequiredScope;
+import io.swarmdns.proto.SearchReply;
+import io.swarmdns.proto.SearchRequest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

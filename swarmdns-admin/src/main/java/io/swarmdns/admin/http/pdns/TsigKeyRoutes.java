@@ -1,18 +1,18 @@
 package io.swarmdns.admin.http.pdns;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.admin.http.ApiCall;
+import io.swarmdns.admin.http.ApiException;
+import io.swarmdns.admin.http.ApiNames;
+import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.http.JsonFields;
+import io.swarmdns.admin.http.Route;
+import io.swarmdns.admin.http.Route.RequiredScope;
 import io.swarmdns.proto.KeyRequest;
 import io.swarmdns.proto.ListKeysRequest;
 import io.swarmdns.proto.PutKeysRequest;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SharedKeyInfo;
-import io.swarmdns.admin.http.ApiException;
-import io.swarmdns.admin.http.ApiNames;
-import io.swarmdns.admin.http.ApiCall;
-import io.swarmdns.admin.http.JsonFields;
-import io.swarmdns.admin.http.Json;
-import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.http.Route.RequiredScope;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
@@ -53,7 +53,9 @@ final class TsigKeyRoutes {
 
   private static KeyRequest keyRequest(ApiCall call) {
     call.cluster().rootGroup().catchUp();
-    return KeyRequest.newBuilder().setName(ApiNames.ofId(call.pathParameter("id")).toString()).build();
+    return KeyRequest.newBuilder()
+        .setName(ApiNames.ofId(call.pathParameter("id")).toString())
+        .build();
   }
 
   private static void list(ApiCall call) throws IOException {
@@ -92,7 +94,8 @@ final class TsigKeyRoutes {
   }
 
   /// @param before has what the client does not say
-  private static SharedKeyInfo put(ApiCall call, String name, JsonFields fields, SharedKeyInfo before) {
+  private static SharedKeyInfo put(
+      ApiCall call, String name, JsonFields fields, SharedKeyInfo before) {
     boolean replaces = name.equals(before.getName());
     if (!replaces && call.settings().get(SettingKey.Kind.TSIG_KEY, name).isPresent()) {
       throw new ApiException(409, "A TSIG key with the name '" + name + "' already exists");

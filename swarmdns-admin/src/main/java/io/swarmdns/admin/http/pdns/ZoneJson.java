@@ -1,16 +1,16 @@
 package io.swarmdns.admin.http.pdns;
 
-import io.swarmdns.authority.state.ZoneMetadataView;
+import io.swarmdns.admin.http.ApiNames;
+import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.http.Route;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.proto.ZoneInfo;
-import io.swarmdns.admin.http.ApiNames;
-import io.swarmdns.admin.http.Json;
-import io.swarmdns.admin.http.Route;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;

@@ -1,5 +1,9 @@
 package io.swarmdns.admin.http.pdns;
 
+import io.swarmdns.admin.http.ApiCall;
+import io.swarmdns.admin.http.ApiException;
+import io.swarmdns.admin.http.ApiNames;
+import io.swarmdns.admin.http.JsonFields;
 import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.EndSigningRequest;
@@ -11,10 +15,6 @@ import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SigningPolicy.Denial;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneMetadata;
-import io.swarmdns.admin.http.ApiException;
-import io.swarmdns.admin.http.ApiNames;
-import io.swarmdns.admin.http.ApiCall;
-import io.swarmdns.admin.http.JsonFields;
 import io.swarmdns.zone.name.DomainName;
 import java.util.List;
 import java.util.Locale;
@@ -83,7 +83,8 @@ record ZoneProperties(ApiCall call, DomainName origin, JsonFields fields) {
       boolean isSame =
           kind.equals(now.kind())
               && wanted.getKey().equals(before.getKey())
-              && withoutDefaultPort(wanted.getAddressesList()).equals(withoutDefaultPort(before.getAddressesList()));
+              && withoutDefaultPort(wanted.getAddressesList())
+                  .equals(withoutDefaultPort(before.getAddressesList()));
       if (!isSame) {
         follow(kind, wanted);
       }

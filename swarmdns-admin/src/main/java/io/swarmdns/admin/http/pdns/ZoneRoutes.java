@@ -1,5 +1,11 @@
 package io.swarmdns.admin.http.pdns;
 
+import io.swarmdns.admin.http.ApiCall;
+import io.swarmdns.admin.http.ApiEditSubmitter;
+import io.swarmdns.admin.http.ApiException;
+import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.http.Route;
+import io.swarmdns.admin.http.Route.RequiredScope;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.ExportRequest;
@@ -7,12 +13,6 @@ import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneRequest;
-import io.swarmdns.admin.http.ApiException;
-import io.swarmdns.admin.http.ApiCall;
-import io.swarmdns.admin.http.ApiEditSubmitter;
-import io.swarmdns.admin.http.Json;
-import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.http.Route.RequiredScope;
 import io.swarmdns.transport.http.WebExchange;
 import java.io.IOException;
 import java.util.List;
@@ -35,7 +35,8 @@ final class ZoneRoutes {
             RequiredScope.RECORDS,
             "Every zone that the key sees",
             call -> new ListZonesAction(call).handle()),
-        Route.of("POST zones?rrsets 201", RequiredScope.ZONES, "Makes a zone", CreateZoneAction::handle),
+        Route.of(
+            "POST zones?rrsets 201", RequiredScope.ZONES, "Makes a zone", CreateZoneAction::handle),
         Route.of(
             "GET zones/{zone}?rrsets&rrset_name&rrset_type&include_disabled",
             RequiredScope.RECORDS,
@@ -46,8 +47,10 @@ final class ZoneRoutes {
             RequiredScope.ZONES,
             "Changes kind, masters, account or signing",
             ZoneRoutes::change),
-        Route.of("DELETE zones/{zone} 204", RequiredScope.ZONES, "Deletes a zone", ZoneRoutes::delete),
-        Route.of("GET zones/{zone}/export", RequiredScope.ZONES, "As a zone file", ZoneRoutes::export),
+        Route.of(
+            "DELETE zones/{zone} 204", RequiredScope.ZONES, "Deletes a zone", ZoneRoutes::delete),
+        Route.of(
+            "GET zones/{zone}/export", RequiredScope.ZONES, "As a zone file", ZoneRoutes::export),
         Route.of(
             "PUT zones/{zone}/notify",
             RequiredScope.RECORDS,
@@ -97,7 +100,8 @@ final class ZoneRoutes {
   }
 
   private static void export(ApiCall call) throws IOException {
-    var request = ExportRequest.newBuilder().setOrigin(GetZoneAction.info(call).getOrigin()).build();
+    var request =
+        ExportRequest.newBuilder().setOrigin(GetZoneAction.info(call).getOrigin()).build();
     boolean isJson = call.exchange().header("Accept").contains(Json.TYPE);
     var body = isJson ? call.stream() : call.exchange().stream(200, WebExchange.TEXT);
     body.write(isJson ? "{\"zone\": \"" : "");

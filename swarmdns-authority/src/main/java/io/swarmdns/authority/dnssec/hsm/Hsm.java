@@ -80,12 +80,15 @@ public final class Hsm {
     byte[] signed = pkcs11.signingInput(message);
     return client.call(
         CALL_TIMEOUT,
-        connection -> connection.run(session -> session.sign(connection.keyHandle(session, key), pkcs11.signMechanism(), signed)));
+        connection ->
+            connection.run(session ->
+                session.sign(connection.keyHandle(session, key), pkcs11.signMechanism(), signed)));
   }
 
   /// Any of the keys, once all are found.
   private static Optional<String> sampleKey(
-      HsmConnection connection, Pkcs11Session session, Collection<String> keys) throws Pkcs11Exception {
+      HsmConnection connection, Pkcs11Session session, Collection<String> keys)
+      throws Pkcs11Exception {
     for (var key : keys) {
       connection.keyHandle(session, key);
     }
@@ -104,7 +107,10 @@ public final class Hsm {
     var label = zone.toString() + "-" + digits;
     var pkcs11 = Pkcs11Algorithm.of(algorithm);
     byte[] publicKey =
-        client.call(KEY_GEN_TIMEOUT, connection -> connection.run(session -> pkcs11.generateKeyPair(session, algorithm, label, id)));
+        client.call(
+            KEY_GEN_TIMEOUT,
+            connection ->
+                connection.run(session -> pkcs11.generateKeyPair(session, algorithm, label, id)));
     LOG.info("the device has made key {}", label);
     return new HsmKey(label, publicKey);
   }
@@ -129,7 +135,11 @@ public final class Hsm {
   /// @return what is wrong; empty: nothing
   public Optional<String> probe(Map<String, SigningAlgorithm> keys) {
     try {
-      var some = client.call(CALL_TIMEOUT, connection -> connection.run(session -> sampleKey(connection, session, keys.keySet())));
+      var some =
+          client.call(
+              CALL_TIMEOUT,
+              connection ->
+                  connection.run(session -> sampleKey(connection, session, keys.keySet())));
       some.ifPresent(key -> signature(key, Objects.requireNonNull(keys.get(key)), TEST_MESSAGE));
       return Optional.empty();
     } catch (HsmException e) {
@@ -146,7 +156,10 @@ public final class Hsm {
     if (algorithm.isEmpty()) {
       return false;
     }
-    long kind = client.call(CALL_TIMEOUT, connection -> connection.run(session -> connection.keyType(session, key)));
+    long kind =
+        client.call(
+            CALL_TIMEOUT,
+            connection -> connection.run(session -> connection.keyType(session, key)));
     if (kind != Pkcs11Algorithm.of(algorithm.get()).keyType()) {
       return false;
     }

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.dnssec.hsm;
 
-import io.swarmdns.system.pkcs11.Pkcs11Attribute;
 import io.swarmdns.system.pkcs11.Pkcs11;
+import io.swarmdns.system.pkcs11.Pkcs11Attribute;
 import io.swarmdns.system.pkcs11.Pkcs11Exception;
 import io.swarmdns.system.pkcs11.Pkcs11Session;
 import java.nio.ByteBuffer;
@@ -90,7 +90,8 @@ final class HsmConnection {
     var ofKind = Pkcs11Attribute.number(Pkcs11Attribute.CLASS, kind);
     var found = session.find(ofKind, Pkcs11Attribute.text(Pkcs11Attribute.LABEL, name));
     return found.isEmpty() && name.matches("([0-9a-fA-F]{2})+")
-        ? session.find(ofKind, new Pkcs11Attribute(Pkcs11Attribute.ID, HexFormat.of().parseHex(name)))
+        ? session.find(
+            ofKind, new Pkcs11Attribute(Pkcs11Attribute.ID, HexFormat.of().parseHex(name)))
         : found;
   }
 

@@ -25,7 +25,12 @@ import java.util.List;
 /// @param curve as the device names it, in hexadecimal DER; empty: none
 /// @param publicBytes of a public key on a curve
 record Pkcs11Algorithm(
-    long signMechanism, long keyGenMechanism, String hash, String digestInfoPrefix, String curve, int publicBytes) {
+    long signMechanism,
+    long keyGenMechanism,
+    String hash,
+    String digestInfoPrefix,
+    String curve,
+    int publicBytes) {
   private static final long CKK_EC = 3;
   private static final long CKK_EC_EDWARDS = 0x40;
   private static final int RSA_BITS = 2_048;
@@ -39,7 +44,8 @@ record Pkcs11Algorithm(
           new Pkcs11Algorithm(1, 0, "SHA-512", "3051300d060960864801650304020305000440", "", 0);
       case ECDSAP256SHA256 ->
           new Pkcs11Algorithm(0x1041, 0x1040, "SHA-256", "", "06082a8648ce3d030107", 64);
-      case ECDSAP384SHA384 -> new Pkcs11Algorithm(0x1041, 0x1040, "SHA-384", "", "06052b81040022", 96);
+      case ECDSAP384SHA384 ->
+          new Pkcs11Algorithm(0x1041, 0x1040, "SHA-384", "", "06052b81040022", 96);
       case ED25519 -> new Pkcs11Algorithm(0x1057, 0x1055, "", "", "06032b6570", 32);
       case ED448 -> new Pkcs11Algorithm(0x1057, 0x1055, "", "", "06032b6571", 57);
     };
@@ -77,14 +83,18 @@ record Pkcs11Algorithm(
       publicTemplate.add(Pkcs11Attribute.number(Pkcs11Attribute.MODULUS_BITS, RSA_BITS));
       publicTemplate.add(new Pkcs11Attribute(Pkcs11Attribute.PUBLIC_EXPONENT, RSA_EXPONENT));
     } else {
-      publicTemplate.add(new Pkcs11Attribute(Pkcs11Attribute.EC_PARAMS, HexFormat.of().parseHex(curve)));
+      publicTemplate.add(
+          new Pkcs11Attribute(Pkcs11Attribute.EC_PARAMS, HexFormat.of().parseHex(curve)));
     }
     var privateTemplate = baseAttributes(label, id);
     privateTemplate.add(Pkcs11Attribute.flag(Pkcs11Attribute.PRIVATE, true));
     privateTemplate.add(Pkcs11Attribute.flag(Pkcs11Attribute.SENSITIVE, true));
     privateTemplate.add(Pkcs11Attribute.flag(Pkcs11Attribute.EXTRACTABLE, false));
     privateTemplate.add(Pkcs11Attribute.flag(Pkcs11Attribute.SIGN, true));
-    return publicKey(session, algorithm, session.generateKeyPair(keyGenMechanism, publicTemplate, privateTemplate));
+    return publicKey(
+        session,
+        algorithm,
+        session.generateKeyPair(keyGenMechanism, publicTemplate, privateTemplate));
   }
 
   private static List<Pkcs11Attribute> baseAttributes(String label, byte[] id) {
@@ -98,7 +108,8 @@ record Pkcs11Algorithm(
   private byte[] publicKey(Pkcs11Session session, SigningAlgorithm algorithm, long key)
       throws Pkcs11Exception {
     if (!curve.isEmpty()) {
-      byte[] point = session.value(key, Pkcs11Attribute.EC_POINT); // in DER, which ends with the key
+      byte[] point =
+          session.value(key, Pkcs11Attribute.EC_POINT); // in DER, which ends with the key
       return Arrays.copyOfRange(point, point.length - publicBytes, point.length);
     }
     var modulus = new BigInteger(1, session.value(key, Pkcs11Attribute.MODULUS));

@@ -86,8 +86,7 @@ final class HsmTest {
 
   private static String checkError(Path library, String label, String pin) throws IOException {
     var options = options(library, label, pin);
-    return String.valueOf(
-        assertThrows(IOException.class, () -> Hsm.check(options)).getMessage());
+    return String.valueOf(assertThrows(IOException.class, () -> Hsm.check(options)).getMessage());
   }
 
   @Test
@@ -103,6 +102,7 @@ final class HsmTest {
         "the device has no token 'other', but 'dnssec'",
         checkError(SoftHsmToken.LIBRARY, "other", SoftHsmToken.PIN));
     assertTrue(
-        checkError(SoftHsmToken.LIBRARY, SoftHsmToken.LABEL, "9").contains("wrong for token 'dnssec'"));
+        checkError(SoftHsmToken.LIBRARY, SoftHsmToken.LABEL, "9")
+            .contains("wrong for token 'dnssec'"));
   }
 }

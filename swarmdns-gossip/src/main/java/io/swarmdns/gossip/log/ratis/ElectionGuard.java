@@ -22,7 +22,10 @@ final class ElectionGuard implements RaftRpcInterceptor.VoteHandler, VoteRequest
   private final Supplier<RaftServer.@Nullable Division> division;
 
   /// @param division empty until the engine has our group
-  ElectionGuard(LostLogTail lostTail, HardStateFile hardState, Supplier<RaftServer.@Nullable Division> division) {
+  ElectionGuard(
+      LostLogTail lostTail,
+      HardStateFile hardState,
+      Supplier<RaftServer.@Nullable Division> division) {
     this.lostTail = lostTail;
     this.hardState = hardState;
     this.division = division;

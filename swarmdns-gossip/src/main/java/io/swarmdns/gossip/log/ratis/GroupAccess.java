@@ -98,7 +98,8 @@ final class GroupAccess {
       return Optional.of("this node joins only as a listener");
     }
     boolean votes =
-        peers.stream().anyMatch(peer -> has(peer, RaftPeerRole.FOLLOWER) && caller.isPeer(id(peer)));
+        peers.stream()
+            .anyMatch(peer -> has(peer, RaftPeerRole.FOLLOWER) && caller.isPeer(id(peer)));
     return votes ? Optional.empty() : Optional.of("the caller has no vote in what is to be joined");
   }
 

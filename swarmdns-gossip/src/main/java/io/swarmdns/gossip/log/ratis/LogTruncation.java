@@ -35,7 +35,8 @@ final class LogTruncation {
   ///   changed then
   static void cut(LogDirectory directory, SnapshotStore snapshots) throws IOException {
     var cut =
-        new LogTruncation(snapshots.scan().stream().findFirst().map(SnapshotFile::index).orElse(-1L));
+        new LogTruncation(
+            snapshots.scan().stream().findFirst().map(SnapshotFile::index).orElse(-1L));
     for (var file : SegmentFile.all(directory.current())) {
       cut.inspect(file);
     }

@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
 
 /// Looks at a log's directory before Ratis does, because Ratis hangs or dies of damage.
 ///
-/// Only what was never acknowledged is cut: the [HardState] say up to where the log was synced. What
-/// is missing before that is missed: see [LostLogTail]. Only what can be derived safely is made anew;
-/// everything else makes the log lost. The files are Ratis' formats, of version 3.3.
+/// Only what was never acknowledged is cut: the [HardState] say up to where the log was synced.
+/// What is missing before that is missed: see [LostLogTail]. Only what can be derived safely is
+/// made anew; everything else makes the log lost. The files are Ratis' formats, of version 3.3.
 final class LogValidator {
   private static final Logger LOG = LoggerFactory.getLogger(LogValidator.class);
   private static final int CONFIGURATION_BYTES_MAX = 1 << 20;
@@ -126,7 +126,8 @@ final class LogValidator {
             .orElse(Set.of());
     var synced = hardState.map(HardState::synced).orElse(LostLogTail.NONE);
     var lostTail = lastEntry.compareTo(synced) < 0 ? synced : LostLogTail.NONE;
-    return new Result(firstIndex, lastIndex, lastTerm, committedIndex, members, lostTail, "", bytes);
+    return new Result(
+        firstIndex, lastIndex, lastTerm, committedIndex, members, lostTail, "", bytes);
   }
 
   /// Ratis goes on behind the snapshot, and takes no entry there as long as it finds older ones
@@ -291,7 +292,8 @@ final class LogValidator {
               ? new MetaFile.Meta(lastTerm, "")
               : new MetaFile.Meta(known.term(), known.votedFor());
     } else if (!members.isEmpty() && isSoleVoterOrListener(peerId, members)) {
-      repaired = new MetaFile.Meta(Math.max(lastTerm, MetaFile.term(directory.hardState())) + 1, "");
+      repaired =
+          new MetaFile.Meta(Math.max(lastTerm, MetaFile.term(directory.hardState())) + 1, "");
     } else {
       throw lost(directory.meta() + ", which holds this node's term and vote, is damaged");
     }

@@ -68,7 +68,8 @@ final class MemberChanger {
   }
 
   /// Starts a change; the future completes on a thread of its own.
-  CompletableFuture<Void> begin(RaftServer server, RaftServer.Division division, MemberChange change) {
+  CompletableFuture<Void> begin(
+      RaftServer server, RaftServer.Division division, MemberChange change) {
     if (!busy.compareAndSet(false, true)) {
       return CompletableFuture.failedFuture(
           new LogUnavailableException(Reason.BUSY, "another change of members is under way"));
@@ -124,13 +125,17 @@ final class MemberChanger {
   /// Whoever leads next makes this node leave. Where the others cannot decide that, its new address
   /// is written down at least: those who come to know it from now on reach it.
   private void moveLeader(
-      RaftServer server, RaftServer.Division division, Set<LogMember> before, Set<LogMember> after) {
+      RaftServer server,
+      RaftServer.Division division,
+      Set<LogMember> before,
+      Set<LogMember> after) {
     var heard = RatisPeers.followers(division);
     var successors =
         before.stream()
             .filter(member -> member.vote().isVoting())
             .map(LogMember::peerId)
-            .filter(peer -> heard.containsKey(peer) && heard.get(peer).lastContactMillis() < CONTACT_MAX_MILLIS)
+            .filter(peer ->
+                heard.containsKey(peer) && heard.get(peer).lastContactMillis() < CONTACT_MAX_MILLIS)
             .toList();
     long voters = before.stream().filter(member -> member.vote().isVoting()).count();
     if (successors.size() > voters / 2) {

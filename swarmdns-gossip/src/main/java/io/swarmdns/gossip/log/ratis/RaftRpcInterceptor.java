@@ -35,8 +35,8 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 /// whoever sent it is that of the peer it names; a call with one that does not is ended.
 final class RaftRpcInterceptor implements ServerInterceptor {
   /// Not `readIndex`: it is for reads at followers, which we have none of. A read is how a leader
-  /// makes sure that it still leads ([RatisLog#broadcastCommit]). One that is deposed meanwhile would
-  /// ask its successor, and take its answer for a yes.
+  /// makes sure that it still leads ([RatisLog#broadcastCommit]). One that is deposed meanwhile
+  /// would ask its successor, and take its answer for a yes.
   private static final Set<String> ALLOWED_METHODS =
       Set.of(
           RaftServerProtocolServiceGrpc.getRequestVoteMethod().getFullMethodName(),
@@ -117,7 +117,8 @@ final class RaftRpcInterceptor implements ServerInterceptor {
     private final AbortableCall<Q, A> call;
     private final PeerAccess.PeerPrincipal principal;
 
-    CheckingListener(AbortableCall<Q, A> call, PeerAccess.PeerPrincipal principal, ServerCall.Listener<Q> next) {
+    CheckingListener(
+        AbortableCall<Q, A> call, PeerAccess.PeerPrincipal principal, ServerCall.Listener<Q> next) {
       super(next);
       this.call = call;
       this.principal = principal;

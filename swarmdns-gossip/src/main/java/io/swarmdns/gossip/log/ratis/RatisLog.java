@@ -72,8 +72,7 @@ public final class RatisLog implements ReplicatedLog {
     }
   }
 
-  private LogSession open(List<LogMember> initial, RatisSession.StartMode mode)
-      throws IOException {
+  private LogSession open(List<LogMember> initial, RatisSession.StartMode mode) throws IOException {
     return options.isStandalone()
         ? StandaloneSession.open(options, machine, leadership)
         : RatisSession.open(options, machine, initial, leadership, mode);
@@ -156,7 +155,10 @@ public final class RatisLog implements ReplicatedLog {
       return;
     }
     session.close();
-    var mode = directory.exists() ? RatisSession.StartMode.EXISTING_LOG : RatisSession.StartMode.STATE_ONLY;
+    var mode =
+        directory.exists()
+            ? RatisSession.StartMode.EXISTING_LOG
+            : RatisSession.StartMode.STATE_ONLY;
     session = open(List.of(), mode);
     var health = session.health();
     events.publish(listener -> listener.healthChanged(health));

@@ -38,7 +38,8 @@ import org.slf4j.LoggerFactory;
 final class RatisSession implements LogSession, RatisStateMachine.Observer, GroupAccess.LogView {
   private static final Logger LOG = LoggerFactory.getLogger(RatisSession.class);
   private static final AdaptivePoller.Intervals POLL_INTERVALS =
-      new AdaptivePoller.Intervals(Duration.ofMillis(100), Duration.ofSeconds(1), Duration.ofSeconds(1));
+      new AdaptivePoller.Intervals(
+          Duration.ofMillis(100), Duration.ofSeconds(1), Duration.ofSeconds(1));
   private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration SNAPSHOT_RETRY = Duration.ofSeconds(2);
 
@@ -264,7 +265,8 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
         return;
       }
       boolean changed = !now.getClass().equals(health.getClass());
-      boolean freed = health instanceof LogHealth.DiskShortage && !(now instanceof LogHealth.DiskShortage);
+      boolean freed =
+          health instanceof LogHealth.DiskShortage && !(now instanceof LogHealth.DiskShortage);
       if (freed && role() == LogRole.CANDIDATE) {
         // Ratis ends an election for good when it cannot write its term, and begins none after it.
         failed("its election ended when the disk was full", null);
@@ -489,7 +491,8 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
   /// The engine looks for snapshots only when it applies entries, or is asked. What was asked for
   /// while another one was written, or while none could be taken, is asked for again.
   private void retrySnapshot() {
-    if (snapshotScheduler.isPending() && System.nanoTime() - snapshotTriggerNanos > SNAPSHOT_RETRY.toNanos()) {
+    if (snapshotScheduler.isPending()
+        && System.nanoTime() - snapshotTriggerNanos > SNAPSHOT_RETRY.toNanos()) {
       var _ = triggerSnapshot();
     }
   }
@@ -558,7 +561,8 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
 
   @Override
   public void failed(String reason, @Nullable Throwable cause) {
-    if (health.isRunning()) { // else it is known: a log that cannot be written fails again and again
+    if (health
+        .isRunning()) { // else it is known: a log that cannot be written fails again and again
       LOG.error("the log of {} has stopped: {}", options.peerId(), reason, cause);
     }
     stopped(new LogHealth.Stopped(cause == null ? reason : reason + ": " + cause.getMessage()));

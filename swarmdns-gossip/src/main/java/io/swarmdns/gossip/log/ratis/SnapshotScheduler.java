@@ -50,7 +50,8 @@ final class SnapshotScheduler {
   private volatile CountDownLatch written = new CountDownLatch(0);
   private volatile long writeNanos;
 
-  SnapshotScheduler(LogStateMachine machine, SnapshotStore store, RatisLogOptions.Snapshots thresholds) {
+  SnapshotScheduler(
+      LogStateMachine machine, SnapshotStore store, RatisLogOptions.Snapshots thresholds) {
     this(machine, store, thresholds, System::nanoTime);
   }
 

@@ -78,7 +78,8 @@ final class StandaloneSession implements LogSession {
   /// Reads the log, or makes it.
   ///
   /// @throws LogLostException when it is damaged beyond what can be repaired safely
-  static StandaloneSession open(RatisLogOptions options, LogStateMachine machine, LeadershipTracker leadership)
+  static StandaloneSession open(
+      RatisLogOptions options, LogStateMachine machine, LeadershipTracker leadership)
       throws IOException {
     var self = options.self();
     var directory = new LogDirectory(options.directory(), options.group());
@@ -89,7 +90,8 @@ final class StandaloneSession implements LogSession {
     var snapshots = new SnapshotStore(directory);
     var found = new LogValidator(directory, snapshots).validate(options.peerId());
     LogReplay.into(machine, directory, snapshots, found);
-    var session = new StandaloneSession(options, self, machine, directory, leadership, snapshots, found);
+    var session =
+        new StandaloneSession(options, self, machine, directory, leadership, snapshots, found);
     leadership.gained(session.term);
     return session;
   }

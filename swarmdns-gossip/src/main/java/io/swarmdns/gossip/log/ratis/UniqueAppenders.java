@@ -139,7 +139,9 @@ public final class UniqueAppenders extends GrpcFactory {
       snapshotNanos = System.nanoTime();
       var chunks = super.newInstallSnapshotRequests(requestId, snapshot);
       return () ->
-          StreamSupport.stream(chunks.spliterator(), false).map(UniqueAppenders::throttle).iterator();
+          StreamSupport.stream(chunks.spliterator(), false)
+              .map(UniqueAppenders::throttle)
+              .iterator();
     }
 
     @Override

@@ -11,7 +11,8 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 /// Asks other nodes for their votes in Ratis' place.
 @FunctionalInterface
 interface VoteRequester {
-  RequestVoteReplyProto requestVote(RequestVoteRequestProto request, VoteRpc ballot) throws IOException;
+  RequestVoteReplyProto requestVote(RequestVoteRequestProto request, VoteRpc ballot)
+      throws IOException;
 
   /// How a request gets to the node that it is for, and its answer back.
   @FunctionalInterface
@@ -35,7 +36,8 @@ interface VoteRequester {
             new Class<?>[] {GrpcServices.class},
             (_, method, arguments) -> {
               if (method.getName().equals("requestVote")) {
-                return candidacy.requestVote((RequestVoteRequestProto) arguments[0], services::requestVote);
+                return candidacy.requestVote(
+                    (RequestVoteRequestProto) arguments[0], services::requestVote);
               }
               try {
                 return method.invoke(services, arguments);

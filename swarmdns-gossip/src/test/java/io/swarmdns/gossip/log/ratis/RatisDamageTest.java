@@ -302,8 +302,7 @@ final class RatisDamageTest {
     var options = cluster.options("n0");
     var self = new LogMember("n0", "127.0.0.1", options.port(), Vote.VOTER);
     var machine = new RecordingMachine();
-    LogSeeder.seed(
-        options.directory(), options.group(), self, machine.snapshot().orElseThrow());
+    LogSeeder.seed(options.directory(), options.group(), self, machine.snapshot().orElseThrow());
     var log = new LogDirectory(options.directory(), options.group());
     Files.write(log.configuration(), new byte[0]);
     var lost = assertThrows(LogLostException.class, () -> RatisLog.restart(options, machine));

@@ -109,7 +109,8 @@ final class RatisMembersTest {
         APPEND_ENTRIES,
         (local, _, arguments) -> {
           var left = configurationsLeft.get(local.toString());
-          if (left != null && (left.get() < 0 || left.addAndGet(-configurationCount(arguments)) < 0)) {
+          if (left != null
+              && (left.get() < 0 || left.addAndGet(-configurationCount(arguments)) < 0)) {
             throw new IllegalStateException(local + " is cut off");
           }
           return true;

@@ -49,7 +49,8 @@ final class SnapshotSchedulerTest {
     Poll.until(
         "snapshot " + expected + " is written",
         () ->
-            !scheduler.isWriting() && store.newest().map(SnapshotFile::index).orElse(-1L) == expected);
+            !scheduler.isWriting()
+                && store.newest().map(SnapshotFile::index).orElse(-1L) == expected);
   }
 
   @Test
