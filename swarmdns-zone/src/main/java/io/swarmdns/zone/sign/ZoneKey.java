@@ -23,7 +23,7 @@ public final class ZoneKey {
 
   /// @param data of its DNSKEY record
   public ZoneKey(byte[] data, PrivateHalf signing) {
-    this(data, signing, /* isElsewhere= */ false, Map.of());
+    this(data, signing, /* isOffline= */ false, Map.of());
   }
 
   private ZoneKey(
@@ -44,7 +44,7 @@ public final class ZoneKey {
         _ -> {
           throw new IllegalStateException("the key is kept elsewhere, and has signed only keys");
         };
-    return new ZoneKey(data, none, /* isElsewhere= */ true, made);
+    return new ZoneKey(data, none, /* isOffline= */ true, made);
   }
 
   boolean signs(int type) {
