@@ -71,6 +71,7 @@ final class CatalogsIT {
       var second = cluster.join(first, "n2");
       var third = cluster.join(first, "n3");
       cluster.await("all are ready", () -> second.isReady() && third.isReady());
+      cluster.awaitThreeVoters(first);
       createCatalog(cluster, first);
       for (var kind : CONSUMERS) {
         kind.program().assumeInstalled();

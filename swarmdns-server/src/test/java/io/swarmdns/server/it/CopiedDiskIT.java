@@ -27,8 +27,7 @@ class CopiedDiskIT {
       var n3 = cluster.join(n1, "n3");
       cluster.awaitReady(List.of(n1, n2, n3));
       n1.ctl("zone", "create", ZONE, "--ns", "ns.example.net.", "--wait", "live").mustSucceed();
-      cluster.await(
-          "three nodes vote", () -> n1.ctl("status", "-o", "json").text().contains("\"voters\":3"));
+      cluster.awaitThreeVoters(n1);
 
       n2.stop();
       copy(n2.data(), snapshots.resolve("n2"));

@@ -80,8 +80,7 @@ class GroupRecoveryIT {
       var voter = cluster.named(VOTER_OF_1);
       var listener = cluster.named(LISTENER_OF_1);
       change(n1, 1, "before");
-      cluster.await(
-          "three nodes vote", () -> n1.ctl("status", "-o", "json").text().contains("\"voters\":3"));
+      cluster.awaitThreeVoters(n1);
       cluster.await(
           "the listener has the change",
           () -> !n1.ctl("group", "list", "-o", "json").text().contains("\"not_ready\":[\""));

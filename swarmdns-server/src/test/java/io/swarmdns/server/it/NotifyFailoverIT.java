@@ -17,6 +17,7 @@ final class NotifyFailoverIT {
       cluster.await("the second is ready", second::isReady);
       var third = cluster.join(first, "n3");
       cluster.await("the third is ready", third::isReady);
+      cluster.awaitThreeVoters(first);
       cluster.await(
           "the secondary is added",
           () -> first.ctl("secondary", "add", secondary.address()).code() == 0);

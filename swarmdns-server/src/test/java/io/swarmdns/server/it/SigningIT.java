@@ -63,6 +63,7 @@ class SigningIT {
     var first = nodes.getFirst();
     nodes = List.of(first, started.join(first, "n2"), started.join(first, "n3"));
     started.await("all are ready", () -> nodes.stream().allMatch(TestNode::isReady));
+    started.awaitThreeVoters(first);
     first.ctl("zone", "create", PARENT, "--ns", "ns.example.net.").mustSucceed();
     var text = Files.writeString(directory.resolve("text"), TEXT);
     first.ctl("zone", "import", ZONE, text.toString()).mustSucceed();

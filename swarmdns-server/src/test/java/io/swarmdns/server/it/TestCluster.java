@@ -151,6 +151,11 @@ final class TestCluster implements AutoCloseable {
     Poll.until(() -> what + "\n" + logs(), TIMEOUT, condition::call);
   }
 
+  /// A node is ready before it gets a vote. Until then, the cluster does not survive its leader.
+  void awaitThreeVoters(TestNode at) throws Exception {
+    await("three nodes vote", () -> at.ctl("status", "-o", "json").text().contains("\"voters\":3"));
+  }
+
   /// Waits until the nodes are ready and have all learned that from each other. `--wait live` does
   /// not wait for a node that gossip still reports as starting.
   void awaitReady(List<TestNode> nodes) throws Exception {

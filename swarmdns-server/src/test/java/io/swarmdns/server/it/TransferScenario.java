@@ -51,6 +51,7 @@ final class TransferScenario implements AutoCloseable {
     var first = cluster.found("n1");
     nodes = List.of(first, cluster.join(first, "n2"), cluster.join(first, "n3"));
     cluster.await("all are ready", () -> nodes.stream().allMatch(TestNode::isReady));
+    cluster.awaitThreeVoters(first);
     var file = Files.writeString(directory.resolve("given.zone"), incoming.content.text(0));
     bind =
         RunningServer.start(
