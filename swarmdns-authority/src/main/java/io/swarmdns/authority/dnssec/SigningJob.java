@@ -198,7 +198,7 @@ record SigningJob(
   private Duration renew(ZoneVersion zone, RrsigRenewals.Batch batch, SigningSubmitter submitter)
       throws InterruptedException {
     var outcome =
-        submitter.sign(zone.origin(), "signatures renewed", batch.names(), /* isAnew= */ false);
+        submitter.sign(zone.origin(), "signatures renewed", batch.names(), /* full= */ false);
     return outcome instanceof EditOutcome.Committed ? batch.pause() : delayAfter(outcome, zone);
   }
 
@@ -229,7 +229,7 @@ record SigningJob(
     if (zone.recordCount() <= RECORDS_SMALL) {
       return delayAfter(
           submitter.sign(
-              zone.origin(), Resigning.FULL_SIGNING_COMMENT, List.of(), /* isAnew= */ true),
+              zone.origin(), Resigning.FULL_SIGNING_COMMENT, List.of(), /* full= */ true),
           zone);
     }
     try {

@@ -83,7 +83,7 @@ record ZonemdJob(
       if (!matchesPolicy(held.get())) {
         var outcome =
             new SigningSubmitter(group, random)
-                .sign(origin, "digest of the zone", List.of(), /* isAnew= */ false);
+                .sign(origin, "digest of the zone", List.of(), /* full= */ false);
         if (!(outcome instanceof EditOutcome.Committed)) {
           LOG.debug("{} has no digest yet: {}", origin, outcome);
           schedule(origin);
