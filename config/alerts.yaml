@@ -48,7 +48,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} knows no leader{{ if $labels.group }} of placement group {{ $labels.group }}{{ end }}: zones cannot be changed from there"
-          description: "Queries are answered. A majority of the voters{{ if $labels.voters }} ({{ $labels.voters }}){{ end }} must reach each other{{ if $labels.port }} on TCP port {{ $labels.port }}{{ end }}: start the silent nodes, or repair the network. If other nodes know a leader, this one is cut off or has a full disk. If voters are lost for good, swarmctl status shows the command that recovers the group."
+          description: "Queries are answered. A majority of the voters{{ if $labels.voters }} ({{ $labels.voters }}){{ end }} must reach each other{{ if $labels.port }} on TCP port {{ $labels.port }}{{ end }}: start the silent nodes, or repair the network. If other nodes know a leader, this one is cut off or has a full disk. If voters are permanently lost, swarmctl status shows the command that recovers the group."
       - alert: SwarmdnsLeaderSilent
         expr: swarmdns_swarm_leader_silent_seconds > 300 unless on (job, instance) process_uptime_seconds < 300
         for: 1m

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
 /// `swarmctl group recover`.
 @Command(
     name = "recover",
-    description = "Makes a placement group writable again after its voters are lost for good.",
+    description = "Makes a placement group writable again after its voters are permanently lost.",
     mixinStandardHelpOptions = true,
     versionProvider = SwarmctlVersion.class,
     footer = {

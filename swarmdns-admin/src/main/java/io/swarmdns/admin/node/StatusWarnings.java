@@ -102,7 +102,7 @@ final class StatusWarnings {
         + (voters.isEmpty() ? "" : " (" + String.join(", ", voters) + ")")
         + " must run and reach each other"
         + (ports.isEmpty() ? "" : " on TCP port " + String.join(", ", ports))
-        + ": start those that are silent, or repair the network. If they are lost for good, see swarmdnsd recover --help";
+        + ": start those that are silent, or repair the network. If they are permanently lost, see swarmdnsd recover --help";
   }
 
   private List<NodeStatus> voters() {

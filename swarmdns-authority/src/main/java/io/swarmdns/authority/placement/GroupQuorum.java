@@ -135,7 +135,7 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
         .toList();
   }
 
-  /// The command that makes the group writable again if its quorum is lost for good.
+  /// The command that makes the group writable again if its quorum is permanently lost.
   ///
   /// @param lost a node that is about to be removed; empty for none
   public String recoveryCommand(String lost) {
@@ -166,7 +166,8 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
               + ". "
               + (hasMajorityWithout("")
                   ? "Check that they reach each other on that port and have free disk space"
-                  : "Start the silent voters. If they are lost for good: " + recoveryCommand("")));
+                  : "Start the silent voters. If they are permanently lost: "
+                      + recoveryCommand("")));
     }
     var cutOff = alive(QuorumReport::getLeaderless).stream().map(Holder::name).toList();
     if (hasLeader() && !cutOff.isEmpty()) {

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /// breaks that assumption in two ways, and Ratis reports neither:
 ///
 /// - The rolled-back node elects a leader that lacks committed entries. A node that still has them
-///   rejects that leader's entries for ever. So each follower checks once per leader that its last
+///   rejects that leader's entries forever. So each follower checks once per leader that its last
 ///   committed entry is in the leader's log.
 /// - The rolled-back node uses a peer ID that it has replaced since, and no leader contacts it. So
 ///   a node without a leader looks up its peer ID at the others.

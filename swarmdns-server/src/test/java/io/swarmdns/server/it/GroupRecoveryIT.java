@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Type;
 
-/// Placement groups that lose their voters for good.
+/// Placement groups that permanently lose their voters.
 class GroupRecoveryIT {
   private static final int GROUPS = 3;
 
