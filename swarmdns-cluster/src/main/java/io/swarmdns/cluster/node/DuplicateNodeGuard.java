@@ -84,7 +84,7 @@ final class DuplicateNodeGuard {
     processId = ByteString.copyFrom(id);
   }
 
-  /// Costs nothing if the node starts at its previous address and that is one of this machine's.
+  /// Does not block if the node starts at its previous address and that is one of this machine's.
   ///
   /// @throws DuplicateNodeException if another process runs as this node
   void checkAtStart() throws IOException {
@@ -102,12 +102,25 @@ final class DuplicateNodeGuard {
     if (original.isPresent()) {
       throw new DuplicateNodeException(errorMessage(original.get()));
     }
+    if (!moved) {
+      Thread.ofPlatform().daemon().name("tls-warm-up").start(this::warmUp);
+    }
     if (!last.equals(Optional.of(address))) {
       try {
         PrivateFiles.write(files.lastAddress(), address + "\n");
       } catch (IOException e) {
         LOG.warn("cannot write {}: {}", files.lastAddress(), e.getMessage());
       }
+    }
+  }
+
+  /// Calls the peers while the logs are opened. The first TLS handshake of a JVM takes seconds on a
+  /// busy machine, and queries wait only 2 seconds for a relay link before they get stale answers.
+  private void warmUp() {
+    try (var channels = new PeerChannels(trust)) {
+      var _ = identifyAll(peerAddresses, channels::toAnyNode);
+    } catch (IOException e) {
+      LOG.debug("cannot call the peers in advance", e);
     }
   }
 
