@@ -536,6 +536,35 @@ answers:
   # [text of at most 255 characters] SWARMDNS_ANSWERS_IDENTITY
   #identity: ""
 
+# Health checks of the targets in pools.
+health:
+  # Networks in which health checks may connect to any address and port. Elsewhere, checks of
+  # loopback, link-local and multicast addresses and of the cluster's control ports are refused.
+  # Checks created with a zone-scoped key never reach more than public addresses. Use the same
+  # value on all nodes.
+  # [list of: network such as 192.0.2.0/24 or 2001:db8::/32] SWARMDNS_HEALTH_ALLOW_NETWORKS
+  #allow-networks: []
+
+  # PEM file with the CAs that verify the certificates of targets in TLS and HTTPS checks.
+  # Empty: the system's CAs.
+  # [path, or empty for none] SWARMDNS_HEALTH_CA_FILE
+  #ca-file: ""
+
+# Geolocation of clients for steering policies.
+geo:
+  # MMDB file that maps networks to continents, countries and subdivisions. The file is reloaded
+  # when it changes. Use the same file on all nodes. Empty: geographic conditions match no
+  # client.
+  # [path, or empty for none] SWARMDNS_GEO_DATABASE
+  #database: ""
+
+# Resolution of host names outside the cluster.
+alias:
+  # Recursive resolvers for the targets of ALIAS records and for host names in health checks.
+  # Empty: the resolvers in /etc/resolv.conf.
+  # [list of: IP address with optional :port, default port 53] SWARMDNS_ALIAS_RESOLVERS
+  #resolvers: []
+
 # DNS cookies (RFC 7873, RFC 9018).
 cookies:
   # Whether the node returns a server cookie to clients that send a cookie. Clients with a valid

@@ -31,6 +31,9 @@ public record Configuration(
     SigningSection signing,
     BackupSection backup,
     AnswersSection answers,
+    HealthSection health,
+    GeoSection geo,
+    AliasSection alias,
     CookiesSection cookies,
     RateLimitSection rateLimit,
     MetricsSection metrics,
@@ -57,6 +60,9 @@ public record Configuration(
           SigningSection.SECTION,
           BackupSection.SECTION,
           AnswersSection.SECTION,
+          HealthSection.SECTION,
+          GeoSection.SECTION,
+          AliasSection.SECTION,
           CookiesSection.SECTION,
           RateLimitSection.SECTION,
           MetricsSection.SECTION,
@@ -131,7 +137,8 @@ public record Configuration(
   private List<Record> sections() {
     return List.of(
         node, listen, tcp, tls, doh, doq, api, openId, dyndns, zones, cluster, bootstrap, relay,
-        transfers, signing, backup, answers, cookies, rateLimit, metrics, queryLog, log);
+        transfers, signing, backup, answers, health, geo, alias, cookies, rateLimit, metrics,
+        queryLog, log);
   }
 
   private static String nearest(String name, Set<String> known) {
@@ -157,6 +164,9 @@ public record Configuration(
         SigningSection.of(values),
         BackupSection.of(values),
         AnswersSection.of(values),
+        HealthSection.of(values),
+        GeoSection.of(values),
+        AliasSection.of(values),
         CookiesSection.of(values),
         RateLimitSection.of(values),
         MetricsSection.of(values),

@@ -1,5 +1,6 @@
 package io.swarmdns.server.config;
 
+import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.backup.files.Included;
 import io.swarmdns.backup.vault.VaultPlace;
 import io.swarmdns.zone.name.DomainName;
@@ -244,6 +245,22 @@ final class ValueTypes {
           long number = Long.parseLong(port);
           require(number <= PORT_MAX, "has a port above " + PORT_MAX);
           return new InetSocketAddress(address(text.substring(0, colon)), (int) number);
+        });
+  }
+
+  /// The address of a DNS server, with an optional port.
+  static ValueType.Single<InetSocketAddress> serverAddress() {
+    var socket = socketAddress(ServerAddress.DNS_PORT);
+    return new ValueType.Single<>(
+        socket.description(),
+        text -> {
+          var server = socket.parse().apply(text);
+          var ip = server.getAddress();
+          require(server.getPort() != 0, "has port 0; give the server's port");
+          require(
+              !ip.isAnyLocalAddress() && !ip.isMulticastAddress(),
+              "is a wildcard or multicast address; give the server's address");
+          return server;
         });
   }
 
