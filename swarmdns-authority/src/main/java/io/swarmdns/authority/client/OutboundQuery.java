@@ -48,8 +48,14 @@ public final class OutboundQuery {
 
   /// Creates a DS query with the RD flag, so that a resolver can stand in for the parent's servers.
   static OutboundQuery ds(DomainName zone) {
+    return recursive(zone, RrType.DS);
+  }
+
+  /// Creates a query with the RD flag, for a resolver.
+  static OutboundQuery recursive(DomainName name, int type) {
+    var description = "the " + RecordTypes.name(type) + " query";
     return new OutboundQuery(
-        zone, "the DS query", question(zone, RrType.DS, 0).putShort(2, RECURSION_DESIRED));
+        name, description, question(name, type, 0).putShort(2, RECURSION_DESIRED));
   }
 
   public static OutboundQuery axfr(DomainName zone) {

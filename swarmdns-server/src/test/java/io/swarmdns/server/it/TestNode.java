@@ -46,6 +46,10 @@ final class TestNode implements AutoCloseable {
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
+  /// The port of the node's only resolver, on the node's own address. Nothing listens there unless
+  /// a test starts a server, so no test reaches the system's resolvers.
+  static final int RESOLVER_PORT = 5354;
+
   private final String name;
   private final String address;
   private final Path directory;
@@ -71,6 +75,7 @@ final class TestNode implements AutoCloseable {
         swarm: {address: %2$s, port: %5$d, region: %6$s}
         backup: {vaults: ["%7$s"]}
         transfers: {source-addresses: [%2$s]}
+        alias: {resolvers: ["%2$s:%8$d"]}
         """
             .formatted(
                 name,
@@ -79,7 +84,8 @@ final class TestNode implements AutoCloseable {
                 STATUS_PORT,
                 CLUSTER_PORT,
                 region,
-                String.join("\", \"", vaults)));
+                String.join("\", \"", vaults),
+                RESOLVER_PORT));
   }
 
   String name() {
