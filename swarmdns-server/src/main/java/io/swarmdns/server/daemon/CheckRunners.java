@@ -1,0 +1,68 @@
+package io.swarmdns.server.daemon;
+
+import io.swarmdns.authority.client.DnsClient;
+import io.swarmdns.authority.client.ServerAddress;
+import io.swarmdns.authority.client.StubResolver;
+import io.swarmdns.authority.client.SystemSockets;
+import io.swarmdns.authority.client.TransferLimits;
+import io.swarmdns.cluster.node.ClusterContext;
+import io.swarmdns.proto.NodeMetadata;
+import io.swarmdns.server.config.Configuration;
+import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.pki.TrustStore;
+import io.swarmdns.transport.probe.NettyCheckRunner;
+import io.swarmdns.zone.steer.AddressGuard;
+import io.swarmdns.zone.steer.CheckRunner;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// Creates the [CheckRunner] of a node from its configuration.
+final class CheckRunners {
+  private CheckRunners() {}
+
+  /// @param cluster supplies the cluster; empty on a standalone node
+  /// @throws IOException if `health.ca-file` is unusable
+  static CheckRunner create(
+      Configuration configuration,
+      Supplier<Optional<ClusterContext>> cluster,
+      Consumer<CheckRunner.Report> reports)
+      throws IOException {
+    var caFile = configuration.health().caFile();
+    if (caFile.isPresent()) {
+      try {
+        var _ = TrustStore.read(caFile.get());
+      } catch (IOException e) {
+        throw new IOException("cannot use health.ca-file: " + ExceptionText.of(e), e);
+      }
+    }
+    var controlPorts =
+        new ControlPorts(
+            configuration, () -> cluster.get().map(CheckRunners::nodes).orElse(List.of()));
+    return new NettyCheckRunner(
+        new AddressGuard(configuration.health().allowNetworks(), controlPorts),
+        TrustStore.of(caFile),
+        host -> resolver(configuration).addresses(host),
+        reports);
+  }
+
+  private static List<NodeMetadata> nodes(ClusterContext context) {
+    return context.state().settings().nodes().keySet().stream()
+        .flatMap(node -> context.peers().status(node).stream())
+        .map(status -> status.metadata())
+        .toList();
+  }
+
+  private static StubResolver resolver(Configuration configuration) {
+    var sockets = new SystemSockets(configuration.transfers().sourceAddresses());
+    return StubResolver.of(
+        new DnsClient(TransferLimits.SMALL, sockets, InstantSource.system(), new SecureRandom()),
+        configuration.alias().resolvers().stream()
+            .map(server -> new ServerAddress(server.getAddress(), server.getPort()))
+            .toList());
+  }
+}
