@@ -42,6 +42,18 @@ final class CommandSuggestions {
       record: records rr rrset
       record search: search find grep lookup zone-search
       record batch: nsupdate
+      pool: pools healthcheck health-check health-checks monitor
+      pool create: pool-add pool-new
+      pool set: pool-update pool-edit pool-add-target pool-remove-target pool-weight
+      pool force: pool-up pool-down pool-auto pool-drain pool-disable pool-enable pool-state
+      pool show: pool-status pool-health
+      pool delete: pool-remove
+      steering: steer geo geoip geodns gslb failover
+      steering create: steering-add steering-new
+      steering set: steering-update steering-edit
+      steering delete: steering-remove
+      steering export: pool-export
+      explain: steering-explain pool-explain steering-test
       key: tsig tsig-key tsigkey keys
       key create: tsig-add tsig-new tsig-generate key-add key-new key-generate tsig-keygen keymgr generate-tsig-key
       key import: import-tsig-key

@@ -19,6 +19,9 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.record.RecordCommand;
 import io.swarmdns.ctl.secondary.SecondaryCommand;
+import io.swarmdns.ctl.steer.ExplainCommand;
+import io.swarmdns.ctl.steer.PoolCommand;
+import io.swarmdns.ctl.steer.SteeringCommand;
 import io.swarmdns.ctl.swarm.AuditCommand;
 import io.swarmdns.ctl.swarm.StatusCommands;
 import io.swarmdns.ctl.token.TokenCommand;
@@ -89,6 +92,9 @@ public final class Main extends CommandGroup implements RootCommand {
         ZoneCommand.class,
         RecordCommand.class,
         ApplyCommand.class,
+        PoolCommand.class,
+        SteeringCommand.class,
+        ExplainCommand.class,
         ImportConfigCommand.class,
         NodeCommand.class,
         GroupCommand.class,

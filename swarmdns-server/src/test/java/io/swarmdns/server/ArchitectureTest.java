@@ -187,10 +187,10 @@ class ArchitectureTest {
   }
 
   @Test
-  void onlyTheConfigurationReadsYaml() {
+  void onlyTheConfigurationAndSteeringFilesUseYaml() {
     noClasses()
         .that()
-        .resideOutsideOfPackage(SERVER + ".config")
+        .resideOutsideOfPackages(SERVER + ".config", "io.swarmdns.ctl.steer")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("org.snakeyaml..")

@@ -20,6 +20,8 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
+import io.swarmdns.ctl.steer.ChangeTypesOption;
+import io.swarmdns.ctl.steer.SteeringFiles;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.ctl.zone.ZoneFileArguments.Selection;
 import io.swarmdns.ctl.zone.ZoneFileArguments.Skipped;
@@ -49,6 +51,10 @@ import picocli.CommandLine.Parameters;
           + " file name determines the zone. All other files are listed as skipped, except"
           + " hidden files. For the supported formats, see swarmctl zone import.",
       "",
+      "A file named *.yaml, or steering.yaml in a directory, defines pools and steering policies"
+          + " in the format of swarmctl steering export. They are committed before the zones."
+          + " Pools and policies that no file mentions are kept.",
+      "",
       "If any file contains an error, nothing is committed. Otherwise each zone is"
           + " committed separately, and only if it has not changed since the preview. If the"
           + " command is interrupted, run it again to apply the remaining files.",
@@ -64,6 +70,7 @@ public final class ApplyCommand extends SwarmCommand {
   @Mixin private PlacementOption placement = new PlacementOption();
   @Mixin private YesOption yes = new YesOption();
   @Mixin private IncludeOption includes = new IncludeOption();
+  @Mixin private ChangeTypesOption changeTypes = new ChangeTypesOption();
 
   @Parameters(
       arity = "1..*",
@@ -88,6 +95,8 @@ public final class ApplyCommand extends SwarmCommand {
 
   /// The directory entries that are neither applied nor included.
   private List<Skipped> skipped = List.of();
+
+  private SteeringFiles steering = SteeringFiles.NONE;
 
   @Override
   protected void checkArguments() {
@@ -115,21 +124,29 @@ public final class ApplyCommand extends SwarmCommand {
   }
 
   private static Selection only(ZoneFile file) {
-    return new Selection(List.of(file), List.of());
+    return new Selection(List.of(file), List.of(), List.of());
   }
 
   private ExitCode apply(CommandSession session, Selection selection)
       throws InterruptedException, IOException {
+    if (selection.files().isEmpty() && (edit.ifSerial() != null || !edit.requestId().isEmpty())) {
+      throw CommandFailure.usage("--if-serial and --request-id apply only to zone files");
+    }
     if (selection.files().size() > 1 && !edit.requestId().isEmpty()) {
       throw CommandFailure.usage(
           "--request-id identifies the change of one zone; specify only that zone's file");
     }
+    steering = SteeringFiles.plan(session, selection.steering(), changeTypes);
     try (var converter = includes.converter()) {
       var plans = new ArrayList<ZoneFilePlan>();
       var calls = new ArrayList<ZoneImportCall>();
       for (var file : selection.files()) {
         var text = converter.convert(file);
-        var header = placement.applyTo(edit.header(file.origin(), file.name())).build();
+        var header =
+            placement
+                .applyTo(edit.header(file.origin(), file.name()))
+                .addAllPlannedSteering(steering.plannedRecords(file.origin()))
+                .build();
         var refused = text.report(session, file.origin(), file.name());
         if (refused.isEmpty()) {
           calls.add(new ZoneImportCall(header, text.content()));
@@ -171,10 +188,12 @@ public final class ApplyCommand extends SwarmCommand {
     edit.enforceStrict(session);
     printSummary(
         session, plans, "%,d of %,d zones would change".formatted(wanted.size(), plans.size()));
-    if (edit.dryRun() || wanted.isEmpty() || !session.confirmed(question(wanted.size()), yes)) {
+    boolean isDone = edit.dryRun() || (wanted.isEmpty() && steering.changes().isEmpty());
+    if (isDone || !session.confirmed(question(wanted.size()), yes)) {
       writeJson(session, plans, List.of());
-      return edit.dryRun() || wanted.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
+      return isDone ? ExitCode.DONE : ExitCode.FAILED;
     }
+    steering.commit(session);
     return commit(session, plans, wanted);
   }
 
@@ -188,7 +207,7 @@ public final class ApplyCommand extends SwarmCommand {
   }
 
   private static String question(int zones) {
-    return zones == 1 ? "Commit?" : "Commit the changes to " + zones + " zones?";
+    return zones <= 1 ? "Commit?" : "Commit the changes to " + zones + " zones?";
   }
 
   private static List<ZoneFilePlan> plans(CommandSession session, List<ZoneImportCall> calls)
@@ -288,6 +307,7 @@ public final class ApplyCommand extends SwarmCommand {
       json.endObject();
     }
     json.endArray();
+    steering.fields(json);
     if (!skipped.isEmpty()) {
       json.array("skipped");
       for (var file : skipped) {

@@ -8,6 +8,7 @@ import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ExportedRecord;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.steer.SteeringFiles;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.TextPiece;
 import java.io.IOException;
@@ -55,7 +56,8 @@ final class ZoneExportCommand extends SwarmCommand {
       paramLabel = "DIR",
       description =
           "Export all zones, or the zones selected with --zones, to"
-              + " files DIR/NAME.zone, which swarmctl apply can read.")
+              + " files DIR/NAME.zone, which swarmctl apply can read. Pools and"
+              + " steering policies are written to DIR/steering.yaml.")
   private @Nullable Path directory;
 
   @Override
@@ -71,7 +73,12 @@ final class ZoneExportCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     if (directory != null) {
-      return ZoneExporter.toDirectory(session, zonesOption.zones(session), directory);
+      var zones = zonesOption.zones(session);
+      var outcome = ZoneExporter.toDirectory(session, zones, directory);
+      if (outcome != ExitCode.UNREACHABLE) {
+        SteeringFiles.export(session, zones, directory);
+      }
+      return outcome;
     }
     var request = ExportRequest.newBuilder().setOrigin(zone.origin());
     if (serial != null) {

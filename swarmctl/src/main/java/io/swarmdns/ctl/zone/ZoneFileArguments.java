@@ -6,6 +6,7 @@ import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.convert.ImportSource;
 import io.swarmdns.ctl.convert.ZoneFileConverter.ZoneFile;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.steer.SteeringFiles;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.zone.text.TextFormat;
 import io.swarmdns.zone.text.ZoneFileNames;
@@ -23,8 +24,10 @@ import org.jspecify.annotations.Nullable;
 /// as in a node's zone directory, and hidden entries are not searched. A file that is named
 /// directly on the command line may have any name if its content identifies the zone.
 final class ZoneFileArguments {
-  /// The zone files that the arguments select, and the directory entries that they do not.
-  record Selection(List<ZoneFile> files, List<Skipped> skipped) {}
+  /// The files that the arguments select, and the directory entries that they do not.
+  ///
+  /// @param steering the YAML files with pools and steering policies
+  record Selection(List<ZoneFile> files, List<Path> steering, List<Skipped> skipped) {}
 
   /// @param isZoneLost whether the file appears to contain a zone that is not applied
   record Skipped(Path path, String reason, boolean isZoneLost) {}
@@ -36,6 +39,7 @@ final class ZoneFileArguments {
 
   private final ZoneFileNames names;
   private final List<ZoneFile> files = new ArrayList<>();
+  private final List<Path> steering = new ArrayList<>();
   private final List<Skipped> skipped = new ArrayList<>();
 
   private ZoneFileArguments(ZoneFileNames names) {
@@ -52,12 +56,14 @@ final class ZoneFileArguments {
     for (Path path : paths) {
       if (Files.isDirectory(path)) {
         arguments.addDirectory(path);
+      } else if (SteeringFiles.isYaml(path)) {
+        arguments.steering.add(path);
       } else {
         arguments.files.add(arguments.identify(path));
       }
     }
     rejectDuplicates(arguments.files);
-    return new Selection(arguments.files, arguments.skipped);
+    return new Selection(arguments.files, arguments.steering, arguments.skipped);
   }
 
   /// Determines the zone of a file that was given directly.
@@ -80,8 +86,9 @@ final class ZoneFileArguments {
 
   private void addDirectory(Path directory) throws IOException {
     var found = new ArrayList<ZoneFile>();
+    int steeringFiles = steering.size();
     search(directory, directory, 1, found);
-    if (found.isEmpty()) {
+    if (found.isEmpty() && steering.size() == steeringFiles) {
       throw CommandFailure.failed(
           names.isAny()
               ? directory + " contains no files with an SOA record"
@@ -115,6 +122,8 @@ final class ZoneFileArguments {
     for (Path path : entries) {
       if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) && depth < DEPTH_MAX) {
         search(root, path, depth + 1, found);
+      } else if (nameOf(path).equals(SteeringFiles.NAME) && Files.isRegularFile(path)) {
+        steering.add(path);
       } else {
         var entry = skip(path);
         if (entry == null) {

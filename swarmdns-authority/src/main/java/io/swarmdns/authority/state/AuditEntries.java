@@ -1,5 +1,7 @@
 package io.swarmdns.authority.state;
 
+import com.google.protobuf.Message;
+import com.google.protobuf.TextFormat;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.AuditEntry;
@@ -104,6 +106,7 @@ final class AuditEntries {
       case API_KEY -> removedApiKey(setting.getApiKey());
       case ZONE_METADATA -> "zone " + name + " has no metadata any longer";
       case AUTO_PRIMARY -> "autoprimary " + name + " removed";
+      case POOL, STEERING_POLICY -> steeringSubject(setting) + " deleted";
       case SIGNING_POLICY -> "policy " + name + " for signing removed";
       default -> "";
     };
@@ -157,6 +160,7 @@ final class AuditEntries {
       case ZONE_METADATA ->
           "zone " + name + " has the metadata " + new ZoneMetadataView(now.getZoneMetadata()).all();
       case AUTO_PRIMARY -> "autoprimary " + name + " added";
+      case POOL, STEERING_POLICY -> steering(now);
       case KIND_UNSPECIFIED,
           KEY_SEAL,
           CATALOG_STANDING,
@@ -170,6 +174,27 @@ final class AuditEntries {
           UNRECOGNIZED ->
           "";
     };
+  }
+
+  private static String steeringSubject(Setting setting) {
+    var key = setting.getKey();
+    var zone = SteeringSettings.zone(key);
+    var unowned = SteeringSettings.key(key.getKind(), "", SteeringSettings.name(key));
+    return (zone.isEmpty() ? "" : "zone " + zone + " ") + SteeringSettings.describe(unowned);
+  }
+
+  private static String steering(Setting setting) {
+    if (!SteeringSettings.isLive(setting)) {
+      return steeringSubject(setting) + " disabled, because the zone is deleted";
+    }
+    var value = setting.getSteering();
+    Message definition =
+        value.hasPool()
+            ? value.getPool().toBuilder().clearName().clearZone().build()
+            : value.getPolicy().toBuilder().clearName().clearZone().build();
+    return steeringSubject(setting)
+        + " set: "
+        + TextFormat.printer().emittingSingleLine(true).printToString(definition).strip();
   }
 
   private static String removedApiKey(ApiKey key) {

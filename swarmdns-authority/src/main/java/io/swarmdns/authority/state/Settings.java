@@ -119,6 +119,14 @@ public final class Settings {
         .toList();
   }
 
+  /// Returns the settings of one kind whose names have the given prefix.
+  Stream<Setting> startingWith(Kind kind, String prefix) {
+    return byKey
+        .subMap(key(kind, prefix), key(kind, prefix + Character.MAX_VALUE))
+        .values()
+        .stream();
+  }
+
   /// Returns the value that a view derives from these settings. The value is computed on first use
   /// and cached.
   public <T> T view(SettingsView<T> view) {

@@ -50,6 +50,8 @@ public final class SnapshotStreams {
           Kind.OFFERED_CATALOG,
           Kind.ZONE_METADATA,
           Kind.AUTO_PRIMARY,
+          Kind.POOL,
+          Kind.STEERING_POLICY,
           Kind.BACKUP_RECIPIENT);
 
   /// The kinds of settings that are always restored in their newest state, regardless of the

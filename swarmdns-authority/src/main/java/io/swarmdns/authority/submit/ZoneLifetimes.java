@@ -3,16 +3,20 @@ package io.swarmdns.authority.submit;
 import io.swarmdns.authority.state.DeletedZoneKeys;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.state.SteeringSettings;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.proto.SteeringSetting.Lifetime;
 import io.swarmdns.zone.name.DomainName;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Prevents a new zone from inheriting the DNSSEC keys and metadata of a deleted zone of the same
-/// name. The keys are retained as [DeletedZoneKeys], and the metadata is removed.
+/// Prevents a new zone from inheriting the DNSSEC keys, metadata, pools and steering policies of a
+/// deleted zone of the same name. The keys are retained as [DeletedZoneKeys], the pools and
+/// policies are disabled until the zone is restored or its name is reused, and the metadata is
+/// removed.
 ///
 /// A zone and its settings can be in different logs, so they cannot change atomically. The settings
 /// are therefore reconciled after a deletion, and again before a creation, which fails unless that
@@ -26,7 +30,8 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
     var now = rootGroup.state().settings();
     return now.zoneKeys(origin).isPresent()
         || now.get(Kind.DELETED_ZONE_KEYS, origin.toString()).isPresent()
-        || now.get(Kind.ZONE_METADATA, origin.toString()).isPresent();
+        || now.get(Kind.ZONE_METADATA, origin.toString()).isPresent()
+        || !new SteeringSettings(now).ownedBy(origin).isEmpty();
   }
 
   /// Prepares a name for a new zone. Returns the reason if the zone must not be created.
@@ -50,9 +55,19 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
                 + origin));
   }
 
-  /// Gives a deleted zone its keys back, so that the zone is signed from its first version on.
-  /// Returns the reason for a failure.
+  /// Gives a deleted zone its keys back, so that the zone is signed from its first version on. Also
+  /// enables its pools and steering policies. Returns the reason for a failure.
   Optional<Refused> prepareRestore(String author, DomainName origin) throws InterruptedException {
+    var failure =
+        change(
+            author,
+            origin,
+            now ->
+                ifNeeded(advance(now, origin, Lifetime.ZONE_DELETED, Lifetime.ZONE_EXISTS))
+                    .filter(_ -> !exists(now, origin)));
+    if (failure.isPresent()) {
+      return failure;
+    }
     return change(
         author,
         origin,
@@ -83,14 +98,41 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
   }
 
   private static Optional<SettingsChange.Builder> supersede(Settings now, DomainName origin) {
-    return new DeletedZoneKeys(now, origin)
+    var change = advance(now, origin, Lifetime.ZONE_AWAITED, Lifetime.ZONE_EXISTS);
+    new SteeringSettings(now)
+        .ownedBy(origin).stream()
+            .filter(setting -> !SteeringSettings.isLive(setting))
+            .forEach(setting -> change.addExpected(setting).addRemove(setting.getKey()));
+    new DeletedZoneKeys(now, origin)
         .retained()
         .filter(keys -> !keys.getSignedZone().getSuperseded())
-        .map(keys -> {
+        .ifPresent(keys -> {
           var next = keys.toBuilder();
           next.getSignedZoneBuilder().setSuperseded(true);
-          return SettingsChange.newBuilder().addExpected(keys).addSet(next);
+          change.addExpected(keys).addSet(next);
         });
+    return ifNeeded(change);
+  }
+
+  /// Moves the zone's pools and steering policies from one stage of their lifetime to another.
+  private static SettingsChange.Builder advance(
+      Settings now, DomainName origin, Lifetime from, Lifetime to) {
+    var change = SettingsChange.newBuilder();
+    for (var setting : new SteeringSettings(now).ownedBy(origin)) {
+      if (setting.getSteering().getLifetime() == from) {
+        change
+            .addExpected(setting)
+            .addSetBuilder()
+            .mergeFrom(setting)
+            .getSteeringBuilder()
+            .setLifetime(to);
+      }
+    }
+    return change;
+  }
+
+  private static Optional<SettingsChange.Builder> ifNeeded(SettingsChange.Builder change) {
+    return Optional.of(change).filter(_ -> change.getSetCount() + change.getRemoveCount() > 0);
   }
 
   private Optional<SettingsChange.Builder> detach(Settings now, DomainName origin) {
@@ -112,8 +154,10 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
     now.get(Kind.ZONE_METADATA, origin.toString())
         .filter(_ -> !isInUse)
         .ifPresent(metadata -> change.addExpected(metadata).addRemove(metadata.getKey()));
-    change.addAbsent(Settings.key(Kind.PLACED_ZONE, origin.toString()));
-    return change.getRemoveCount() == 0 ? Optional.empty() : Optional.of(change);
+    if (!isInUse) {
+      change.mergeFrom(advance(now, origin, Lifetime.ZONE_EXISTS, Lifetime.ZONE_DELETED).build());
+    }
+    return ifNeeded(change.addAbsent(Settings.key(Kind.PLACED_ZONE, origin.toString())));
   }
 
   private Optional<Refused> change(

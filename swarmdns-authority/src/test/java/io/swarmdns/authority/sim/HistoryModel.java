@@ -154,6 +154,7 @@ final class HistoryModel {
           API_KEY,
           ZONE_METADATA,
           AUTO_PRIMARY,
+          STEERING,
           BACKUP_RECIPIENT,
           BACKUP_DRILL,
           VALUE_NOT_SET ->

@@ -1,0 +1,164 @@
+package io.swarmdns.ctl.steer;
+
+import com.google.protobuf.Message;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.output.JsonOutput;
+import io.swarmdns.ctl.output.Printable;
+import io.swarmdns.proto.ApplySteeringReply.Change;
+import io.swarmdns.proto.ApplySteeringRequest;
+import io.swarmdns.proto.ListSteeringRequest;
+import io.swarmdns.proto.PoolInfo;
+import io.swarmdns.proto.SteeringDefinitions;
+import io.swarmdns.proto.SteeringSetting;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// The pools and steering policies in the YAML files of `swarmctl apply`, with the changes that
+/// they would make. Pools and policies that no file mentions are left unchanged.
+public record SteeringFiles(ApplySteeringRequest request, List<Change> changes) {
+  /// The file that `zone export --all` writes, and that `apply` reads in a directory.
+  public static final String NAME = "steering.yaml";
+
+  public static final SteeringFiles NONE =
+      new SteeringFiles(ApplySteeringRequest.getDefaultInstance(), List.of());
+
+  public static boolean isYaml(Path path) {
+    return path.toString().matches(".*\\.ya?ml");
+  }
+
+  /// Reads and validates the files, and prints the changes that they would make.
+  public static SteeringFiles plan(
+      CommandSession session, List<Path> files, ChangeTypesOption changeTypes)
+      throws IOException, InterruptedException {
+    if (files.isEmpty()) {
+      return NONE;
+    }
+    var request = ApplySteeringRequest.newBuilder().setChangeTypes(changeTypes.given());
+    for (var file : files) {
+      var definitions = new SteeringYaml(file.toString()).read(Files.readString(file));
+      request.addAllPools(definitions.getPoolsList()).addAllPolicies(definitions.getPoliciesList());
+    }
+    var dryRun = request.clone().setDryRun(true).build();
+    var changes = session.cluster().call(admin -> admin.applySteering(dryRun)).getChangesList();
+    for (var change : changes) {
+      session.print(Printable.of(title(change) + ":"));
+      diff(change).forEach(line -> session.print(session.colours().ofDiff(line)));
+    }
+    if (changes.isEmpty()) {
+      session.print("pools and steering policies: no changes");
+    }
+    return new SteeringFiles(request.build(), changes);
+  }
+
+  /// Returns the records, such as `POOL eu`, that become valid in a zone through these changes.
+  public List<String> plannedRecords(String origin) {
+    return changes.stream()
+        .map(Change::getAfter)
+        .filter(after -> zone(after).isEmpty() || zone(after).equalsIgnoreCase(origin))
+        .map(after -> (after.hasPool() ? "POOL " : "STEER ") + name(after))
+        .toList();
+  }
+
+  private static String name(SteeringSetting setting) {
+    return setting.hasPool() ? setting.getPool().getName() : setting.getPolicy().getName();
+  }
+
+  private static String zone(SteeringSetting setting) {
+    return setting.hasPool() ? setting.getPool().getZone() : setting.getPolicy().getZone();
+  }
+
+  public void commit(CommandSession session) throws InterruptedException {
+    if (!changes.isEmpty()) {
+      session.cluster().call(admin -> admin.applySteering(request));
+      session.print("pools and steering policies: " + changes.size() + " changed");
+    }
+  }
+
+  /// Adds the changes to a JSON object, if any file was read.
+  public void fields(JsonOutput json) {
+    if (!equals(NONE)) {
+      json.array("steering");
+      for (var change : changes) {
+        json.object().field("change", title(change)).field("lines", diff(change)).endObject();
+      }
+      json.endArray();
+    }
+  }
+
+  private static String title(Change change) {
+    var after = change.getAfter();
+    return (change.hasBefore() ? "" : "new ")
+        + (after.hasPool() ? "pool " : "steering policy ")
+        + name(after)
+        + (zone(after).isEmpty() ? "" : " of zone " + zone(after));
+  }
+
+  /// Returns a diff of the YAML form, up to the last line that differs.
+  private static List<String> diff(Change change) {
+    var before = new ArrayList<>(change.hasBefore() ? lines(change.getBefore()) : List.of());
+    var after = new ArrayList<>(lines(change.getAfter()));
+    while (!before.isEmpty() && !after.isEmpty() && before.getLast().equals(after.getLast())) {
+      before.removeLast();
+      after.removeLast();
+    }
+    var lines = new ArrayList<String>();
+    while (!before.isEmpty() && !after.isEmpty() && before.getFirst().equals(after.getFirst())) {
+      before.removeFirst();
+      lines.add("  " + after.removeFirst());
+    }
+    before.forEach(line -> lines.add("- " + line));
+    after.forEach(line -> lines.add("+ " + line));
+    return lines;
+  }
+
+  private static List<String> lines(SteeringSetting setting) {
+    Message spec = setting.hasPool() ? setting.getPool() : setting.getPolicy();
+    return SteeringYaml.write(spec).lines().toList();
+  }
+
+  /// Writes the pools and policies of the cluster and of the given zones to [#NAME] in a directory.
+  /// Writes nothing if there are none.
+  public static void export(CommandSession session, List<String> zones, Path directory)
+      throws IOException, InterruptedException {
+    var selected = Set.copyOf(zones);
+    var definitions = fetch(session, zone -> zone.isEmpty() || selected.contains(zone));
+    if (!definitions.equals(SteeringDefinitions.getDefaultInstance())) {
+      var partial = directory.resolve("." + NAME + ".part");
+      Files.writeString(partial, SteeringYaml.write(definitions));
+      Files.move(partial, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+    }
+  }
+
+  static SteeringDefinitions fetch(CommandSession session, Predicate<String> zones)
+      throws InterruptedException {
+    var all = ListSteeringRequest.getDefaultInstance();
+    return session
+        .cluster()
+        .call(admin -> {
+          var definitions = SteeringDefinitions.newBuilder();
+          try {
+            admin.listPools(all).getPoolsList().stream()
+                .map(PoolInfo::getPool)
+                .filter(pool -> zones.test(pool.getZone()))
+                .forEach(definitions::addPools);
+            admin.listSteeringPolicies(all).getPoliciesList().stream()
+                .filter(policy -> zones.test(policy.getZone()))
+                .forEach(definitions::addPolicies);
+          } catch (StatusException e) {
+            // A node of an older version has no pools.
+            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+              throw e;
+            }
+          }
+          return definitions.build();
+        });
+  }
+}
