@@ -118,6 +118,7 @@ record ModelZone(int serial, SortedMap<Key, RRset> rrsets, SortedSet<Key> update
                   return left.isEmpty() ? null : new RRset(old.ttlSeconds(), left);
                 });
         case EditOperation.DeleteRRset(var owner, int type) -> next.remove(new Key(owner, type));
+        case EditOperation.Derive _ -> throw new AssertionError("the model has no derived data");
         case EditOperation.DeleteName(var owner) ->
             next.keySet()
                 .removeIf(key ->

@@ -49,8 +49,8 @@ class UpdateFuzzTest {
           case EditOperation.RemoveRecords remove -> fits(remove.type(), remove.records());
           case EditOperation.DeleteRRset delete -> assertTrue(delete.type() != RrType.ANY);
           case EditOperation.DeleteName _ -> {}
-          case EditOperation.SetRRset set ->
-              throw new AssertionError("an UPDATE must not produce " + set);
+          case EditOperation.SetRRset _, EditOperation.Derive _ ->
+              throw new AssertionError("an UPDATE must not produce " + step);
         }
       }
       assertEquals(update.zone(), DomainName.parse(update.zone().toString()));

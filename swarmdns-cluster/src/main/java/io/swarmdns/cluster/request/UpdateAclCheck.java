@@ -39,6 +39,7 @@ record UpdateAclCheck(Settings settings, Function<DomainName, List<Integer>> typ
           acl.decideUpdate(zone, requester, owner, delete.type());
       case EditOperation.DeleteName _ ->
           acl.decideDeletion(zone, requester, owner, typesAt.apply(owner));
+      case EditOperation.Derive _ -> throw new IllegalArgumentException("not part of an UPDATE");
     };
   }
 

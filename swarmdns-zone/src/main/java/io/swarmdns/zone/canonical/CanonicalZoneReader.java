@@ -108,6 +108,7 @@ public final class CanonicalZoneReader {
         format >= StreamLayout.VERSION_WITH_NOTES
             ? new NotesReader(source, origin).read()
             : ZoneNotes.NONE;
+    sum.add(notes);
     var digest = trailer();
     var version = builder.build();
     // Reject the stream if the builder omitted anything, such as an RRset too large for a message.

@@ -64,6 +64,7 @@ public final class CanonicalZoneWriter {
       }
     }
     if (known == null) {
+      sum.add(version.notes());
       known = sum.digest();
       version.rememberDigest(known);
     }

@@ -3,7 +3,9 @@ package io.swarmdns.zone.canonical;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.SteeredRRset;
 import io.swarmdns.zone.store.ZoneNotes;
+import io.swarmdns.zone.text.RecordTable;
 import java.io.IOException;
 import java.util.ArrayList;
 
@@ -23,6 +25,11 @@ record NotesReader(StreamSource source, DomainName origin) {
       notes = notes.with(owner, type, data(type));
       require(notes.bytes() <= ZoneNotes.BYTES_MAX, "the zone's RRset notes exceed the size limit");
     }
+    try {
+      notes.byOwner().values().forEach(SteeredRRset::in);
+    } catch (IllegalArgumentException e) {
+      throw new BadZoneStream(source.offset(), "invalid steering data: " + e.getMessage());
+    }
     return notes;
   }
 
@@ -40,9 +47,12 @@ record NotesReader(StreamSource source, DomainName origin) {
     int count = source.number();
     require(ttlSeconds >= 0 && count > 0, "an RRset note has an invalid TTL or no content");
     var records = new ArrayList<byte[]>();
-    int left = RRsetData.BYTES_MAX;
+    int left = NoteKind.bytesMax(type);
     while (records.size() < count) {
       records.add(bytes(source.unsignedShort()));
+      require(
+          RecordTable.form(type).fits(records.getLast(), records.getLast().length),
+          "an RRset note is malformed");
       left -= RRsetData.HEADER_BYTES + records.getLast().length;
       require(left >= 0, "an RRset note exceeds the maximum size of an RRset");
     }

@@ -4,6 +4,7 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ParsedName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.OwnerNode;
+import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
 
 /// Resolves the target of an NS, MX or SRV record within a zone and classifies the result. Not
@@ -27,10 +28,12 @@ final class TargetLookup {
     NO_GLUE
   }
 
+  private final ZoneVersion version;
   private final NodeFinder names;
 
   /// @param name a working buffer, which is overwritten with each name that is looked up
   TargetLookup(ZoneVersion version, ParsedName name) {
+    this.version = version;
     names = new NodeFinder(version, name);
   }
 
@@ -39,6 +42,10 @@ final class TargetLookup {
   Target lookup(byte[] target) {
     if (!names.setName(target)) {
       return Target.ELSEWHERE;
+    }
+    if (!version.notes().isEmpty()
+        && SourceRecord.isDerived(version, DomainName.ofWire(target, 0, target.length), RrType.A)) {
+      return Target.ADDRESS; // A zone file does not contain the addresses yet.
     }
     long node = names.find(names.depth());
     for (int label = names.depth() - 1; label >= 0; label--) {

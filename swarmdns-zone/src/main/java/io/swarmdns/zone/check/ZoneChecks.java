@@ -4,10 +4,13 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ParsedName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.SourceChecks;
+import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneValidator;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -15,6 +18,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Checks a whole zone version. Errors prevent the zone from being served, and warnings point out
@@ -82,9 +87,34 @@ public record ZoneChecks(NameHash hasher, WholeZones wholeZones) implements Zone
       }
     }
     ApexChecks.warnings(node.at(version.apex()), hasNsec3, findings);
+    checkSources(version, new NodeFinder(version, name), findings);
     signatures.report(findings);
     chain.report(findings);
     return findings.list();
+  }
+
+  private static void checkSources(ZoneVersion version, NodeFinder names, Findings findings) {
+    if (version.notes().isEmpty()) {
+      return;
+    }
+    var reader = new NodeRRsets(version.origin());
+    Function<DomainName, Map<Integer, RRsetData>> rrsetsAt =
+        owner -> {
+          var rrsets = new TreeMap<>(version.notes().at(owner));
+          long address = names.setName(owner.wire()) ? names.find(0) : 0;
+          if (address != 0) {
+            reader.read(address);
+            for (int i = 0; i < reader.count(); i++) {
+              rrsets.put(reader.type(i), reader.data(i));
+            }
+          }
+          return rrsets;
+        };
+    for (var source : SourceRecord.in(version)) {
+      SourceChecks.contentError(source)
+          .or(() -> SourceChecks.conflict(source, version.origin(), rrsetsAt))
+          .ifPresent(error -> findings.error(source.owner(), source.type(), 1, error, ""));
+    }
   }
 
   /// Returns the zone's errors, without its warnings. Finding the errors requires no name lookups.

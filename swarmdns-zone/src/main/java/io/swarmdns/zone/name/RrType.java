@@ -32,5 +32,17 @@ public final class RrType {
   public static final int AXFR = 252;
   public static final int ANY = 255;
 
+  // The pseudo-types. They are written like records, but are stored as notes and never served, so
+  // their numbers are outside the DNS range. The low 16 bits are in the range of the meta-types,
+  // which cannot occur in a zone.
+  public static final int POOL = 0x4_00f0;
+  public static final int STEER = 0x4_00f1;
+  public static final int ALIAS = 0x4_00f2;
+  public static final int LUA = 0x4_00f3;
+
   private RrType() {}
+
+  public static boolean isPseudo(int type) {
+    return type >= POOL && type <= LUA;
+  }
 }

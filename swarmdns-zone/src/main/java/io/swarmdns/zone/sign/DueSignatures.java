@@ -4,8 +4,12 @@ import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.NodeNames;
+import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.RRset;
+import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.SourceRecord;
+import io.swarmdns.zone.store.SteeredRRset;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -62,9 +66,43 @@ public final class DueSignatures {
         }
       }
     }
+    due.addVariants(zone, namesMax);
     due.names.addAll(0, due.invalidNames);
     due.names.subList(Math.min(namesMax, due.names.size()), due.names.size()).clear();
     return due;
+  }
+
+  /// Adds the steered names at which the signatures of a variant are due.
+  private void addVariants(ZoneVersion zone, int namesMax) {
+    var listed = new HashSet<>(names);
+    listed.addAll(invalidNames);
+    for (var source : SourceRecord.in(zone)) {
+      var notes = zone.notes().at(source.owner());
+      boolean isDue = false;
+      for (int type : SourceRecord.DERIVED_TYPES) {
+        var variants = SteeredRRset.signatures(notes, type).values();
+        isDue |= variants.isEmpty() && notes.containsKey(NoteKind.PLAN.on(type));
+        for (var signatures : variants) {
+          isDue |= isDue(signatures);
+        }
+      }
+      if (isDue && names.size() < namesMax && listed.add(source.owner())) {
+        names.add(source.owner());
+      }
+    }
+  }
+
+  private boolean isDue(List<byte[]> variantSignatures) {
+    int good = 0;
+    for (byte[] data : variantSignatures) {
+      int tag = Signature.tag(data);
+      int begin = Signature.begin(data);
+      int end = Signature.end(data);
+      if (isFresh(RRsetData.covered(data), data[2] & 0xff, tag, begin, end, plan.zoneSigners())) {
+        good++;
+      }
+    }
+    return isDue(good, variantSignatures.size(), plan.zoneSigners());
   }
 
   private boolean isDue(long node) {
@@ -93,24 +131,36 @@ public final class DueSignatures {
       }
       record += RECORD_HEADER_BYTES + Memory.getShort(record + 10);
     }
-    hasOtherSigners |= RRset.signatureCount(rrset) != signers.size();
+    return isDue(good, RRset.signatureCount(rrset), signers);
+  }
+
+  private boolean isDue(int good, int signatures, List<ZoneKey> signers) {
+    hasOtherSigners |= signatures != signers.size();
     if (good < signers.size()) {
       signers.forEach(key -> unsettled.add(key.tag()));
     }
-    return good != signers.size() || good != RRset.signatureCount(rrset);
+    return good != signers.size() || good != signatures;
   }
 
   private boolean isFresh(long record, List<ZoneKey> signers) {
-    int tag = Memory.getShort(record + TAG_AT);
-    int end = Memory.getInt(record + EXPIRATION_AT);
-    int begin = Memory.getInt(record + INCEPTION_AT);
+    return isFresh(
+        Memory.getShort(record + RECORD_HEADER_BYTES),
+        Memory.getByte(record + ALGORITHM_AT),
+        Memory.getShort(record + TAG_AT),
+        Memory.getInt(record + INCEPTION_AT),
+        Memory.getInt(record + EXPIRATION_AT),
+        signers);
+  }
+
+  private boolean isFresh(
+      int type, int algorithm, int tag, int begin, int end, List<ZoneKey> signers) {
     firstEndSeconds = Math.min(firstEndSeconds, Integer.toUnsignedLong(end));
     if (!plan.times().isValid(begin, end)) {
       invalidCount++;
     }
     for (var key : signers) {
-      if (key.tag() == tag && key.algorithm() == Memory.getByte(record + ALGORITHM_AT)) {
-        var made = key.offlineSignature(Memory.getShort(record + RECORD_HEADER_BYTES));
+      if (key.tag() == tag && key.algorithm() == algorithm) {
+        var made = key.offlineSignature(type);
         if (made.isPresent()) {
           return Signature.end(made.get()) == end; // only the offline KSK can renew this signature
         }

@@ -229,6 +229,8 @@ public record EditSigner(SigningPlan plan, NameHash hasher, ChainSource source)
       if (!isSame(wanted, old)) {
         edits.add(new RRsetEdit(name.owner(), RrType.RRSIG, 0, wanted));
       }
+      var notes = next.notes().at(name.owner());
+      edits.addAll(new VariantSignatures(signatures).edits(name.owner(), notes, this::mayReuse));
     }
 
     /// Returns whether existing signatures can be kept. They are matched to keys by key tag, so

@@ -35,8 +35,8 @@ record NameSignatures(DomainName origin, SigningPlan plan) {
     return signatures;
   }
 
-  private byte[] signature(
-      DomainName owner, int type, RRsetData rrset, ZoneKey key, List<byte[]> old) {
+  /// Returns the signature by one key, which is taken from `old` if one of those is still fresh.
+  byte[] signature(DomainName owner, int type, RRsetData rrset, ZoneKey key, List<byte[]> old) {
     var made = key.offlineSignature(type);
     for (byte[] each : old) {
       if (RRsetData.covered(each) == type

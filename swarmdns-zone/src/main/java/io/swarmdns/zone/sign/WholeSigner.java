@@ -6,8 +6,11 @@ import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.RRsetEdit;
 import io.swarmdns.zone.store.Soa;
+import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneBuilder;
+import io.swarmdns.zone.store.ZoneNotes;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -67,11 +70,38 @@ public final class WholeSigner {
   public static ZoneVersion sign(
       ZoneVersion zone, int serial, SigningPlan plan, NameHash hasher, Executor workers) {
     try (var builder = new ZoneBuilder(zone.origin(), hasher)) {
-      new WholeSigner(zone, serial, plan, builder, workers).run();
+      var signer = new WholeSigner(zone, serial, plan, builder, workers);
+      signer.run();
+      var notes = signer.signVariants();
       var signed = builder.build();
-      signed.inherit(zone);
+      signed.rememberUpdated(zone.updated());
+      signed.rememberNotes(notes);
       return signed;
     }
+  }
+
+  /// Returns the zone's notes, with new signatures for the variants of all steered names.
+  private ZoneNotes signVariants() {
+    var variants = new VariantSignatures(signatures);
+    var tasks = new ArrayList<CompletableFuture<List<RRsetEdit>>>();
+    for (var source : SourceRecord.in(zone)) {
+      var notes = zone.notes().at(source.owner());
+      tasks.add(
+          CompletableFuture.supplyAsync(
+              () -> variants.edits(source.owner(), notes, _ -> false), workers));
+    }
+    var notes = zone.notes();
+    for (var task : tasks) {
+      for (var edit : task.join()) {
+        var data = edit.records().isEmpty() ? null : RRsetData.of(edit.type(), 0, edit.records());
+        notes = notes.with(edit.owner(), edit.type(), data);
+      }
+    }
+    if (notes.bytes() > ZoneNotes.BYTES_MAX) {
+      throw new IllegalStateException(
+          "with signatures, the steering data of the zone exceeds the limit of 64 MiB");
+    }
+    return notes;
   }
 
   private void run() {

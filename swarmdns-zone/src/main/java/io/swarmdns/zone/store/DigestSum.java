@@ -55,13 +55,25 @@ public final class DigestSum {
         sum.add(rrsets, i);
       }
     }
+    sum.add(version.notes());
     return sum.digest();
+  }
+
+  /// Adds the notes that affect answers ([NoteKind#isSteering]) to the digest.
+  public void add(ZoneNotes notes) {
+    for (var name : notes.byOwner().entrySet()) {
+      name.getValue()
+          .forEach((type, data) -> {
+            hash(name.getKey(), type, data);
+            add();
+          });
+    }
   }
 
   /// Returns the digest that a zone with the digest `before` has after the changes are applied.
   public static ZoneDigest after(ZoneDigest before, List<RRsetChange> changes) {
     var sum = new DigestSum(before);
-    for (var change : NoteKind.without(changes)) {
+    for (var change : changes) {
       sum.hash(change.owner(), change.type(), change.before());
       sum.subtract();
       sum.hash(change.owner(), change.type(), change.after());
@@ -85,7 +97,7 @@ public final class DigestSum {
   }
 
   private void hash(DomainName owner, int type, @Nullable RRsetData data) {
-    if (data == null) {
+    if (data == null || NoteKind.isNote(type) && !NoteKind.isSteering(type)) {
       return;
     }
     begin(owner.wire(), owner.wireLength(), type, data.ttlSeconds(), data.records().size());
@@ -103,6 +115,10 @@ public final class DigestSum {
     buffer[buffered++] = (byte) ownerLength;
     System.arraycopy(owner, 0, buffer, buffered, ownerLength);
     buffered += ownerLength;
+    if (NoteKind.isNote(type)) { // The type of a note has 32 bits.
+      NetworkOrder.putShort(buffer, buffered, type >>> 16);
+      buffered += 2;
+    }
     NetworkOrder.putShort(buffer, buffered, type);
     NetworkOrder.putInt(buffer, buffered + 2, ttlSeconds);
     NetworkOrder.putInt(buffer, buffered + 6, records);

@@ -57,7 +57,7 @@ final class DraftSigner {
       ZoneVersion base, ZoneDraft draft, ZoneChange.Sign change, ZoneSigner.Signing signing) {
     var signer = change.names().isEmpty() ? signing.unhurried() : signing;
     sign(base, draft, change, signer);
-    EditResolver.set(draft, signer.finish(base, draft.changes()));
+    EditResolver.set(draft, signer.finish(base, NoteKind.without(draft.changes())));
     return !draft.changes().stream().allMatch(DraftSigner::isSerialOnly)
         || !isSoaSigned(base, signing);
   }
@@ -83,7 +83,11 @@ final class DraftSigner {
   private void complete(
       ZoneVersion base, ZoneDraft draft, List<DomainName> names, ZoneSigner.Signing signing) {
     var touched = new HashSet<>(names);
-    var next = ZoneEditor.apply(base, draft.changes(), workbench, touched::add);
+    var changes = draft.changes();
+    changes.stream()
+        .filter(change -> NoteKind.isDerived(change.type()))
+        .forEach(change -> touched.add(change.owner()));
+    var next = ZoneEditor.apply(base, changes, workbench, touched::add);
     try {
       EditResolver.set(draft, signing.complete(base, next, touched));
     } finally {

@@ -67,6 +67,7 @@ final class EditChecks {
       case EditOperation.RemoveRecords(var owner, int type, var _) -> place(origin, owner, type);
       case EditOperation.DeleteRRset(var owner, int type) -> place(origin, owner, type);
       case EditOperation.DeleteName(var owner) -> inZone(origin, owner);
+      case EditOperation.Derive(var owner, var _) -> inZone(origin, owner);
     };
   }
 
@@ -119,7 +120,8 @@ final class EditChecks {
 
   private static @Nullable String place(DomainName origin, DomainName owner, int type) {
     var error = inZone(origin, owner);
-    if (error == null && !isOfZones(NoteKind.recordType(type))) {
+    int recordType = NoteKind.recordType(type);
+    if (error == null && !isOfZones(recordType) && !RrType.isPseudo(recordType)) {
       error = owner + ": records of type " + type + " cannot be stored in a zone";
     }
     return error;
@@ -137,8 +139,7 @@ final class EditChecks {
         && (type < META_FIRST || type > META_LAST);
   }
 
-  private static @Nullable String data(
-      DomainName owner, int type, int ttlSeconds, List<byte[]> records) {
+  static @Nullable String data(DomainName owner, int type, int ttlSeconds, List<byte[]> records) {
     if (ttlSeconds < 0) {
       return text(owner, type) + ": the TTL exceeds the maximum of 2147483647"; // RFC 2181 §8
     }

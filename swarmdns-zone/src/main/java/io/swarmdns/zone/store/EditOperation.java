@@ -2,6 +2,8 @@ package io.swarmdns.zone.store;
 
 import io.swarmdns.zone.name.DomainName;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /// One operation of an edit, expressed relative to the zone's current content, as in an
 /// administrator's change or a DNS UPDATE (RFC 2136 §3.4.2). Operations are applied in order, and
@@ -52,4 +54,12 @@ public sealed interface EditOperation {
   /// Deletes all RRsets at a name. At the apex, the SOA and NS RRsets and their signatures are kept
   /// (RFC 2136 §3.4.2.3).
   record DeleteName(DomainName owner) implements EditOperation {}
+
+  /// Replaces the derived data of a name. Runs after all other operations, and only if the name
+  /// then has a source record.
+  ///
+  /// @param deriver returns the new data, or empty to keep the current data; may reject the edit by
+  ///   throwing `IllegalArgumentException`
+  record Derive(DomainName owner, Function<SourceRecord, Optional<Derivation>> deriver)
+      implements EditOperation {}
 }

@@ -45,6 +45,7 @@ final class EditResolver {
       case EditOperation.DeleteRRset(var owner, int type) -> draft.put(owner, type, null);
       case EditOperation.DeleteName(var owner) ->
           draft.clear(owner, owner.equals(draft.origin()) ? KEPT_AT_APEX : List.of());
+      case EditOperation.Derive _ -> {} // applied last, by SteeringEdit
     }
   }
 
@@ -75,7 +76,10 @@ final class EditResolver {
   /// Returns whether a name can have only one record of this type, so that adding a record replaces
   /// the existing one (RFC 2136 §3.4.2.2, RFC 6672 §5.2).
   private static boolean isSingle(int type) {
-    return type == RrType.SOA || type == RrType.CNAME || type == RrType.DNAME;
+    return type == RrType.SOA
+        || type == RrType.CNAME
+        || type == RrType.DNAME
+        || RrType.isPseudo(type) && type != RrType.LUA;
   }
 
   private static void remove(ZoneDraft draft, EditOperation.RemoveRecords remove) {

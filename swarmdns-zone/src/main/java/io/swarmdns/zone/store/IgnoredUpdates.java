@@ -23,7 +23,8 @@ final class IgnoredUpdates {
               type == RrType.SOA || leavesNoNameServer(draft, owner, type, records);
           case EditOperation.DeleteRRset(var owner, int type) ->
               owner.equals(draft.origin()) && (type == RrType.SOA || type == RrType.NS);
-          case EditOperation.SetRRset _, EditOperation.DeleteName _ -> false;
+          case EditOperation.SetRRset _, EditOperation.DeleteName _, EditOperation.Derive _ ->
+              false;
         };
     if (!isPassedOver) {
       EditResolver.apply(draft, step);

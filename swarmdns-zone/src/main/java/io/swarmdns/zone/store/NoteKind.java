@@ -1,5 +1,6 @@
 package io.swarmdns.zone.store;
 
+import io.swarmdns.zone.name.RrType;
 import java.util.List;
 
 /// The kinds of notes. A note is metadata that is attached to an RRset and never appears in DNS
@@ -14,12 +15,22 @@ public enum NoteKind {
 
   /// The record text exactly as an API client sent it, in UTF-8. Such clients expect to read back
   /// the same spelling.
-  SPELLING(3);
+  SPELLING(3),
+  /// A [SourceRecord]. The note's type number is the pseudo-type itself, such as [RrType#ALIAS].
+  SOURCE(4),
+  /// The mark of a source record whose author was limited to certain zones.
+  RESTRICTED(5),
+  /// The plan of a [SteeredRRset].
+  PLAN(6),
+  /// The health checks of a steered RRset that have passed.
+  HEALTHY(7),
+  /// The signatures of a steered RRset's variants.
+  VARIANT_SIGNATURES(8);
 
   private static final int TYPE_BITS = 16;
 
   /// The highest type number that a note can have.
-  public static final int TYPE_MAX = (4 << TYPE_BITS) - 1;
+  public static final int TYPE_MAX = (9 << TYPE_BITS) - 1;
 
   private final int number;
 
@@ -30,7 +41,7 @@ public enum NoteKind {
   /// Returns the type number under which this kind of note is stored for an RRset of type
   /// `recordType`.
   public int on(int recordType) {
-    return number << TYPE_BITS | recordType;
+    return number << TYPE_BITS | recordType & 0xffff;
   }
 
   public boolean has(int type) {
@@ -41,10 +52,29 @@ public enum NoteKind {
     return type >= 1 << TYPE_BITS && type <= TYPE_MAX;
   }
 
+  /// Returns whether the type is a source record, or a note that depends on one. Such notes affect
+  /// the answers, so they count in the zone's digest.
+  public static boolean isSteering(int type) {
+    return isNote(type) && type >= SOURCE.on(0);
+  }
+
+  /// Returns whether the type is a note that the cluster derives from a source record.
+  public static boolean isDerived(int type) {
+    return isNote(type) && type >= PLAN.on(0);
+  }
+
+  /// Returns the size limit for one note, counted like [RRsetData#BYTES_MAX].
+  public static int bytesMax(int type) {
+    return VARIANT_SIGNATURES.has(type) ? 8 * RRsetData.BYTES_MAX : RRsetData.BYTES_MAX;
+  }
+
   /// Given the type number of a note, returns the type of the RRset that the note is attached to.
   /// Any other type number is returned unchanged.
   public static int recordType(int type) {
-    return isNote(type) ? type & 0xffff : type;
+    if (!isNote(type)) {
+      return type;
+    }
+    return RrType.isPseudo(SOURCE.on(type)) ? SOURCE.on(type) : type & 0xffff;
   }
 
   /// Returns only the changes to DNS records, omitting changes to notes.

@@ -231,14 +231,19 @@ final class Proposer {
       signing = Optional.empty();
     }
     var draft = draft(base);
-    resolve.accept(draft);
+    var steering = new SteeringEdit(base, draft, edit);
+    try {
+      steering.apply(resolve);
+    } catch (EditRefused e) {
+      return Refusal.of(Kind.INVALID, base.origin(), e.getMessage());
+    }
     if (edit instanceof ZoneChange.Authored || edit instanceof ZoneChange.Dynamic) {
       Placeholders.removeIfSuperseded(draft);
     }
     if (signer.get().isUnsigning(base.origin())) {
       DraftSigner.removeNsecOfDeletions(draft);
     }
-    signing.ifPresent(draft::leaveTo);
+    signing.ifPresentOrElse(draft::leaveTo, steering::removeVariantSignatures);
     var changes = draft.changes();
     if (changes.isEmpty()) {
       return null;

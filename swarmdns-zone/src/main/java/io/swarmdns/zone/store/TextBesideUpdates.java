@@ -16,7 +16,7 @@ public record TextBesideUpdates(ZoneVersion version, List<RRsetChange> left) {
   /// @param text the zone built from the zone file; this method takes over the caller's reference
   /// @param before the current zone, which the caller keeps alive during the call
   public static TextBesideUpdates of(ZoneVersion text, ZoneVersion before, NameHash hasher) {
-    text.rememberNotes(before.notes());
+    text.rememberNotes(merge(text.notes(), before.notes()));
     if (before.updated().isEmpty()) {
       return new TextBesideUpdates(text, List.of());
     }
@@ -26,7 +26,7 @@ public record TextBesideUpdates(ZoneVersion version, List<RRsetChange> left) {
     var kept = UpdatedRRsets.NONE;
     for (var key : before.updated().all()) {
       var data = there.get(key.owner(), key.type());
-      if (data != null) {
+      if (data != null && !SourceRecord.isDerived(text, key.owner(), key.type())) {
         kept = kept.with(key.owner(), key.type());
         draft.put(key.owner(), key.type(), data);
       }
@@ -43,5 +43,23 @@ public record TextBesideUpdates(ZoneVersion version, List<RRsetChange> left) {
     } finally {
       text.release();
     }
+  }
+
+  /// Combines the steering data of the zone file with the other notes of the current zone.
+  private static ZoneNotes merge(ZoneNotes text, ZoneNotes current) {
+    var notes = current;
+    for (var name : current.byOwner().entrySet()) {
+      for (int type : name.getValue().keySet()) {
+        notes = NoteKind.isSteering(type) ? notes.with(name.getKey(), type, null) : notes;
+      }
+    }
+    for (var name : text.byOwner().entrySet()) {
+      for (var note : name.getValue().entrySet()) {
+        if (NoteKind.isSteering(note.getKey())) {
+          notes = notes.with(name.getKey(), note.getKey(), note.getValue());
+        }
+      }
+    }
+    return notes;
   }
 }

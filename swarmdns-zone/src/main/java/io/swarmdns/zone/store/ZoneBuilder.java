@@ -2,6 +2,7 @@ package io.swarmdns.zone.store;
 
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.text.RecordSink;
 import io.swarmdns.zone.text.RecordTypes;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ public final class ZoneBuilder implements RecordSink, AutoCloseable {
   private int lastLength;
   private int lastLabels;
 
+  private ZoneNotes sources = ZoneNotes.NONE;
   private int depth;
   private long bytesNeeded;
   private final List<Problem> problems = new ArrayList<>();
@@ -67,6 +69,11 @@ public final class ZoneBuilder implements RecordSink, AutoCloseable {
       int rdataOffset,
       int rdataLength,
       int line) {
+    if (RrType.isPseudo(type) && labelsBelowApex(ownerName, ownerLength) >= 0) {
+      byte[] data = Arrays.copyOfRange(rdata, rdataOffset, rdataOffset + rdataLength);
+      addSource(DomainName.ofWire(ownerName, 0, ownerLength), type, ttlSeconds, data);
+      return;
+    }
     if (!Arrays.equals(ownerName, 0, ownerLength, lastOwner, 0, lastLength)) {
       int labels = labelsBelowApex(ownerName, ownerLength);
       if (labels < 0) {
@@ -89,6 +96,17 @@ public final class ZoneBuilder implements RecordSink, AutoCloseable {
             + 2
             + 2 * 4
             + RRset.TARGET_BYTES;
+  }
+
+  private void addSource(DomainName owner, int type, int ttlSeconds, byte[] rdata) {
+    var present = sources.at(owner).getOrDefault(type, new RRsetData(ttlSeconds, List.of()));
+    if (present.records().size() > SourceRecord.DERIVED_TYPES.size()) {
+      return; // The zone checks already reject this many records.
+    }
+    var records = new ArrayList<>(present.records());
+    records.add(rdata);
+    int ttl = Math.min(ttlSeconds, present.ttlSeconds());
+    sources = sources.with(owner, type, RRsetData.of(type, ttl, records));
   }
 
   /// Returns the number of labels that the name has below the apex, or -1 if the name is malformed
@@ -210,7 +228,12 @@ public final class ZoneBuilder implements RecordSink, AutoCloseable {
               + " RRset does not fit into a DNS message, or the name has more than 255 record types",
           "distribute the records over several names");
     }
-    return ZoneVersion.of(image);
+    if (sources.bytes() > ZoneNotes.BYTES_MAX / 2) {
+      problem(0, "the zone has too many POOL, STEER, ALIAS and LUA records", "split the zone");
+    }
+    var version = ZoneVersion.of(image);
+    version.rememberNotes(sources);
+    return version;
   }
 
   /// Frees the collected records. A version that was already built remains valid.

@@ -3,10 +3,12 @@ package io.swarmdns.zone.store;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntUnaryOperator;
@@ -25,7 +27,10 @@ final class ZoneDraft {
   private final Map<DomainName, Name> names = new LinkedHashMap<>();
 
   /// The RRsets of one name before and after the edit, keyed by type.
-  private record Name(Map<Integer, RRsetData> before, Map<Integer, RRsetData> after) {}
+  ///
+  /// @param reported the types that [#changes] lists even if their content is unchanged
+  private record Name(
+      Map<Integer, RRsetData> before, Map<Integer, RRsetData> after, Set<Integer> reported) {}
 
   /// @param rrsets a buffer created for the origin of `base`
   ZoneDraft(ZoneVersion base, OwnerLookup lookup, NodeRRsets rrsets) {
@@ -50,10 +55,36 @@ final class ZoneDraft {
         }
       }
       before.putAll(base.notes().at(owner));
-      name = new Name(before, new TreeMap<>(before));
+      name = new Name(before, new TreeMap<>(before), new TreeSet<>());
       names.put(owner, name);
     }
     return name;
+  }
+
+  /// Returns the names that have been read or changed so far.
+  List<DomainName> owners() {
+    return List.copyOf(names.keySet());
+  }
+
+  /// Returns the name's RRsets and notes in the base version.
+  Map<Integer, RRsetData> before(DomainName owner) {
+    return Collections.unmodifiableMap(at(owner).before);
+  }
+
+  /// Returns a view of the name's current RRsets and notes in this draft.
+  Map<Integer, RRsetData> after(DomainName owner) {
+    return Collections.unmodifiableMap(at(owner).after);
+  }
+
+  /// Like [#put], but leaves the signatures unchanged.
+  void replace(DomainName owner, int type, @Nullable RRsetData data) {
+    set(at(owner).after, type, data);
+  }
+
+  /// Lists an RRset among the changes even if its content stays the same, provided that something
+  /// else changes at the name.
+  void report(DomainName owner, int type) {
+    at(owner).reported.add(type);
   }
 
   /// Returns the RRset's current content in this draft, or null if the RRset does not exist.
@@ -104,6 +135,7 @@ final class ZoneDraft {
 
   /// Deletes all RRsets at the name, except those of the `kept` types and their signatures.
   void clear(DomainName owner, List<Integer> kept) {
+    SourceRecord.TYPES.forEach(type -> put(owner, type, null));
     for (int type : types(owner)) {
       if (type != RrType.RRSIG && !kept.contains(type)) {
         put(owner, type, null);
@@ -160,9 +192,10 @@ final class ZoneDraft {
   }
 
   private static void collect(DomainName owner, Name name, List<RRsetChange> to) {
+    boolean reports = !name.reported.isEmpty() && !name.before.equals(name.after);
     name.before.forEach((type, before) -> {
       var after = name.after.get(type);
-      if (after == null || !after.isSame(type, before)) {
+      if (after == null || !after.isSame(type, before) || reports && name.reported.contains(type)) {
         to.add(new RRsetChange(owner, type, before, after));
       }
     });

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
-/// The notes of a zone ([NoteKind]), such as comments and disabled records. They are stored on the
-/// Java heap, and queries never read them. Immutable.
+/// The notes of a zone ([NoteKind]), such as comments, disabled records and steering data. They are
+/// stored on the Java heap, and queries never read them directly. Immutable.
 ///
 /// @param byOwner the notes by owner name in canonical order, and then by note type
 /// @param bytes the approximate memory usage
@@ -48,17 +48,19 @@ public record ZoneNotes(TreePMap<DomainName, TreePMap<Integer, RRsetData>> byOwn
     var now = this;
     for (var change : changes) {
       if (NoteKind.isNote(change.type())) {
-        if (size(change.after()) > RRsetData.BYTES_MAX) {
+        if (size(change.after()) > NoteKind.bytesMax(change.type())) {
           throw new EditRefused(
               change.owner()
-                  + ": the comments or disabled records of an RRset exceed the limit of 64 kB");
+                  + (NoteKind.isSteering(change.type())
+                      ? ": the steering data of the name is too large; use fewer targets"
+                      : ": the comments or disabled records of an RRset exceed the limit of 64 kB"));
         }
         now = now.with(change.owner(), change.type(), change.after());
       }
     }
     if (now.bytes > BYTES_MAX) {
       throw new EditRefused(
-          "the comments and disabled records of the zone exceed the limit of 64 MiB");
+          "the comments, disabled records and steering data of the zone exceed the limit of 64 MiB");
     }
     return now;
   }

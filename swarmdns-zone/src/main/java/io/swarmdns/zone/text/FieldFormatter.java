@@ -175,13 +175,15 @@ final class FieldFormatter {
   }
 
   /// Formats the tag of a CAA record (RFC 8659 §4.1).
-  void tag() {
+  ///
+  /// @param symbols the characters that are allowed besides letters and digits
+  void word(String symbols) {
     int length = (int) takeNumber(1);
     int from = broken ? -1 : take(length);
     boolean valid = from >= 0 && length > 0;
     for (int i = from; valid && i < at; i++) {
       int c = data[i];
-      valid = c >= '0' && c <= '9' || (c | 32) >= 'a' && (c | 32) <= 'z';
+      valid = c >= '0' && c <= '9' || (c | 32) >= 'a' && (c | 32) <= 'z' || symbols.indexOf(c) >= 0;
     }
     if (!valid) {
       broken = true;

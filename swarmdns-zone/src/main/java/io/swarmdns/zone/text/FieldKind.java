@@ -29,6 +29,10 @@ enum FieldKind {
   STRING,
   /// One or more character strings that extend to the end of the RDATA.
   STRINGS,
+  /// Like [#STRINGS], but a long string in the text is split instead of rejected.
+  SCRIPT,
+  /// A character string that is written without quotes.
+  WORD,
   /// The rest of the RDATA as a single string, which may exceed the 255 bytes of a character
   /// string.
   LONG_STRING,
@@ -118,7 +122,8 @@ enum FieldKind {
       case IPV6 -> AddressParser.putIpv6(in, what, out);
       case NAME -> in.putName(what, out);
       case NAMES -> in.putNames(what, out);
-      case STRING -> in.putString(what, out);
+      case STRING, WORD -> in.putString(what, out);
+      case SCRIPT -> in.putLongStrings(what, out);
       case STRINGS -> in.putStrings(what, out);
       case LONG_STRING -> in.putBytes(in.next(what), out);
       case TAG -> in.putTag(what, out);
@@ -155,9 +160,10 @@ enum FieldKind {
       case NAME -> in.name();
       case NAMES -> in.names();
       case STRING -> in.string();
-      case STRINGS -> in.strings();
+      case STRINGS, SCRIPT -> in.strings();
+      case WORD -> in.word("._-");
       case LONG_STRING -> in.quotedRest();
-      case TAG -> in.tag();
+      case TAG -> in.word("");
       case HEX -> in.hexRest(0, 1);
       case BASE64, BASE64_OR_NONE -> in.base64Rest();
       case DIGEST -> in.hexRest(DnssecRdata.digestBytes(in.lastNumber()), 1);
@@ -193,9 +199,9 @@ enum FieldKind {
         }
         yield next;
       }
-      case STRING, SALT, HASH -> afterString(data, at, end);
+      case STRING, WORD, SALT, HASH -> afterString(data, at, end);
       case TAG -> at < end && data[at] == 0 ? -1 : afterString(data, at, end);
-      case STRINGS -> {
+      case STRINGS, SCRIPT -> {
         int next = afterString(data, at, end);
         while (next >= 0 && next < end) {
           next = afterString(data, next, end);

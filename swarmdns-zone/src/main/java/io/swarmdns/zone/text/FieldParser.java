@@ -1,5 +1,7 @@
 package io.swarmdns.zone.text;
 
+import io.swarmdns.zone.name.RrType;
+
 /// Parses the text fields of a record's RDATA in order.
 ///
 /// The parameter `what` is the name of the expected field. A method that takes this parameter
@@ -130,7 +132,7 @@ final class FieldParser {
   /// Returns the RR type named by the given token.
   int type(int token, String what) throws SyntaxException {
     int type = RecordTypes.parse(tokens.bytes(), tokens.start(token), tokens.end(token));
-    if (type < 0) {
+    if (type < 0 || RrType.isPseudo(type)) {
       throw invalid(token, what);
     }
     return type;
@@ -144,6 +146,22 @@ final class FieldParser {
     if (out.overflows()) {
       throw tooLong();
     }
+  }
+
+  /// Like [#putStrings], but splits each string that is longer than 255 bytes.
+  void putLongStrings(String what, RdataBuffer out) throws SyntaxException {
+    var text = new RdataBuffer();
+    do {
+      text.clear();
+      putBytes(next(what), text);
+      int at = 0;
+      do {
+        int length = Math.min(255, text.length() - at);
+        out.putByte(length);
+        out.put(text.bytes(), at, length);
+        at += length;
+      } while (at < text.length());
+    } while (more() && !out.overflows());
   }
 
   /// Parses the tag of a CAA record, a character string of letters and digits (RFC 8659 §4.1).

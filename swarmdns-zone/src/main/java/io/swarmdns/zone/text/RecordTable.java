@@ -39,6 +39,7 @@ import static io.swarmdns.zone.text.NameUse.ADDRESSES;
 import static io.swarmdns.zone.text.NameUse.COMPRESSED;
 import static io.swarmdns.zone.text.NameUse.FOLDED;
 
+import io.swarmdns.zone.name.RrType;
 import java.util.Arrays;
 
 /// The table of record types, with their numbers and mnemonics (from the IANA registry) and their
@@ -248,6 +249,14 @@ public final class RecordTable {
     type(32769, "DLV", DS),
   };
 
+  /// The pseudo-types, in the order of their numbers. ALIAS and LUA are written as in PowerDNS.
+  static final RdataForm[] PSEUDO = {
+    type(RrType.POOL, "POOL", FieldKind.WORD.of("pool name")),
+    type(RrType.STEER, "STEER", FieldKind.WORD.of("steering policy name")),
+    type(RrType.ALIAS, "ALIAS", NAME.of("target", FOLDED)),
+    type(RrType.LUA, "LUA", TYPE.of("record type"), FieldKind.SCRIPT.of("script")),
+  };
+
   private static final RdataForm NONE = type(-1, "");
 
   private static final RdataForm[] BY_NUMBER = new RdataForm[65_536];
@@ -267,6 +276,9 @@ public final class RecordTable {
 
   /// Returns the RDATA layout of a type. The RDATA of a type that is not in the table is opaque.
   public static RdataForm form(int type) {
-    return type >= 0 && type < BY_NUMBER.length ? BY_NUMBER[type] : NONE;
+    if (type >= 0 && type < BY_NUMBER.length) {
+      return BY_NUMBER[type];
+    }
+    return RrType.isPseudo(type) ? PSEUDO[type - RrType.POOL] : NONE;
   }
 }

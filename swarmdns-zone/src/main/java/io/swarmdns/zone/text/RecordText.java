@@ -1,6 +1,7 @@
 package io.swarmdns.zone.text;
 
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
 import java.util.Arrays;
 
 /// Parses the RDATA of a single record, as supplied in an edit, from text to wire format. The text
@@ -30,7 +31,7 @@ public final class RecordText {
   /// @return a new array of 0 to 65535 bytes
   /// @throws TextRefused if the type or the text is invalid
   public byte[] parse(int type, String data, DomainName origin) throws TextRefused {
-    if (type < 0 || type > TYPE_MAX || RecordTypes.isMeta(type)) {
+    if (type < 0 || type > TYPE_MAX && !RrType.isPseudo(type) || RecordTypes.isMeta(type)) {
       throw new TextRefused(
           "record type " + RecordTypes.name(type) + " is not allowed in a zone", "");
     }

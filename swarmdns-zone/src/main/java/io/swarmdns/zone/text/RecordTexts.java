@@ -37,7 +37,8 @@ public final class RecordTexts {
     var text = Objects.requireNonNullElseGet(IDLE.poll(), RecordText::new);
     try {
       boolean isLong = hasStrings(type) && data.getBytes(StandardCharsets.UTF_8).length > 255;
-      byte[] record = text.parse(type, isLong ? CharacterStrings.cut(data) : data, origin);
+      byte[] record =
+          text.parse(type, isLong ? CharacterStrings.cut(data) : oneLine(type, data), origin);
       var doubt = text.doubt(type);
       if (!doubt.isEmpty()) {
         doubts.accept(doubt);
@@ -46,6 +47,11 @@ public final class RecordTexts {
     } finally {
       IDLE.offer(text);
     }
+  }
+
+  /// Escapes the line breaks in a LUA script, which API clients send unescaped.
+  private static String oneLine(int type, String data) {
+    return type == RrType.LUA ? data.strip().replace("\n", "\\010").replace("\r", "\\013") : data;
   }
 
   /// Returns whether the text contains an unquoted, unescaped semicolon, which starts a comment in

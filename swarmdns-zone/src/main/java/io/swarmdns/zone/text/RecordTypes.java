@@ -29,6 +29,9 @@ public final class RecordTypes {
     for (var form : RecordTable.ALL) {
       enter(form.type(), form.mnemonic());
     }
+    for (var form : RecordTable.PSEUDO) {
+      enter(form.type(), form.mnemonic());
+    }
   }
 
   private RecordTypes() {}

@@ -1,0 +1,134 @@
+package io.swarmdns.zone.store;
+
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.steer.HealthCheck.Reach;
+import io.swarmdns.zone.steer.SteeringPlan;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.LongPredicate;
+
+/// The complete derived data of one name: the addresses of an ALIAS, or the plans, health and
+/// default RRsets of a steered name. The store adds the signatures.
+///
+/// @param source the record from which the data was derived
+/// @param rrsets the RRsets and notes, by type
+public record Derivation(SourceRecord source, Map<Integer, RRsetData> rrsets) {
+  /// @throws IllegalArgumentException if the source record does not cover one of the RRsets
+  public Derivation {
+    rrsets = Map.copyOf(rrsets);
+    if (!types(source).containsAll(rrsets.keySet())) {
+      throw new IllegalArgumentException(
+          source.owner() + ": the derived data has a type that its source record does not cover");
+    }
+  }
+
+  /// Derives a steered RRset for each record type of each plan.
+  ///
+  /// @param healthy tests the ID of a health check
+  public static Derivation steered(
+      SourceRecord source, int ttlSeconds, List<SteeringPlan> plans, LongPredicate healthy) {
+    var rrsets = new HashMap<Integer, RRsetData>();
+    for (var plan : plans) {
+      for (int type : plan.types()) {
+        SteeredRRset.of(type, ttlSeconds, plan, healthy).writeTo(rrsets);
+      }
+    }
+    return new Derivation(source, rrsets);
+  }
+
+  /// Derives plain A and AAAA records.
+  ///
+  /// @param addresses RDATA of 4 or 16 bytes; an address family without records is removed
+  public static Derivation addresses(SourceRecord source, int ttlSeconds, List<byte[]> addresses) {
+    var rrsets = new HashMap<Integer, RRsetData>();
+    for (int type : List.of(RrType.A, RrType.AAAA)) {
+      var records =
+          addresses.stream().filter(it -> (it.length == 4) == (type == RrType.A)).toList();
+      if (!records.isEmpty()) {
+        rrsets.put(type, RRsetData.of(type, ttlSeconds, records));
+      }
+    }
+    return new Derivation(source, rrsets);
+  }
+
+  /// Returns the types of all RRsets and notes that a derivation sets or removes.
+  static List<Integer> types(SourceRecord source) {
+    var types = new ArrayList<Integer>();
+    for (int type : SourceRecord.DERIVED_TYPES) {
+      if (source.covers(type)) {
+        types.addAll(List.of(type, NoteKind.PLAN.on(type), NoteKind.HEALTHY.on(type)));
+      }
+    }
+    return types;
+  }
+
+  /// Returns whether the zone already has exactly this data.
+  public boolean isApplied(ZoneVersion zone, OwnerLookup lookup) {
+    var present = DerivedData.rrsets(zone, source.owner(), lookup);
+    return types(source).stream()
+        .allMatch(type -> Objects.equals(present.get(type), rrsets.get(type)));
+  }
+
+  /// Returns the reason why the zone would reject this data, if there is one.
+  public Optional<String> conflict(ZoneVersion zone, OwnerLookup lookup) {
+    return conflict(DerivedData.authored(zone, source.owner(), lookup).keySet());
+  }
+
+  /// @param types the types at the name that are not derived
+  Optional<String> conflict(Collection<Integer> types) {
+    return rrsets.containsKey(RrType.CNAME) && !SourceChecks.allowsCname(types)
+        ? Optional.of(
+            source.owner()
+                + ": the targets are host names, which are served as a CNAME record, but the name"
+                + " has other records (use targets with IP addresses, or another name)")
+        : Optional.empty();
+  }
+
+  /// Returns the operation that stores this data, unless the source record has changed meanwhile.
+  public EditOperation operation() {
+    return new EditOperation.Derive(
+        source.owner(), current -> Optional.of(this).filter(_ -> current.equals(source)));
+  }
+
+  /// Lists the source record and the derived data, for sending to the leader.
+  public List<RRsetChange> encode() {
+    var all = new TreeMap<>(rrsets);
+    all.put(source.type(), source.data());
+    if (source.reach() == Reach.PUBLIC_ONLY) {
+      all.put(NoteKind.RESTRICTED.on(source.type()), SourceRecord.RESTRICTED);
+    }
+    var changes = new ArrayList<RRsetChange>();
+    all.forEach((type, data) -> changes.add(new RRsetChange(source.owner(), type, null, data)));
+    return changes;
+  }
+
+  /// The inverse of [#encode], for any number of names.
+  ///
+  /// @throws IllegalArgumentException if the data is malformed
+  public static List<Derivation> decode(List<RRsetChange> encoded) {
+    var byOwner = new LinkedHashMap<DomainName, Map<Integer, RRsetData>>();
+    for (var change : encoded) {
+      var rrsets = byOwner.computeIfAbsent(change.owner(), _ -> new HashMap<>());
+      Optional.ofNullable(change.after()).ifPresent(data -> rrsets.put(change.type(), data));
+    }
+    var derivations = new ArrayList<Derivation>();
+    byOwner.forEach((owner, rrsets) -> {
+      var source =
+          SourceRecord.of(owner, rrsets)
+              .orElseThrow(() -> new IllegalArgumentException(owner + " has no source record"));
+      rrsets.remove(source.type());
+      rrsets.remove(NoteKind.RESTRICTED.on(source.type()));
+      var _ = SteeredRRset.in(rrsets); // Every node will decode the plans, so they must be valid.
+      derivations.add(new Derivation(source, rrsets));
+    });
+    return derivations;
+  }
+}

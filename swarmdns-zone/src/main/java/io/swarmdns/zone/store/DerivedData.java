@@ -1,0 +1,117 @@
+package io.swarmdns.zone.store;
+
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.steer.HealthCheck.Reach;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Separates the data that people write (authored data) from the data that the cluster derives from
+/// a [SourceRecord]. Derived records need no mark: they are the records that a source record
+/// covers.
+public final class DerivedData {
+  private DerivedData() {}
+
+  /// Returns all RRsets and notes at a name, by type.
+  static NavigableMap<Integer, RRsetData> rrsets(
+      ZoneVersion zone, DomainName owner, OwnerLookup lookup) {
+    var draft = new ZoneDraft(zone, lookup, new NodeRRsets(zone.origin()));
+    return new TreeMap<>(draft.before(owner));
+  }
+
+  /// Returns the RRsets at a name as a zone file would list them: with the source record, and
+  /// without derived data and other notes.
+  public static NavigableMap<Integer, RRsetData> authored(
+      ZoneVersion zone, DomainName owner, OwnerLookup lookup) {
+    var rrsets = rrsets(zone, owner, lookup);
+    SourceRecord.at(zone, owner).ifPresent(source -> rrsets.keySet().removeIf(source::covers));
+    rrsets.keySet().removeIf(type -> NoteKind.isNote(type) && !RrType.isPseudo(type));
+    return rrsets;
+  }
+
+  /// Returns the changes of one edit by a person, without the edit's effects on derived data. A
+  /// record that becomes derived counts as removed, and a record that stops being derived counts as
+  /// added. [SteeringEdit] ensures that the changes include everything needed to determine this.
+  public static List<RRsetChange> authored(List<RRsetChange> changes) {
+    var before = new HashMap<DomainName, SourceRecord>();
+    var after = new HashMap<DomainName, SourceRecord>();
+    for (var change : changes) {
+      if (RrType.isPseudo(change.type())) {
+        addSource(before, change, change.before());
+        addSource(after, change, change.after());
+      }
+    }
+    var authored = new ArrayList<RRsetChange>();
+    for (var change : changes) {
+      var from = isCovered(before, change) ? null : change.before();
+      var to = isCovered(after, change) ? null : change.after();
+      if (!NoteKind.isDerived(change.type()) && !Objects.equals(from, to)) {
+        authored.add(new RRsetChange(change.owner(), change.type(), from, to, change.byUpdate()));
+      }
+    }
+    return authored;
+  }
+
+  private static void addSource(
+      Map<DomainName, SourceRecord> sources, RRsetChange change, @Nullable RRsetData data) {
+    if (data != null) {
+      sources.put(change.owner(), new SourceRecord(change.owner(), change.type(), data, Reach.ANY));
+    }
+  }
+
+  private static boolean isCovered(Map<DomainName, SourceRecord> sources, RRsetChange change) {
+    var source = sources.get(change.owner());
+    return source != null && source.covers(change.type());
+  }
+
+  /// Prepares a zone file's content to replace a zone. Each name with a source record keeps the
+  /// answers that it has now, until a job derives new ones.
+  ///
+  /// @param text the new content; this method takes over the caller's reference, unless it throws
+  /// @param current the zone that is being replaced, if any, which the caller keeps alive
+  /// @param reach the reach of the source records that are new or changed
+  /// @return the content with derived data, but without its signatures
+  public static ZoneVersion carryOver(
+      ZoneVersion text, Optional<ZoneVersion> current, Reach reach, NameHash hasher) {
+    var sources = SourceRecord.in(text);
+    if (sources.isEmpty()) {
+      return text;
+    }
+    var lookup = new OwnerLookup(hasher);
+    var draft = new ZoneDraft(text, lookup, new NodeRRsets(text.origin()));
+    for (var source : sources) {
+      var owner = source.owner();
+      Map<Integer, RRsetData> old =
+          current.isPresent() ? rrsets(current.get(), owner, lookup) : Map.of();
+      var unchanged = SourceRecord.of(owner, old).filter(it -> isSameRecord(it, source));
+      if (unchanged.map(SourceRecord::reach).orElse(reach) == Reach.PUBLIC_ONLY) {
+        draft.put(owner, NoteKind.RESTRICTED.on(source.type()), SourceRecord.RESTRICTED);
+      }
+      boolean allowsCname = SourceChecks.allowsCname(draft.types(owner));
+      for (int type : Derivation.types(source)) {
+        if (old.containsKey(type) && (allowsCname || NoteKind.recordType(type) != RrType.CNAME)) {
+          draft.put(owner, type, old.get(type));
+        }
+      }
+    }
+    var changes = draft.changes();
+    if (changes.isEmpty()) {
+      return text;
+    }
+    var version = ZoneEditor.apply(text, changes, new Workbench(hasher));
+    text.release();
+    return version;
+  }
+
+  private static boolean isSameRecord(SourceRecord a, SourceRecord b) {
+    return a.type() == b.type() && a.data().isSame(a.type(), b.data().withTtl(a.ttlSeconds()));
+  }
+}

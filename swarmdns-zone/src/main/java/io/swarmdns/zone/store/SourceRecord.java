@@ -1,0 +1,107 @@
+package io.swarmdns.zone.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.steer.HealthCheck.Reach;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// The POOL, STEER, ALIAS or LUA RRset of a name. A source record is stored as a note and is never
+/// served. The name's A, AAAA and CNAME records are derived from it ([Derivation]).
+///
+/// @param reach `PUBLIC_ONLY` if the record's author had a credential limited to certain zones
+public record SourceRecord(DomainName owner, int type, RRsetData data, Reach reach) {
+  /// The types of source records.
+  public static final List<Integer> TYPES =
+      List.of(RrType.POOL, RrType.STEER, RrType.ALIAS, RrType.LUA);
+
+  /// The record types that can be derived from a source record.
+  public static final List<Integer> DERIVED_TYPES = List.of(RrType.A, RrType.CNAME, RrType.AAAA);
+
+  /// The content of a [NoteKind#RESTRICTED] note.
+  public static final RRsetData RESTRICTED = new RRsetData(0, List.of(new byte[] {1}));
+
+  /// Finds the source record among the notes of a name.
+  static Optional<SourceRecord> of(DomainName owner, Map<Integer, RRsetData> notes) {
+    for (int type : TYPES) {
+      var data = notes.get(type);
+      if (data != null) {
+        boolean isRestricted = notes.containsKey(NoteKind.RESTRICTED.on(type));
+        return Optional.of(
+            new SourceRecord(owner, type, data, isRestricted ? Reach.PUBLIC_ONLY : Reach.ANY));
+      }
+    }
+    return Optional.empty();
+  }
+
+  public static Optional<SourceRecord> at(ZoneVersion zone, DomainName owner) {
+    return of(owner, zone.notes().at(owner));
+  }
+
+  /// Returns the zone's source records in canonical order. Reads only the zone's notes.
+  public static List<SourceRecord> in(ZoneVersion zone) {
+    var sources = new ArrayList<SourceRecord>();
+    zone.notes().byOwner().forEach((owner, notes) -> of(owner, notes).ifPresent(sources::add));
+    return sources;
+  }
+
+  public static boolean anyIn(ZoneVersion zone) {
+    for (var name : zone.notes().byOwner().entrySet()) {
+      if (of(name.getKey(), name.getValue()).isPresent()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /// Returns whether an RRset or note is maintained by the cluster on behalf of a source record.
+  public static boolean isDerived(ZoneVersion zone, DomainName owner, int type) {
+    return NoteKind.isDerived(type)
+        || DERIVED_TYPES.contains(type)
+            && at(zone, owner).filter(it -> it.covers(type)).isPresent();
+  }
+
+  /// Returns whether the name's records of this type are derived from this record. A LUA record
+  /// covers only the type that it names.
+  public boolean covers(int recordType) {
+    return type == RrType.LUA
+        ? data.records().stream().anyMatch(rdata -> RRsetData.covered(rdata) == recordType)
+        : DERIVED_TYPES.contains(recordType);
+  }
+
+  public int ttlSeconds() {
+    return data.ttlSeconds();
+  }
+
+  /// Returns the name of the pool or policy in a POOL or STEER record.
+  public String name() {
+    return strings(data.records().getFirst(), 0);
+  }
+
+  /// Returns the target of an ALIAS record.
+  public DomainName target() {
+    byte[] rdata = data.records().getFirst();
+    return DomainName.ofWire(rdata, 0, rdata.length);
+  }
+
+  /// Returns the scripts of a LUA RRset, by the record type that each script produces.
+  public Map<Integer, String> scripts() {
+    var scripts = new TreeMap<Integer, String>();
+    data.records().forEach(rdata -> scripts.put(RRsetData.covered(rdata), strings(rdata, 2)));
+    return scripts;
+  }
+
+  private static String strings(byte[] rdata, int from) {
+    var text = new ByteArrayOutputStream();
+    for (int at = from; at < rdata.length; at += 1 + (rdata[at] & 0xff)) {
+      text.write(rdata, at + 1, rdata[at] & 0xff);
+    }
+    return text.toString(UTF_8);
+  }
+}

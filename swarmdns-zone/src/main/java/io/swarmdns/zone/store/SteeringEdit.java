@@ -1,0 +1,207 @@
+package io.swarmdns.zone.store;
+
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.text.RecordTypes;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// Keeps derived data consistent with its [SourceRecord] during one edit.
+///
+/// The edit's operations see only authored data, so they can neither change derived records nor
+/// merge with them. Afterwards, a name that has a source record gets its earlier addresses back,
+/// whether they were derived or not, so that the name is not empty until its next [Derivation].
+record SteeringEdit(ZoneVersion base, ZoneDraft draft, ZoneChange edit) {
+  private static final List<NoteKind> DERIVED_NOTES =
+      List.of(NoteKind.PLAN, NoteKind.HEALTHY, NoteKind.VARIANT_SIGNATURES);
+
+  /// Applies the edit to the draft.
+  ///
+  /// @param resolve applies the ordinary operations
+  /// @throws EditRefused if a source record is invalid or conflicts with other records
+  void apply(Consumer<ZoneDraft> resolve) {
+    if (edit instanceof ZoneChange.Update update
+        && update.unsigning() == ZoneChange.Unsigning.NOT_OURS) {
+      resolve.accept(draft);
+      removeAllSources();
+      return;
+    }
+    if (edit instanceof ZoneChange.Dynamic) {
+      operations().forEach(this::checkUpdate);
+    }
+    owners().forEach(this::hideDerived);
+    resolve.accept(draft);
+    var touched = draft.owners();
+    touched.forEach(this::check);
+    touched.forEach(this::restoreDerived);
+    for (var operation : operations()) {
+      if (operation instanceof EditOperation.Derive derive) {
+        source(derive.owner()).ifPresent(source -> derive(source, derive));
+      }
+    }
+  }
+
+  /// Removes the signatures of the variants at all edited names, in a zone that is not signed.
+  void removeVariantSignatures() {
+    for (var owner : draft.owners()) {
+      for (int type : SourceRecord.DERIVED_TYPES) {
+        draft.replace(owner, NoteKind.VARIANT_SIGNATURES.on(type), null);
+      }
+    }
+  }
+
+  private List<EditOperation> operations() {
+    return switch (edit) {
+      case ZoneChange.Update update -> update.operations();
+      case ZoneChange.Authored authored -> authored.operations();
+      case ZoneChange.Dynamic dynamic -> dynamic.operations();
+      default -> List.of();
+    };
+  }
+
+  private Stream<DomainName> owners() {
+    return edit instanceof ZoneChange.Edit(var _, var edits)
+        ? edits.stream().map(RRsetEdit::owner)
+        : operations().stream().map(EditOperation::owner);
+  }
+
+  private Optional<SourceRecord> source(DomainName owner) {
+    return SourceRecord.of(owner, draft.after(owner));
+  }
+
+  private Optional<SourceRecord> formerSource(DomainName owner) {
+    return SourceRecord.of(owner, draft.before(owner));
+  }
+
+  /// A zone that has become a secondary zone has only the records of its primary server.
+  private void removeAllSources() {
+    for (var source : SourceRecord.in(base)) {
+      base.notes().at(source.owner()).keySet().stream()
+          .filter(NoteKind::isSteering)
+          .forEach(type -> draft.replace(source.owner(), type, null));
+    }
+  }
+
+  private void checkUpdate(EditOperation operation) {
+    var source = formerSource(operation.owner()).orElse(null);
+    boolean changesDerived =
+        source != null
+            && switch (operation) {
+              case EditOperation.SetRRset set -> source.covers(set.type());
+              case EditOperation.AddRecords add -> source.covers(add.type());
+              case EditOperation.RemoveRecords remove -> source.covers(remove.type());
+              case EditOperation.DeleteRRset delete -> source.covers(delete.type());
+              case EditOperation.DeleteName _, EditOperation.Derive _ -> true;
+            };
+    if (source != null && changesDerived) {
+      throw new EditRefused(
+          "%s: an UPDATE cannot change records that are derived from the name's %s record"
+              .formatted(source.owner(), RecordTypes.name(source.type())));
+    }
+  }
+
+  private void hideDerived(DomainName owner) {
+    formerSource(owner).stream()
+        .flatMap(source -> SourceRecord.DERIVED_TYPES.stream().filter(source::covers))
+        .forEach(type -> draft.replace(owner, type, null));
+  }
+
+  private void check(DomainName owner) {
+    var source = source(owner);
+    if (source.isPresent()) {
+      if (!source.equals(formerSource(owner))) {
+        require(owner, SourceChecks.contentError(source.get()));
+      }
+      checkConflicts(source.get());
+    }
+    if (isAdded(owner, RrType.NS) || isAdded(owner, RrType.DNAME)) {
+      base.notes().byOwner().tailMap(owner, false).keySet().stream()
+          .takeWhile(name -> name.isAtOrBelow(owner))
+          .forEach(name -> source(name).ifPresent(this::checkOcclusion));
+    }
+  }
+
+  private boolean isAdded(DomainName owner, int type) {
+    return draft.after(owner).containsKey(type) && !draft.before(owner).containsKey(type);
+  }
+
+  private void checkConflicts(SourceRecord source) {
+    require(source.owner(), SourceChecks.conflict(source, draft.origin(), draft::after));
+  }
+
+  /// Checks only the names above a source record. Its own name may still show derived records.
+  private void checkOcclusion(SourceRecord source) {
+    require(
+        source.owner(),
+        SourceChecks.conflict(
+            source,
+            draft.origin(),
+            name -> name.equals(source.owner()) ? Map.of() : draft.after(name)));
+  }
+
+  private static void require(DomainName owner, Optional<String> error) {
+    if (error.isPresent()) {
+      throw new EditRefused(owner + ": " + error.get());
+    }
+  }
+
+  private void restoreDerived(DomainName owner) {
+    var source = source(owner);
+    var former = formerSource(owner);
+    var before = draft.before(owner);
+    // If the source record is unchanged, the zone checks reject new records beside its CNAME.
+    boolean keepsCname = source.equals(former) || SourceChecks.allowsCname(draft.types(owner));
+    for (int type : SourceRecord.DERIVED_TYPES) {
+      boolean isDerived = source.filter(it -> it.covers(type)).isPresent();
+      boolean keeps = isDerived && (type != RrType.CNAME || keepsCname);
+      if (keeps) {
+        draft.replace(owner, type, before.get(type));
+      }
+      for (var kind : DERIVED_NOTES) {
+        draft.replace(owner, kind.on(type), keeps ? before.get(kind.on(type)) : null);
+      }
+      if (isDerived != former.filter(it -> it.covers(type)).isPresent()) {
+        draft.report(owner, type);
+      }
+    }
+    for (int type : SourceRecord.TYPES) {
+      if (draft.get(owner, type) == null) {
+        draft.replace(owner, NoteKind.RESTRICTED.on(type), null);
+      }
+    }
+  }
+
+  private void derive(SourceRecord source, EditOperation.Derive operation) {
+    var owner = source.owner();
+    Derivation derivation;
+    try {
+      derivation = operation.deriver().apply(source).orElse(null);
+    } catch (IllegalArgumentException e) {
+      throw new EditRefused(owner + ": " + e.getMessage());
+    }
+    if (derivation == null) {
+      return;
+    }
+    var others = draft.types(owner).stream().filter(type -> !source.covers(type)).toList();
+    var conflict = derivation.conflict(others);
+    if (conflict.isPresent()) {
+      throw new EditRefused(conflict.get());
+    }
+    for (int type : Derivation.types(source)) {
+      var data = derivation.rrsets().get(type);
+      var error =
+          data == null ? null : EditChecks.data(owner, type, data.ttlSeconds(), data.records());
+      if (error != null) {
+        throw new EditRefused(error);
+      }
+      draft.put(owner, type, data);
+    }
+    if (!operations().stream().allMatch(EditOperation.Derive.class::isInstance)) {
+      // In a person's edit, only the source record reveals which of the changes are derived.
+      draft.report(owner, source.type());
+    }
+  }
+}
