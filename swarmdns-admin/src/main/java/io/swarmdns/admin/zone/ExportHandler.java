@@ -20,6 +20,7 @@ import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.ZoneTextWriter;
@@ -68,7 +69,6 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
   /// @param isSignedHere whether the cluster signs the zone; if so, the generated DNSSEC records
   ///   are exported only if their type is requested explicitly
   private record RecordFilter(Optional<Owner> owner, int type, boolean isSignedHere) {
-    static final RecordFilter ALL = new RecordFilter(Optional.empty(), 0, false);
 
     void forEach(ZoneContent content, ZoneContent.Visitor visitor) throws IOException {
       if (owner.isPresent()) {
@@ -133,7 +133,9 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
   /// Sends a zone as a zone file, and completes the call.
   public static void write(ZoneContent content, ResponseStream<TextPiece> responses)
       throws InterruptedException, IOException {
-    write(content, RecordFilter.ALL, responses);
+    // Only the cluster can have signed a zone with derived records, and it must sign them again.
+    boolean isSignedHere = SourceRecord.anyIn(content.version());
+    write(content, new RecordFilter(Optional.empty(), 0, isSignedHere), responses);
   }
 
   private static void write(

@@ -1,5 +1,6 @@
 package io.swarmdns.admin.zone;
 
+import io.swarmdns.authority.state.AutomaticChanges;
 import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.RRsetChange;
@@ -66,7 +67,9 @@ sealed interface HistoryPath {
                 + ", so the history has no earlier content to compare with",
             "");
       }
-      var changes = step.getChanges().getChangesList();
+      // Derived records are shown only for a single automatic change, which has nothing else.
+      boolean isAlone = step.getAutomatic() && Math.abs(fromAt - toAt) == 1;
+      var changes = isAlone ? step.getChanges().getChangesList() : AutomaticChanges.authored(step);
       if (fromAt < toAt) {
         changes.reversed().forEach(change -> steps.add(inverse(change)));
       } else {

@@ -8,6 +8,7 @@ import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.CanonicalRdata;
+import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
@@ -75,7 +76,7 @@ final class PlanBuilder {
     var others = there.apply(signed);
     SignatureTtls ttls = name -> others.getOrDefault(name, Map.of());
     var plan = new PlanBuilder(ttls, ttls);
-    plan.addAll(changes);
+    plan.addAll(DerivedData.authored(changes));
     return plan;
   }
 
@@ -130,7 +131,9 @@ final class PlanBuilder {
       Set<ByteBuffer> kept,
       SignatureTtls elsewhere,
       List<RRsetChange> ofName) {
-    if (data == null || NoteKind.SPELLING.has(change.type())) {
+    if (data == null
+        || NoteKind.SPELLING.has(change.type())
+        || NoteKind.RESTRICTED.has(change.type())) {
       return 0;
     }
     long count = 0;
@@ -141,7 +144,7 @@ final class PlanBuilder {
         count++;
       }
     }
-    return NoteKind.isNote(change.type()) ? 0 : count;
+    return NoteKind.isNote(change.type()) && !RrType.isPseudo(change.type()) ? 0 : count;
   }
 
   private static int ttlSeconds(

@@ -1,6 +1,7 @@
 package io.swarmdns.admin.zone;
 
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.MovedApex;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeRRsets;
@@ -8,6 +9,7 @@ import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
 import java.util.HashMap;
@@ -27,10 +29,23 @@ public record ZoneContent(
     NavigableMap<DomainName, Map<Integer, Optional<RRsetData>>> overrides,
     Optional<MovedApex> moved) {
 
+  /// Returns the content of a zone file: source records take the place of derived records.
+  ///
   /// @param changes the changes to apply to the version, in order
   public static ZoneContent of(ZoneVersion version, List<RRsetChange> changes) {
     var instead = new TreeMap<DomainName, Map<Integer, Optional<RRsetData>>>();
-    for (var change : NoteKind.without(changes)) {
+    for (var source : SourceRecord.in(version)) {
+      var rrsets = new HashMap<Integer, Optional<RRsetData>>();
+      SourceRecord.DERIVED_TYPES.stream()
+          .filter(source::covers)
+          .forEach(type -> rrsets.put(type, Optional.empty()));
+      rrsets.put(source.type(), Optional.of(source.data()));
+      instead.put(source.owner(), rrsets);
+    }
+    for (var change : changes) {
+      if (NoteKind.isNote(change.type()) && !RrType.isPseudo(change.type())) {
+        continue;
+      }
       instead
           .computeIfAbsent(change.owner(), _ -> new HashMap<>())
           .put(change.type(), Optional.ofNullable(change.after()));

@@ -222,10 +222,12 @@ record SigningJob(
   private Duration signZone(ZoneVersion zone, SigningSubmitter submitter)
       throws InterruptedException {
     if (zone.recordCount() <= RECORDS_SMALL) {
-      return delayAfter(
+      var outcome =
           submitter.sign(
-              zone.origin(), Resigning.FULL_SIGNING_COMMENT, List.of(), /* full= */ true),
-          zone);
+              zone.origin(), Resigning.FULL_SIGNING_COMMENT, List.of(), /* full= */ true);
+      if (!outcome.isTooLarge()) { // The variants of steered names do not count as records.
+        return delayAfter(outcome, zone);
+      }
     }
     try {
       return delayAfter(submitter.signZone(zone, signer::plan, signer, workers), zone);

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.edit;
 
+import io.swarmdns.authority.state.AutomaticChanges;
 import io.swarmdns.authority.state.GroupView;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.HistoryRecord;
@@ -32,6 +33,15 @@ record ChangeUndo(GroupView state, DomainName origin) {
     for (var step : steps.stream().takeWhile(HistoryRecord::hasChanges).toList()) {
       var changes = data(step);
       if (step.getAfter().getSerial() == serial) {
+        if (step.getAutomatic()) {
+          throw new ChangesetRefused(
+              Refused.Kind.INVALID,
+              origin,
+              "cannot undo serial "
+                  + Integer.toUnsignedString(serial)
+                  + ": it is an automatic change of derived records; change the pool or the"
+                  + " source record instead");
+        }
         requireUntouched(changes, later);
         int next = SerialArithmetic.next(steps.getFirst().getAfter().getSerial());
         return changes.stream()
@@ -52,7 +62,7 @@ record ChangeUndo(GroupView state, DomainName origin) {
 
   private List<RRsetChange> data(HistoryRecord step) {
     return state
-        .withoutDnssec(origin, ZoneMessages.changes(step.getChanges().getChangesList()))
+        .withoutDnssec(origin, ZoneMessages.changes(AutomaticChanges.authored(step)))
         .stream()
         .filter(change -> !Soa.isOfSerialAlone(change))
         .toList();

@@ -16,6 +16,7 @@ import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.zone.canonical.BadZoneStream;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.Derivation;
 import io.swarmdns.zone.store.Precondition;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.Problem;
@@ -85,6 +86,9 @@ public final class ChangesetParser {
     check(changeset);
     if (!request.getUpdate().isEmpty()) {
       return update(request);
+    }
+    if (request.getDerivedCount() > 0) {
+      return derived(request);
     }
     if (request.getDifferenceCount() > 0) {
       return difference(request);
@@ -168,6 +172,19 @@ public final class ChangesetParser {
       return request(request, ZoneScope.of(request), update.prerequisites(), List.of(zone));
     } catch (UpdateRefused e) {
       throw malformed("", String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static EditRequest derived(SubmitRequest request) throws ChangesetRefused {
+    var origin = origin(request.getChangeset().getZones(0).getOrigin());
+    try {
+      var derivations = Derivation.decode(ZoneMessages.changes(request.getDerivedList()));
+      var zone =
+          new ZoneEditRequest.Incremental(
+              origin, derivations.stream().map(Derivation::operation).toList());
+      return request(request, ZoneScope.of(request), List.of(), List.of(zone));
+    } catch (IllegalArgumentException e) {
+      throw malformed(origin.toString(), "invalid derived data: " + e.getMessage());
     }
   }
 

@@ -94,4 +94,9 @@ public sealed interface EditOutcome {
     var cause = failure.getCause();
     return failure instanceof CompletionException && cause != null ? cause : failure;
   }
+
+  /// Whether the edit was rejected because it does not fit into a log entry.
+  default boolean isTooLarge() {
+    return this instanceof Rejected(var refused) && refused.getKind() == Refused.Kind.TOO_LARGE;
+  }
 }

@@ -5,8 +5,10 @@ import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupView;
 import io.swarmdns.proto.Refused.Kind;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.SourceRecord;
 
 /// Decides whether a zone accepts an edit from a given source. Edits are restricted in three cases:
 /// the zone's data comes from a zone file or a primary server, the whole zone is being signed, or
@@ -26,7 +28,11 @@ record EditPolicy(GroupView state) {
     }
     // The signer maintains DNSSEC records regardless of where the zone's data comes from.
     if (!(source instanceof EditSource.Signer)) {
-      checkFileSource(source, zone);
+      // Derived data is not part of the zone file that a zone may follow.
+      if (!(source instanceof EditSource.Automatic)) {
+        checkFileSource(source, zone);
+      }
+      checkSteering(zone);
       checkPrimarySource(source, zone);
       if (state.beingSigned().contains(origin)) {
         throw new ChangesetRefused(
@@ -43,6 +49,32 @@ record EditPolicy(GroupView state) {
       }
     }
     checkPlacement(zone, source instanceof EditSource.Move(var id) ? id : ByteString.EMPTY);
+  }
+
+  private void checkSteering(ZoneEditRequest zone) throws ChangesetRefused {
+    boolean isTooEarly = state.featureLevel() < FeatureLevel.DNSSEC_SAFETY;
+    if ((isTooEarly || state.isOfferedCatalog(zone.origin())) && writesSources(zone)) {
+      throw new ChangesetRefused(
+          Kind.INVALID,
+          zone.origin(),
+          isTooEarly
+              ? "POOL, STEER, ALIAS and LUA records are not supported by every node: upgrade all"
+                  + " nodes first"
+              : "a catalog zone cannot have POOL, STEER, ALIAS or LUA records");
+    }
+  }
+
+  private static boolean writesSources(ZoneEditRequest zone) {
+    return switch (zone) {
+      case ZoneEditRequest.Incremental(var _, var steps) ->
+          steps.stream()
+              .map(step -> NoteKind.recordType(RestrictedSources.writtenType(step)))
+              .anyMatch(RrType::isPseudo);
+      case ZoneEditRequest.Difference(var _, var changes) ->
+          changes.stream().anyMatch(change -> RrType.isPseudo(change.type()));
+      case ZoneEditRequest.FullZone whole -> SourceRecord.anyIn(whole.version());
+      default -> false;
+    };
   }
 
   /// Whether the zone is a secondary zone, or a catalog that the cluster maintains.
@@ -63,8 +95,7 @@ record EditPolicy(GroupView state) {
   }
 
   private static boolean writesNote(EditOperation step) {
-    return step instanceof EditOperation.SetRRset set && NoteKind.isNote(set.type())
-        || step instanceof EditOperation.AddRecords add && NoteKind.isNote(add.type());
+    return NoteKind.isNote(RestrictedSources.writtenType(step));
   }
 
   private void checkFileSource(EditSource source, ZoneEditRequest zone) throws ChangesetRefused {

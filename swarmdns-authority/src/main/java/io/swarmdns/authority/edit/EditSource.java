@@ -22,6 +22,9 @@ public sealed interface EditSource {
   /// The cluster's own DNSSEC signer.
   record Signer() implements EditSource {}
 
+  /// A leader job that maintains derived data, such as the addresses of an ALIAS.
+  record Automatic() implements EditSource {}
+
   /// Determines the source of a request from its fields.
   static EditSource of(SubmitRequest request) {
     if (!request.getMove().isEmpty()) {
@@ -32,6 +35,9 @@ public sealed interface EditSource {
     }
     if (request.getFromPrimary()) {
       return new Primary();
+    }
+    if (request.getDerivedCount() > 0) {
+      return new Automatic();
     }
     return request.hasSigning() ? new Signer() : new User();
   }

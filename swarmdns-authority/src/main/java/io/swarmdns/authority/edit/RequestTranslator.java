@@ -1,6 +1,7 @@
 package io.swarmdns.authority.edit;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.state.AutomaticChanges;
 import io.swarmdns.authority.state.GroupView;
 import io.swarmdns.authority.state.Resigning;
 import io.swarmdns.authority.state.ZoneMessages;
@@ -53,13 +54,13 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
     var origin = zone.origin();
     return switch (zone) {
       case ZoneEditRequest.Incremental(var _, var operations) ->
-          new ZoneChange.Authored(origin, operations);
+          new ZoneChange.Authored(origin, withSteering(request, zone, operations));
       case ZoneEditRequest.DnsUpdate(var _, var operations) ->
           new ZoneChange.Dynamic(origin, operations);
       case ZoneEditRequest.Difference(var _, var difference) ->
           new ZoneChange.Update(
               origin,
-              operations(adjustSerial(request, origin, difference)),
+              withSteering(request, zone, operations(adjustSerial(request, origin, difference))),
               policy.isReadOnly(origin)
                   ? ZoneChange.Unsigning.NOT_OURS
                   : ZoneChange.Unsigning.ALLOWED);
@@ -69,10 +70,19 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
       case ZoneEditRequest.Removal _ -> new ZoneChange.Remove(origin);
       case ZoneEditRequest.Undo(var _, int serial) ->
           new ZoneChange.Update(
-              origin, operations(new ChangeUndo(state, origin).inverseOf(serial)));
+              origin,
+              withSteering(
+                  request, zone, operations(new ChangeUndo(state, origin).inverseOf(serial))));
       case ZoneEditRequest.RollBack(var _, int serial) ->
-          new ZoneChange.Update(origin, operations(rollBack(origin, serial)));
+          new ZoneChange.Update(
+              origin, withSteering(request, zone, operations(rollBack(origin, serial))));
     };
+  }
+
+  /// Adds the operations that accompany a change of POOL, STEER, ALIAS or LUA records.
+  private List<EditOperation> withSteering(
+      EditRequest request, ZoneEditRequest zone, List<EditOperation> operations) {
+    return RestrictedSources.mark(request.scope(), zone, operations);
   }
 
   /// Whether the result of the request depends on a zone's history.
@@ -121,7 +131,7 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
   /// new zone is already signed and cannot be raised. The sender must then build the zone again.
   private boolean survivesResigning(EditRequest request, Precondition precondition) {
     return precondition instanceof Precondition.SerialIs(var origin, int _)
-        && state.isSignedHere(origin)
+        && AutomaticChanges.occurIn(state, origin)
         && request.zones().stream().noneMatch(ZoneEditRequest.FullZone.class::isInstance);
   }
 
@@ -225,7 +235,8 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
             .setRequestId(request.requestId())
             .setAuthor(request.author())
             .setNode(request.node())
-            .setComment(request.comment());
+            .setComment(request.comment())
+            .setAutomatic(request.source() instanceof EditSource.Automatic);
     for (var result : proposal.results()) {
       var message = ZoneMessages.message(result);
       if (state.isFromFile(result.origin())) {

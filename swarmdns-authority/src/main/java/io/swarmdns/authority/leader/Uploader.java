@@ -8,6 +8,7 @@ import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.edit.Editor;
 import io.swarmdns.authority.edit.ZoneEditRequest;
+import io.swarmdns.authority.state.AutomaticChanges;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.SpoolFile;
@@ -19,6 +20,8 @@ import io.swarmdns.zone.canonical.CanonicalZoneReader;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.steer.HealthCheck.Reach;
+import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
 import java.io.InputStream;
@@ -227,8 +230,8 @@ public final class Uploader {
     return !request.getMove().isEmpty() || request.hasSigning();
   }
 
-  /// Returns a copy of the edit in which each complete zone is signed, if the cluster has signing
-  /// enabled for that zone.
+  /// Returns a copy of the edit in which each complete zone has the derived data of the zone that
+  /// it replaces, and is signed if the cluster has signing enabled for that zone.
   ///
   /// @throws IllegalStateException if this node has no access to the signing keys
   /// @throws ChangesetRefused if a new zone would not get the keys that its sender expects
@@ -245,7 +248,9 @@ public final class Uploader {
             "the DNSSEC keys of a deleted zone of this name are being reassigned: retry in a moment");
       }
     }
-    return edit.withVersions(state::signed);
+    var reach = edit.scope().all() ? Reach.ANY : Reach.PUBLIC_ONLY;
+    return edit.withVersions(text -> AutomaticChanges.carryOver(state, text, reach))
+        .withVersions(state::signed);
   }
 
   /// The sender assigns or detaches a deleted zone's keys in the log of group 0 before it creates
@@ -328,13 +333,14 @@ public final class Uploader {
     }
   }
 
-  /// Appends a zone to the log in parts. If the cluster signs the zone, the signed version is
-  /// appended instead of the received stream.
+  /// Appends a zone to the log in parts. If the leader has added signatures or derived data, the
+  /// resulting version is appended instead of the received stream.
   private Optional<EditOutcome> sendParts(
       SubmitRequest header, SpoolFile stream, EditRequest edit) {
     var upload = header.getChangeset().getRequestId();
     var zone = ((ZoneEditRequest.FullZone) edit.zones().getFirst()).version();
-    if (!state.isSignedHere(zone.origin()) || needsNoSigning(header)) {
+    boolean isCompleted = state.isSignedHere(zone.origin()) || SourceRecord.anyIn(zone);
+    if (!isCompleted || needsNoSigning(header)) {
       return sendParts(upload, stream.open());
     }
     try (var signed = newFile()) {

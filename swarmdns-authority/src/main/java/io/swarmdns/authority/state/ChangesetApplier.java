@@ -268,7 +268,8 @@ final class ChangesetApplier {
           .build();
     }
     if (result.hasChanges()) {
-      record.setChanges(result.getChanges());
+      record.setChanges(AutomaticChanges.withoutDerivedNotes(result.getChanges()));
+      record.setAutomatic(changeset.getAutomatic());
     }
     return record.setAfter(result.getAfter()).build();
   }

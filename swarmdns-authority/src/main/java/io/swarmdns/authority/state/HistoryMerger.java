@@ -63,7 +63,7 @@ final class HistoryMerger {
   /// or if there is a gap in the history.
   private boolean add(HistoryRecord step) {
     boolean follows = expected == null || expected.equals(step.getAfter());
-    if (!follows || !step.hasBefore() || !step.hasChanges()) {
+    if (!follows || !step.hasBefore() || !step.hasChanges() || step.getAbridged()) {
       return false;
     }
     expected = step.getBefore();

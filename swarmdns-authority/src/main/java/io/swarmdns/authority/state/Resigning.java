@@ -8,7 +8,7 @@ import java.util.List;
 
 /// Identifies serial increases that were caused only by re-signing. Renewing signatures raises a
 /// zone's serial without changing the data that a client has read, so an edit that expects the
-/// earlier serial is still valid.
+/// earlier serial is still valid. The same applies to automatic changes of derived data.
 public final class Resigning {
   /// The author that zone history records for changes made by the cluster's signer.
   public static final String AUTHOR = "signer";
@@ -22,12 +22,13 @@ public final class Resigning {
   /// Returns the zone's current serial if the zone has only been re-signed since the given serial.
   /// Otherwise returns the given serial.
   public static int equivalentSerial(GroupView state, DomainName origin, int serial) {
-    if (!state.isSignedHere(origin)) {
+    if (!AutomaticChanges.occurIn(state, origin)) {
       return serial;
     }
     var steps = state.history(origin).orElse(List.of());
     for (var step : steps) {
-      if (step.getAfter().getSerial() == serial || !isSigning(step, origin)) {
+      if (step.getAfter().getSerial() == serial
+          || !step.getAutomatic() && !isSigning(step, origin)) {
         break;
       }
       if (step.getBefore().getSerial() == serial) {

@@ -27,9 +27,25 @@ public final class ZoneHistory implements AutoCloseable {
   /// its size.
   public static final long BYTES_MAX = 4L << 20;
 
-  private final PackedHistory steps;
+  private PackedHistory steps;
+
+  /// The records that count towards the limits. Automatic changes have separate limits of the same
+  /// size, so they never evict other changes. Abridged records are not counted, because at most one
+  /// precedes each other record.
+  private final Usage authored = new Usage();
+
+  private final Usage automatic = new Usage();
   private List<ReplacedTtl> carriedTtls = List.of();
   private ReusedSerials reusedSerials = ReusedSerials.NONE;
+
+  private static final class Usage {
+    int count;
+    long bytes;
+
+    boolean exceeds(int countMax, long bytesMax) {
+      return count > countMax || (bytes > bytesMax && count > 1);
+    }
+  }
 
   ZoneHistory() {
     this(new PackedHistory());
@@ -57,9 +73,53 @@ public final class ZoneHistory implements AutoCloseable {
     before.ifPresent(state -> reusedSerials = reusedSerials.after(state, record.getAfter()));
     steps.addLast(record.toByteArray());
     carriedTtls = record.getReplacedTtlsList();
-    while (steps.count() > COUNT_MAX || (steps.bytes() > BYTES_MAX && steps.count() > 1)) {
-      dropped.accept(steps.removeFirst());
+    count(record, 1);
+    while (authored.exceeds(COUNT_MAX, BYTES_MAX)) {
+      byte[] oldest = steps.removeFirst();
+      if (steps.count() < authored.count) { // There are no automatic records, so skip the parsing.
+        authored.count--;
+        authored.bytes -= oldest.length;
+      } else {
+        count(read(oldest), -1);
+      }
+      dropped.accept(oldest);
     }
+    if (automatic.exceeds(COUNT_MAX, BYTES_MAX)) {
+      abridge();
+    }
+  }
+
+  private void count(HistoryRecord record, int sign) {
+    if (!record.getAbridged()) {
+      var usage = record.getAutomatic() ? automatic : authored;
+      usage.count += sign;
+      usage.bytes += (long) sign * record.getSerializedSize();
+    }
+  }
+
+  /// Replaces the oldest automatic records with summaries. The whole history is copied, so a
+  /// quarter of the limit is freed at once.
+  private void abridge() {
+    var next = new PackedHistory();
+    HistoryRecord summary = null;
+    for (var record : forwards()) {
+      if (record.getAbridged()
+          || record.getAutomatic() && automatic.exceeds(COUNT_MAX / 4 * 3, BYTES_MAX / 4 * 3)) {
+        count(record, -1);
+        summary = AutomaticChanges.abridge(summary == null ? record : summary, record);
+        continue;
+      }
+      if (summary != null) {
+        next.addLast(summary.toByteArray());
+        summary = null;
+      }
+      next.addLast(record.toByteArray());
+    }
+    if (summary != null) {
+      next.addLast(summary.toByteArray());
+    }
+    steps.close();
+    steps = next;
   }
 
   ReusedSerials reusedSerials() {
@@ -177,7 +237,7 @@ public final class ZoneHistory implements AutoCloseable {
       if (!record.hasChanges() || !record.hasBefore()) {
         return Optional.empty();
       }
-      for (var change : record.getChanges().getChangesList().reversed()) {
+      for (var change : AutomaticChanges.authored(record).reversed()) {
         changes.add(inverse(change));
       }
       if (record.getBefore().getSerial() == serial) {

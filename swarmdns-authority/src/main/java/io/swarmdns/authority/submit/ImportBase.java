@@ -4,7 +4,7 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Resigning;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.Refused;
-import io.swarmdns.zone.canonical.ZoneDiff;
+import io.swarmdns.zone.canonical.AuthoredDiff;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.sign.SigningPlan;
@@ -78,9 +78,10 @@ public final class ImportBase implements AutoCloseable {
   ///
   /// @param visitor returns whether the comparison should continue
   public void compare(ZoneVersion text, Predicate<RRsetChange> visitor) {
-    ZoneDiff.each(
+    AuthoredDiff.each(
         version().orElseThrow(),
         text,
+        store.hasher(),
         change -> isSignedHere && SigningPlan.isOurs(change, origin) || visitor.test(change));
   }
 

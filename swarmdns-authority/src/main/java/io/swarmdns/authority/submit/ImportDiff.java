@@ -35,10 +35,14 @@ final class ImportDiff {
   /// Returns the changes from the existing zone to the imported zone, or empty if more than
   /// `rrsetsMax` RRsets differ.
   static Optional<List<RRsetChange>> between(ImportBase base, ZoneVersion text, int rrsetsMax) {
-    var before = base.version().orElseThrow();
-    return base.isSignedHere()
-        ? withoutDnssec(before, text, rrsetsMax)
-        : between(before, text, rrsetsMax);
+    var changes = new ArrayList<RRsetChange>();
+    base.compare(text, change -> changes.add(change) && changes.size() <= rrsetsMax);
+    if (changes.size() > rrsetsMax) {
+      return Optional.empty();
+    }
+    return base.isSignedHere() || !text.isSigned()
+        ? Optional.of(changes)
+        : Optional.of(withSignatures(changes, text)).filter(all -> all.size() <= rrsetsMax);
   }
 
   /// Returns the changes between two versions of a zone that the cluster signs, ignoring the DNSSEC

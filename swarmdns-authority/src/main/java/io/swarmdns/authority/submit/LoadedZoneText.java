@@ -9,6 +9,7 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.Soa;
+import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.TextBesideUpdates;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.Problem;
@@ -61,6 +62,16 @@ public final class LoadedZoneText implements AutoCloseable {
       loaded.version().get().release();
       loaded = source.load(origin, stage::read, ofText -> ofText);
       otherSerial[0] = false;
+    }
+    if (!base.isSignedHere()
+        && !(source instanceof DeletedZoneSource)
+        && loaded.version().filter(it -> it.isSigned() && SourceRecord.anyIn(it)).isPresent()) {
+      var problem =
+          "a zone that is signed externally cannot have POOL, STEER, ALIAS or LUA records, because"
+              + " the cluster could not sign their answers";
+      var advice = "import the zone without signatures, and sign it with swarmctl zone sign";
+      var refused = Refusals.of(Refused.Kind.INVALID, origin, problem, advice);
+      return new LoadedZoneText(loaded.version(), Optional.of(refused), false);
     }
     var merged = loaded.version().map(base::mergeWithUpdates);
     if (merged.isPresent()) {

@@ -32,9 +32,14 @@ public record SigningSubmitter(GroupContext group, RandomGenerator random) {
   /// @param full whether to sign the whole zone
   public EditOutcome sign(DomainName origin, String comment, List<DomainName> names, boolean full)
       throws InterruptedException {
-    var signing = SubmitRequest.Signing.newBuilder().setAnew(full);
-    names.forEach(name -> signing.addNames(name.toString()));
-    return submit(request(comment, origin, ZoneEdit.newBuilder()).setSigning(signing));
+    // A steered name can have hundreds of signatures.
+    return Submissions.inParts(
+        names,
+        part -> {
+          var signing = SubmitRequest.Signing.newBuilder().setAnew(full);
+          part.forEach(name -> signing.addNames(name.toString()));
+          return submit(request(comment, origin, ZoneEdit.newBuilder()).setSigning(signing));
+        });
   }
 
   /// Signs a whole zone. The zone accepts no other edits in the meantime, because signing a
@@ -103,7 +108,7 @@ public record SigningSubmitter(GroupContext group, RandomGenerator random) {
   /// Removes DNSSEC records from a zone that is no longer signed.
   public EditOutcome strip(DomainName origin, List<RRsetChange> changes)
       throws InterruptedException {
-    return change(origin, "signed no more", changes);
+    return Submissions.inParts(changes, part -> change(origin, "signed no more", part));
   }
 
   /// Submits RRset changes on behalf of the signer.

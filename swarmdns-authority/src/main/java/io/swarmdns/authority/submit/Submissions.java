@@ -7,6 +7,7 @@ import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.DomainName;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +38,26 @@ final class Submissions {
                 .setRequestId(EditRequest.newId(random))
                 .setComment(comment)
                 .addZones(edit.setOrigin(origin.toString())));
+  }
+
+  /// Submits one edit for a list of independent items.
+  @FunctionalInterface
+  interface Edit<T> {
+    EditOutcome submit(List<T> items) throws InterruptedException;
+  }
+
+  /// Submits the items in one edit or, if that edit is too large for the log, in several.
+  ///
+  /// @return the outcome of the first edit that failed, or else of the last edit
+  static <T> EditOutcome inParts(List<T> items, Edit<T> edit) throws InterruptedException {
+    var outcome = edit.submit(items);
+    if (items.size() < 2 || !outcome.isTooLarge()) {
+      return outcome;
+    }
+    outcome = inParts(items.subList(0, items.size() / 2), edit);
+    return outcome instanceof EditOutcome.Committed
+        ? inParts(items.subList(items.size() / 2, items.size()), edit)
+        : outcome;
   }
 
   /// Blocks until the edit has an outcome. A timeout or an exception results in an unknown outcome.

@@ -3,6 +3,7 @@ package io.swarmdns.authority.submit;
 import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.state.ApplyResult;
+import io.swarmdns.authority.state.AutomaticChanges;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.Precondition;
@@ -69,9 +70,10 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
         return outcome;
       }
       // If the client expects a certain serial, a concurrent change fails the import. The exception
-      // is a zone that the cluster signs: the change might be just a renewal of signatures, which
-      // the next attempt detects.
-      if (job.header().hasExpectedSerial() && !group.state().isSignedHere(job.origin())) {
+      // is a zone that the cluster signs or steers: the change might affect only signatures or
+      // derived data, which the next attempt detects.
+      if (job.header().hasExpectedSerial()
+          && !AutomaticChanges.occurIn(group.state(), job.origin())) {
         return EditOutcome.rejected(
             Refused.Kind.SERIAL,
             job.origin(),

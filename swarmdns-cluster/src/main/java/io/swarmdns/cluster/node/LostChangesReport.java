@@ -6,9 +6,11 @@ import io.swarmdns.gossip.identity.PrivateFiles;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.ZoneTextWriter;
@@ -138,7 +140,9 @@ final class LostChangesReport {
       wholeZones.add(origin);
     } else {
       for (var change :
-          state.withoutDnssec(origin, ZoneMessages.changes(result.getChanges().getChangesList()))) {
+          DerivedData.authored(
+              state.withoutDnssec(
+                  origin, ZoneMessages.changes(result.getChanges().getChangesList())))) {
         rrset("-", change.owner(), change.type(), change.before());
         rrset("+", change.owner(), change.type(), change.after());
       }
@@ -148,7 +152,7 @@ final class LostChangesReport {
   private void rrset(
       String sign, DomainName owner, int type, io.swarmdns.zone.store.@Nullable RRsetData data)
       throws IOException {
-    if (data == null) {
+    if (data == null || NoteKind.RESTRICTED.has(type)) {
       return;
     }
     if (NoteKind.recordType(type) != type) {
@@ -183,8 +187,13 @@ final class LostChangesReport {
       rrsets.read(node);
       var owner = NodeNames.absolute(node, zone.origin());
       for (int i = 0; i < rrsets.count(); i++) {
-        rrset("", owner, rrsets.type(i), rrsets.data(i));
+        if (!SourceRecord.isDerived(zone, owner, rrsets.type(i))) {
+          rrset("", owner, rrsets.type(i), rrsets.data(i));
+        }
       }
+    }
+    for (var source : SourceRecord.in(zone)) {
+      rrset("", source.owner(), source.type(), source.data());
     }
   }
 

@@ -6,6 +6,7 @@ import io.swarmdns.zone.check.ZoneFileLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.Commit;
 import io.swarmdns.zone.store.SerialArithmetic;
+import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneChange;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -153,6 +154,20 @@ final class ZoneLoadPass {
     builder.problems(zone);
     if (zone.version().isEmpty()) {
       failed(file.file(), LoadReportBuilder.firstError(file.file(), file.zone()));
+      return 0;
+    }
+    if (SourceRecord.anyIn(zone.version().get())) {
+      zone.version().get().release();
+      var cause =
+          LoadReportBuilder.error(
+              file.file().path().toString(),
+              "POOL, STEER, ALIAS and LUA records do not work in a zone that is served directly"
+                  + " from its file, because the server must store the records derived from them",
+              "move the file out of the zone directory, reload, and run: swarmctl zone import "
+                  + file.file().origin()
+                  + " FILE");
+      report(cause);
+      failed(file.file(), cause);
       return 0;
     }
     var taken = Pending.of(file.file(), zone, zone.version().get());

@@ -1,0 +1,46 @@
+package io.swarmdns.authority.edit;
+
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.EditOperation;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.SourceRecord;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Records whether the author of a source record was limited to certain zones. Such a record may
+/// check and yield only public addresses.
+final class RestrictedSources {
+  private RestrictedSources() {}
+
+  /// Returns the operations, followed by those that set or clear the marks. A rollback or undo by
+  /// an unlimited author restores the earlier marks with its own operations.
+  static List<EditOperation> mark(
+      ZoneScope scope, ZoneEditRequest zone, List<EditOperation> operations) {
+    boolean restores =
+        zone instanceof ZoneEditRequest.RollBack || zone instanceof ZoneEditRequest.Undo;
+    var all = new ArrayList<>(operations);
+    for (var operation : operations) {
+      int type = writtenType(operation);
+      int mark = NoteKind.RESTRICTED.on(type);
+      if (RrType.isPseudo(type) && !scope.all()) {
+        all.add(
+            new EditOperation.SetRRset(
+                operation.owner(), mark, 0, SourceRecord.RESTRICTED.records()));
+      } else if (RrType.isPseudo(type)
+          && !restores
+          && operation instanceof EditOperation.SetRRset) {
+        all.add(new EditOperation.DeleteRRset(operation.owner(), mark));
+      }
+    }
+    return all;
+  }
+
+  /// Returns the type of the records that the operation writes, or 0 if it writes none.
+  static int writtenType(EditOperation operation) {
+    return switch (operation) {
+      case EditOperation.SetRRset set -> set.type();
+      case EditOperation.AddRecords add -> add.type();
+      default -> 0;
+    };
+  }
+}

@@ -1,0 +1,51 @@
+package io.swarmdns.authority.submit;
+
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.Derivation;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/// Commits derived data, such as the default RRset of a steered name or the addresses of an ALIAS.
+/// The edits are marked as automatic in the zone's history. Blocks.
+public record DerivationSubmitter(GroupContext group, RandomGenerator random) {
+  /// The limits for one edit. The leader signs no other edit while it signs these names.
+  private static final int NAMES_MAX = 200;
+
+  private static final int REQUEST_BYTES_MAX = 384 << 10;
+
+  /// Commits the derivations in as many edits as necessary.
+  ///
+  /// @return the outcome of the first edit that failed, or else of the last edit
+  public EditOutcome submit(
+      DomainName origin, String author, String comment, List<Derivation> derivations)
+      throws InterruptedException {
+    EditOutcome outcome =
+        new EditOutcome.Committed(group.state().position().index(), List.of(), false);
+    for (int from = 0;
+        from < derivations.size() && outcome instanceof EditOutcome.Committed;
+        from += NAMES_MAX) {
+      outcome =
+          Submissions.inParts(
+              derivations.subList(from, Math.min(derivations.size(), from + NAMES_MAX)),
+              part -> submitOnce(origin, author, comment, part));
+    }
+    return outcome;
+  }
+
+  private EditOutcome submitOnce(
+      DomainName origin, String author, String comment, List<Derivation> derivations)
+      throws InterruptedException {
+    var data =
+        ZoneMessages.message(derivations.stream().flatMap(it -> it.encode().stream()).toList());
+    if (data.getSerializedSize() > REQUEST_BYTES_MAX) {
+      return EditOutcome.rejected(Refused.Kind.TOO_LARGE, "the derived data is too large");
+    }
+    var request = Submissions.request(author, comment, origin, ZoneEdit.newBuilder(), random);
+    return Submissions.await(
+        group.leader().submit(request.addAllDerived(data.getChangesList()).build()));
+  }
+}
