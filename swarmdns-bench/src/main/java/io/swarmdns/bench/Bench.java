@@ -71,6 +71,7 @@ import picocli.CommandLine.Spec;
       BackupSoak.class,
       DisasterRecoverySoak.class,
       SteadySoak.class,
+      SteeringSoak.class,
       IdleSoak.class,
       OnCallSoak.class,
       DelayCommand.class,
