@@ -69,6 +69,7 @@ final class ResponseWriter {
     if (secrets != null && query.cookieLength() > 0) {
       cookie(batch, slot, pending, secrets);
     }
+    opt.subnet(query.subnet());
     if (query.asksNsid()) {
       opt.nsid(settings.nsid());
     }
@@ -80,6 +81,11 @@ final class ResponseWriter {
       opt.padding();
     }
     return opt.size();
+  }
+
+  /// Sets the ECS scope of the response: the prefix length for which its answer section is valid.
+  void setScope(int bits) {
+    opt.scope(bits);
   }
 
   /// Validates the cookie of the query and adds a valid one to the response (RFC 7873 §5.2).
@@ -154,6 +160,7 @@ final class ResponseWriter {
     out.rewind(query.questionEnd(), 0);
     finishCounts(answer, 0, 0, 0);
     opt.begin(query.isDnssecOk());
+    opt.subnet(query.subnet());
     var secrets = settings.cookies();
     int flags = FLAG_TRUNCATED;
     pending.rcode = Rcode.NOERROR;

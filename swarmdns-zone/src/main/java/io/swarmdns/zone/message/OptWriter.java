@@ -2,6 +2,7 @@ package io.swarmdns.zone.message;
 
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.RrType;
+import org.jspecify.annotations.Nullable;
 
 /// Writes the OPT record of a response (RFC 6891 §6.1). First call [#begin] and set the options,
 /// which determines the [#size] to reserve. Then write the sections of the response, and finally
@@ -34,6 +35,8 @@ public final class OptWriter {
   private long expireSeconds;
   private int errorInfo;
   private long cookie;
+  private @Nullable ClientSubnet subnet;
+  private int scopeBits;
   private boolean padded;
   private boolean dnssecOk;
 
@@ -52,6 +55,8 @@ public final class OptWriter {
     expireSeconds = NO_EXPIRE;
     errorInfo = NO_ERROR_INFO;
     cookie = 0;
+    subnet = null;
+    scopeBits = 0;
     padded = false;
   }
 
@@ -83,6 +88,20 @@ public final class OptWriter {
   public void cookie(long address) {
     cookie = address;
     size += OPTION_BYTES + COOKIE_BYTES;
+  }
+
+  /// Repeats the query's Client Subnet option (RFC 7871), if the query has one. The scope is 0
+  /// unless [#scope] is called.
+  public void subnet(ClientSubnet ofQuery) {
+    if (ofQuery.isPresent()) {
+      subnet = ofQuery;
+      size += OPTION_BYTES + ofQuery.length();
+    }
+  }
+
+  /// Sets the SCOPE PREFIX-LENGTH of the Client Subnet option, which does not change [#size].
+  public void scope(int bits) {
+    scopeBits = bits;
   }
 
   /// Adds an extended DNS error code (RFC 8914). Call this method at most once per response.
@@ -130,6 +149,11 @@ public final class OptWriter {
       header(at, 10, COOKIE_BYTES);
       Memory.copyWords(cookie, at + OPTION_BYTES, COOKIE_BYTES);
       at += OPTION_BYTES + COOKIE_BYTES;
+    }
+    if (subnet != null) {
+      header(at, 8, subnet.length());
+      subnet.echo(at + OPTION_BYTES, scopeBits);
+      at += OPTION_BYTES + subnet.length();
     }
     if (nsid.length > 0) {
       header(at, 3, nsid.length);

@@ -39,6 +39,7 @@ public final class Query {
   private static final int OPCODE_NOTIFY = 4;
   private static final int OPCODE_UPDATE = 5;
   private static final int OPTION_NSID = 3;
+  private static final int OPTION_CLIENT_SUBNET = 8;
   private static final int OPTION_EXPIRE = 9;
   private static final int OPTION_COOKIE = 10;
   private static final int OPTION_KEEPALIVE = 11;
@@ -51,6 +52,7 @@ public final class Query {
   private static final int UDP_PAYLOAD_MIN = 512; // RFC 6891 §6.2.3
 
   private final ParsedName name;
+  private final ClientSubnet subnet = new ClientSubnet();
   private long message;
   private int length;
   private int questionEnd;
@@ -64,6 +66,7 @@ public final class Query {
   private int cookieLength;
   private long cookieAddress;
   private boolean cookieMalformed;
+  private boolean subnetMalformed;
   private boolean nsid;
   private boolean expire;
   private boolean keepalive;
@@ -85,6 +88,8 @@ public final class Query {
     dnssecOk = false;
     cookieLength = 0;
     cookieMalformed = false;
+    subnet.clear();
+    subnetMalformed = false;
     nsid = false;
     expire = false;
     keepalive = false;
@@ -146,7 +151,7 @@ public final class Query {
     if (edns && ednsVersion > 0) {
       return Verdict.BADVERS;
     }
-    if (cookieMalformed) {
+    if (cookieMalformed || subnetMalformed) {
       return Verdict.FORMERR;
     }
     return tsig ? Verdict.SIGNED : Verdict.WELL_FORMED;
@@ -205,6 +210,8 @@ public final class Query {
       }
       switch (option) {
         case OPTION_NSID -> nsid = true;
+        case OPTION_CLIENT_SUBNET ->
+            subnetMalformed |= subnet.isPresent() || !subnet.parse(message + at, size);
         case OPTION_EXPIRE -> expire = true;
         case OPTION_COOKIE -> cookie(at, size);
         case OPTION_KEEPALIVE -> keepalive = true;
@@ -317,6 +324,12 @@ public final class Query {
 
   public boolean isCookieMalformed() {
     return cookieMalformed;
+  }
+
+  /// Returns the EDNS Client Subnet option (RFC 7871), which may be absent. A query with several
+  /// such options is malformed.
+  public ClientSubnet subnet() {
+    return subnet;
   }
 
   /// Returns whether the client requests the name server identifier (NSID, RFC 5001).
