@@ -27,6 +27,7 @@ public final class RelayEndpoints implements Relay, AutoCloseable {
   private final QueryRelay outbound;
   private final RelayedQueryResponder responder;
   private final RelayService service;
+  private final String region;
 
   /// @param unprovenPerSecond the rate limit for relaying queries from clients with a possibly
   ///   spoofed address
@@ -52,6 +53,7 @@ public final class RelayEndpoints implements Relay, AutoCloseable {
             options.unprovenPerSecond(),
             options.comparedPeers(),
             new SplittableRandom(new SecureRandom().nextLong()));
+    region = engine.region();
     responder = RelayedQueryResponder.ofPeers(engine);
     service = new RelayService(responder, local, options.coreShare(), timer);
   }
@@ -104,7 +106,12 @@ public final class RelayEndpoints implements Relay, AutoCloseable {
     outbound.relay(
         group,
         new ClientQuery(
-            exchange.query(), client.high(), client.low(), client.port(), transport(client)),
+            exchange.query(),
+            client.high(),
+            client.low(),
+            client.port(),
+            transport(client),
+            region),
         exchange);
   }
 

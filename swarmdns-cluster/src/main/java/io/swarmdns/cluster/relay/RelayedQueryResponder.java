@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /// Answers the queries that other nodes relay to this node. The responses match those of a direct
-/// query, because the same kind of engine is used, with the original client's address and
-/// transport. A query that this node cannot answer is not relayed again.
+/// query, because the same kind of engine is used, with the original client's address and transport
+/// and the receiving node's region. A query that this node cannot answer is not relayed again.
 ///
 /// All callers share one engine under a lock. One engine is sufficient, because relayed queries may
 /// use at most one processor core. Thread-safe.
@@ -111,17 +111,21 @@ public final class RelayedQueryResponder implements RelayedQueryHandler, AutoClo
       return ((long) bytes + Memory.SLACK_BYTES + ALIGNMENT_BYTES - 1) & -ALIGNMENT_BYTES;
     }
 
-    /// Fills the batch with consecutive queries of the same transport, starting at index `from`.
+    /// Fills the batch with consecutive queries of the same transport and region, starting at index
+    /// `from`.
     ///
     /// @return the number of queries loaded, at least one
     int load(List<ClientQuery> all, int from) {
+      var first = all.get(from);
       batch.clear();
+      batch.receivedIn(first.region());
       long end = 0;
       int at = from;
       while (at < all.size() && batch.size() < batch.capacity()) {
         var query = all.get(at);
         int length = query.message().length;
-        if (query.transport() != all.get(from).transport()
+        if (query.transport() != first.transport()
+            || !query.region().equals(first.region())
             || end + stride(length) > queries.byteSize()) {
           break;
         }

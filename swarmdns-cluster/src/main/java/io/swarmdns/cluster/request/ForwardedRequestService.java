@@ -56,7 +56,8 @@ public final class ForwardedRequestService extends RequestsGrpc.RequestsImplBase
         Transport.valueOf(query.getWay().name()),
         isBelieved ? query.getClientHigh() : 0,
         isBelieved ? query.getClientLow() : 0,
-        query.getClientPort());
+        query.getClientPort(),
+        query.getRegion());
   }
 
   private void answer(ClientMessage request, ResponseStream<RequestAnswer> responses) {

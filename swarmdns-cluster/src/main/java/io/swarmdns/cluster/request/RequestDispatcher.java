@@ -133,7 +133,7 @@ public final class RequestDispatcher implements Relay {
   private static Outcome dispatch(Handlers handlers, ClientMessage message, XfrSink sink)
       throws InterruptedException {
     for (var node : handlers.forwarder().targets(message.bytes())) {
-      var end = RequestForwarder.forward(node, message, sink);
+      var end = handlers.forwarder().forward(node, message, sink);
       if (end.isPresent()) {
         return end.get();
       }

@@ -48,7 +48,7 @@ public record RequestForwarder(ServedZones zones, IntFunction<List<Channel>> rem
   ///
   /// @return the outcome, or empty if the call failed before any response, so that another node can
   ///   be tried
-  static Optional<Outcome> forward(Channel node, ClientMessage message, XfrSink sink)
+  Optional<Outcome> forward(Channel node, ClientMessage message, XfrSink sink)
       throws InterruptedException {
     var client = message.client();
     var query =
@@ -58,6 +58,7 @@ public record RequestForwarder(ServedZones zones, IntFunction<List<Channel>> rem
             .setClientHigh(client.high())
             .setClientLow(client.low())
             .setClientPort(client.port())
+            .setRegion(zones.steering().region())
             .setWay(RelayedQuery.Way.valueOf(client.transport().name()))
             .build();
     boolean answered = false;

@@ -7,8 +7,15 @@ package io.swarmdns.gossip.relay;
 ///   to `::ffff:a.b.c.d` (RFC 4291 §2.5.5.2)
 /// @param clientLow the last eight bytes of the client's IPv6 address
 /// @param clientPort 0 to 65,535
+/// @param region the region of the node that received the query, or empty to use the region of the
+///   node that answers
 public record ClientQuery(
-    byte[] message, long clientHigh, long clientLow, int clientPort, Transport transport) {
+    byte[] message,
+    long clientHigh,
+    long clientLow,
+    int clientPort,
+    Transport transport,
+    String region) {
   /// The size of the message ID, which the response repeats (RFC 1035 §4.1.1).
   static final int MESSAGE_MIN_BYTES = 2;
 
@@ -31,5 +38,11 @@ public record ClientQuery(
     if (clientPort < 0 || clientPort > PORT_MAX) {
       throw new IllegalArgumentException("invalid client port: " + clientPort);
     }
+  }
+
+  /// Creates a query without a region.
+  public ClientQuery(
+      byte[] message, long clientHigh, long clientLow, int clientPort, Transport transport) {
+    this(message, clientHigh, clientLow, clientPort, transport, "");
   }
 }

@@ -23,6 +23,7 @@ final class RelayMessages {
         .setClientHigh(query.clientHigh())
         .setClientLow(query.clientLow())
         .setClientPort(query.clientPort())
+        .setRegion(query.region())
         .setWay(
             switch (query.transport()) {
               case UDP -> RelayedQuery.Way.UDP;
@@ -63,7 +64,8 @@ final class RelayMessages {
               query.getClientHigh(),
               query.getClientLow(),
               query.getClientPort(),
-              transportOf(query)));
+              transportOf(query),
+              query.getRegion()));
     }
     return queries;
   }

@@ -196,9 +196,11 @@ class RelayResponderTest {
 
   @Test
   void aQueryArrivesAsItWasSent() {
-    var query = new ClientQuery(new byte[] {1, 2, 3}, -2, 3, 65_535, ClientQuery.Transport.TLS);
+    var query =
+        new ClientQuery(new byte[] {1, 2, 3}, -2, 3, 65_535, ClientQuery.Transport.TLS, "fra");
     var message = RelayedQueries.newBuilder().addQueries(RelayMessages.of(query)).build();
     var arrived = RelayMessages.queries(message).getFirst();
+    assertEquals("fra", arrived.region());
     assertEquals(ByteString.copyFrom(query.message()), ByteString.copyFrom(arrived.message()));
     assertEquals(
         List.of(

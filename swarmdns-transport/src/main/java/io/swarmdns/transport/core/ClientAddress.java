@@ -10,7 +10,15 @@ import java.nio.ByteBuffer;
 /// @param high the first eight bytes of the IPv6 address; IPv4 addresses are IPv4-mapped
 ///   (::ffff:a.b.c.d, RFC 4291 §2.5.5.2)
 /// @param low the last eight bytes of the address
-public record ClientAddress(Batch.Transport transport, long high, long low, int port) {
+/// @param region the region of the node that received and forwarded the query, or empty if this
+///   node received the query
+public record ClientAddress(
+    Batch.Transport transport, long high, long low, int port, String region) {
+  /// Creates the address of a client that sent its query to this node.
+  public ClientAddress(Batch.Transport transport, long high, long low, int port) {
+    this(transport, high, low, port, "");
+  }
+
   /// Returns the client's address. An IPv4-mapped address is returned as an IPv4 address.
   public InetAddress address() {
     try {

@@ -41,6 +41,7 @@ public final class Batch {
   private boolean prefersLocalAnswers;
   private int roomForUnproven;
   private boolean returned;
+  private String region = "";
 
   public Batch(Transport transport, int capacity) {
     this.transport = transport;
@@ -69,7 +70,7 @@ public final class Batch {
   }
 
   /// Removes all queries, and resets the options set by [#offer], [#offerRequests], [#permit],
-  /// [#preferLocalAnswers] and [#giveBack].
+  /// [#preferLocalAnswers], [#receivedIn] and [#giveBack].
   public void clear() {
     size = 0;
     relayed = 0;
@@ -78,6 +79,17 @@ public final class Batch {
     permitted = false;
     prefersLocalAnswers = false;
     returned = false;
+    region = "";
+  }
+
+  /// Declares that a node in the given region received these queries and relayed them to this node.
+  /// Steering rules then match that region. An empty string stands for this node's own region.
+  public void receivedIn(String nodeRegion) {
+    region = nodeRegion;
+  }
+
+  String region() {
+    return region;
   }
 
   /// Declares that the caller can relay queries to other cluster nodes. The engine then writes no

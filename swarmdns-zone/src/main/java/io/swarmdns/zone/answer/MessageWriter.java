@@ -115,6 +115,23 @@ final class MessageWriter {
     return true;
   }
 
+  /// Copies records into the message under the current owner name, which must be within the reach
+  /// of a compression pointer. Returns false if the records do not fit.
+  ///
+  /// @param wire records in which each owner name is a pointer and no other name is compressed
+  boolean records(byte[] wire) {
+    int end = at + wire.length;
+    if (end > limit) {
+      return false;
+    }
+    Memory.copyFromArray(wire, 0, message + at, wire.length);
+    for (; at < end; records++) {
+      Memory.putShort(message + at, 0xc000 | ownerAt);
+      at += 12 + Memory.getShort(message + at + 10);
+    }
+    return true;
+  }
+
   /// Adjusts the compression pointers of the records that were copied to position `to`, starting
   /// with the pointer at index `first`.
   private void shiftPointers(long rrset, int preparedLength, int shift, int to, int first) {

@@ -38,6 +38,7 @@ public final class Responder implements AutoCloseable {
   private final QueryState[] window = new QueryState[WINDOW];
   private final MemoryPrefetcher readAhead = new MemoryPrefetcher();
   private final MessageWriter out = new MessageWriter();
+  private final SteeredAnswer steered;
   private final ZoneAnswer zoneAnswer;
   private final ResponseWriter writer;
   private long nowMillis; // monotonic time at the start of the current batch
@@ -71,7 +72,8 @@ public final class Responder implements AutoCloseable {
     this.counters = counters;
     this.tap = tap;
     this.reader = served.epochs().register();
-    this.zoneAnswer = new ZoneAnswer(served.hasher(), out);
+    this.steered = new SteeredAnswer(served.steering(), out);
+    this.zoneAnswer = new ZoneAnswer(served.hasher(), out, steered);
     this.writer = new ResponseWriter(out, counters);
     for (int i = 0; i < WINDOW; i++) {
       window[i] = new QueryState(new Query(served.hasher()));
@@ -82,6 +84,11 @@ public final class Responder implements AutoCloseable {
   /// Replaces the settings, starting with the next batch. May be called from any thread.
   public void settings(ResponderSettings settings) {
     resolved = new ResolvedSettings(settings, new ChaosRecords(settings));
+  }
+
+  /// Returns this node's region, which steering rules match unless [Batch#receivedIn] is called.
+  public String region() {
+    return served.steering().region();
   }
 
   /// Closes this responder. No call to [#answer] may be in progress.
@@ -98,6 +105,7 @@ public final class Responder implements AutoCloseable {
     nowMillis = start / 1_000_000;
     writer.setTime((int) (System.currentTimeMillis() / 1000));
     var rules = resolved;
+    steered.beginBatch(batch);
     reader.enter();
     try {
       freshness = served.freshness();
@@ -311,6 +319,7 @@ public final class Responder implements AutoCloseable {
     }
     boolean all = stream || rules.settings().anyInFull();
     zoneAnswer.allowOtherZones(rules.settings().leavesZone() ? served.current() : null, silent);
+    steered.beginQuery(slot, query.subnet());
     boolean fits =
         zoneAnswer.write(
             zone, query.name(), pending.apexLabel, query.type(), query.isDnssecOk(), all);
@@ -320,6 +329,7 @@ public final class Responder implements AutoCloseable {
     if (!fits) {
       return writer.finishTruncated(answer, pending, flags, limit);
     }
+    writer.setScope(steered.scopeBits());
     ResponseWriter.finishCounts(
         answer,
         zoneAnswer.answerCount(),

@@ -29,6 +29,7 @@ final class ZoneAnswer {
 
   private final ZoneLookup lookup;
   private final MessageWriter out;
+  private final SteeredAnswer steered;
   private final DenialWriter denial;
   private final AdditionalSection additional;
   private final ParsedName[] chain = new ParsedName[CHAIN_MAX + 1];
@@ -74,9 +75,10 @@ final class ZoneAnswer {
   private AnswerKind kind = AnswerKind.POSITIVE;
 
   @SuppressWarnings("NullAway.Init") // write() sets zone
-  ZoneAnswer(NameHash hasher, MessageWriter out) {
+  ZoneAnswer(NameHash hasher, MessageWriter out, SteeredAnswer steered) {
     this.lookup = new ZoneLookup(hasher);
     this.out = out;
+    this.steered = steered;
     this.denial = new DenialWriter(out);
     this.additional = new AdditionalSection(hasher, out);
     for (int i = 1; i < chain.length; i++) {
@@ -202,7 +204,8 @@ final class ZoneAnswer {
       if (!followCname(lookup.node())) {
         return false;
       }
-      if (!follow()) {
+      // RFC 7871 §7.2.1: the scope applies to the whole answer, so a steered CNAME ends the answer.
+      if (steered.isWritten() || !follow()) {
         return endOfChain();
       }
     }
@@ -411,6 +414,14 @@ final class ZoneAnswer {
   /// Writes an RRset of the node, using the name that is being looked up as its owner.
   private boolean rrset(long node, long rrset) {
     ownerIsName();
+    var index = zone.steered();
+    var variants =
+        index == null ? null : index.get(lookup.ownerHash(chain[hops]), RRset.type(rrset));
+    // While a zone is being signed or unsigned, the default RRset replaces unsigned variants.
+    if (variants != null && (!dnssec || variants.isSigned())) {
+      lastRRset = 0;
+      return steered.write(variants, dnssec);
+    }
     lastNode = node;
     lastRRset = rrset;
     lastRRsetAt = out.position();

@@ -41,6 +41,7 @@ final class ZoneLookup {
   private final long wildcard = wildcardBytes.address();
   private long node;
   private int label;
+  private long wildcardHash;
 
   ZoneLookup(NameHash hasher) {
     this.hasher = hasher;
@@ -52,6 +53,13 @@ final class ZoneLookup {
 
   int label() {
     return label;
+  }
+
+  /// Returns the hash of the absolute name of [#node], after the outcome `FOUND` or `WILDCARD`.
+  ///
+  /// @param name the name that was looked up
+  long ownerHash(ParsedName name) {
+    return label == 0 ? name.hash(0) : wildcardHash;
   }
 
   /// Looks up a name in a zone. The zone apex starts at the label with index `apexLabel`.
@@ -139,6 +147,7 @@ final class ZoneLookup {
     int length = name.offset(apexLabel) - from;
     Memory.putShort(wildcard, 0x012a); // label length 1, followed by '*'
     Memory.copyWords(name.lower() + from, wildcard + 2, length);
-    return zone.find(hasher.step(name.hash(label), wildcard + 1, 1), wildcard, 2 + length);
+    wildcardHash = hasher.step(name.hash(label), wildcard + 1, 1);
+    return zone.find(wildcardHash, wildcard, 2 + length);
   }
 }

@@ -4,6 +4,8 @@ import io.swarmdns.zone.memory.Epochs;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.select.Steering;
+import io.swarmdns.zone.select.VariantIndex;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The combined zone table that queries are answered from. It contains the zones of all placement
@@ -30,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// Thread-safe.
 public final class ServedZones {
   private final ZoneStore first;
+  private final Steering steering;
 
   // Lock order: this map first, then a store, then this object.
   private final Map<Integer, ZoneStore> stores = new HashMap<>();
@@ -62,8 +66,28 @@ public final class ServedZones {
 
   /// @param first the store for placement group 0
   public ServedZones(ZoneStore first) {
+    this(first, new Steering());
+  }
+
+  /// @param first the store for placement group 0
+  /// @param steering the node's inputs for traffic steering, which all stores then use
+  public ServedZones(ZoneStore first, Steering steering) {
     this.first = first;
+    this.steering = steering;
     stores.put(0, first);
+  }
+
+  public Steering steering() {
+    return steering;
+  }
+
+  /// Returns whether a local zone has a steering rule that needs a geolocation database. Scans all
+  /// zones.
+  public boolean needsLocations() {
+    return current().zones().stream()
+        .flatMap(zone -> Stream.ofNullable(zone.held()))
+        .flatMap(version -> Stream.ofNullable(version.steered()))
+        .anyMatch(VariantIndex::needsLocations);
   }
 
   /// Returns the name hash function that all stores share.

@@ -6,6 +6,7 @@ import io.swarmdns.zone.memory.Region;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ParsedName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.select.VariantIndex;
 import org.jspecify.annotations.Nullable;
 
 /// The content of a zone at one SOA serial. Immutable; any number of threads can read it without
@@ -37,6 +38,7 @@ public final class ZoneVersion extends Counted {
   private volatile @Nullable ZoneDigest digest;
   private volatile UpdatedRRsets updated = UpdatedRRsets.NONE;
   private volatile ZoneNotes notes = ZoneNotes.NONE;
+  private volatile @Nullable VariantIndex steered;
 
   private ZoneVersion(ZoneImage image, @Nullable Edits edits) {
     this.image = image;
@@ -217,11 +219,27 @@ public final class ZoneVersion extends Counted {
     notes = known;
   }
 
-  /// Copies the notes and the [UpdatedRRsets] from a version with the same records. Must be called
-  /// before this version is shared.
+  /// Returns the variants of the steered RRsets, or null if the zone has none. The result is
+  /// defined only after the version has been published.
+  public @Nullable VariantIndex steered() {
+    return steered;
+  }
+
+  /// Returns whether this published version has a steered RRset.
+  public boolean hasSteering() {
+    return steered != null;
+  }
+
+  void rememberSteered(@Nullable VariantIndex known) {
+    steered = known;
+  }
+
+  /// Copies the notes, their index and the [UpdatedRRsets] from a version with the same records.
+  /// Must be called before this version is shared.
   public void inherit(ZoneVersion other) {
     updated = other.updated;
     notes = other.notes;
+    steered = other.steered;
   }
 
   /// Returns an upper bound on the number of labels that a name has below the apex.

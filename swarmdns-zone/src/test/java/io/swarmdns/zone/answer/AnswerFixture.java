@@ -4,6 +4,7 @@ import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ParsedName;
+import io.swarmdns.zone.select.Steering;
 import io.swarmdns.zone.store.ZoneBuilder;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.ByteArrayInputStream;
@@ -27,7 +28,8 @@ final class AnswerFixture {
 
   private final ZoneVersion zone;
   private final MessageWriter writer = new MessageWriter();
-  private final ZoneAnswer answer = new ZoneAnswer(HASH, writer);
+  private final ZoneAnswer answer =
+      new ZoneAnswer(HASH, writer, new SteeredAnswer(new Steering(), writer));
   private final ParsedName name = new ParsedName(HASH);
   private final long buffer = Arena.global().allocate(65_535 + 2 * 64, 64).address();
 

@@ -1,0 +1,58 @@
+package io.swarmdns.zone.answer;
+
+import io.swarmdns.zone.message.ClientSubnet;
+import io.swarmdns.zone.select.Selector;
+import io.swarmdns.zone.select.Steering;
+import io.swarmdns.zone.select.Variants;
+
+/// Writes the steered RRsets of a response, and computes the response's ECS scope. Reusable,
+/// allocation-free and not thread-safe.
+final class SteeredAnswer {
+  private final MessageWriter out;
+  private final Selector selector;
+  private Batch batch;
+  private int slot;
+  private ClientSubnet subnet;
+  private int scopeBits;
+  private boolean isWritten;
+
+  @SuppressWarnings("NullAway.Init") // beginBatch() sets batch, and beginQuery() sets subnet
+  SteeredAnswer(Steering steering, MessageWriter out) {
+    this.out = out;
+    selector = new Selector(steering);
+  }
+
+  void beginBatch(Batch next) {
+    batch = next;
+    selector.begin(next.region());
+  }
+
+  void beginQuery(int querySlot, ClientSubnet querySubnet) {
+    slot = querySlot;
+    subnet = querySubnet;
+    scopeBits = 0;
+    isWritten = false;
+  }
+
+  /// Writes the client's variant under the current owner name. Returns false if it does not fit.
+  boolean write(Variants variants, boolean dnssec) {
+    int variant =
+        subnet.hasNetwork()
+            ? selector.select(variants, subnet.high(), subnet.low())
+            : selector.select(variants, batch.clientHigh(slot), batch.clientLow(slot));
+    scopeBits = Math.max(scopeBits, selector.scopeBits());
+    isWritten = true;
+    return out.records(variants.records(variant))
+        && (!dnssec || out.records(variants.signatures(variant)));
+  }
+
+  /// Returns whether the response contains a steered RRset.
+  boolean isWritten() {
+    return isWritten;
+  }
+
+  /// Returns the longest scope of the steered RRsets in the response, or 0 if there are none.
+  int scopeBits() {
+    return scopeBits;
+  }
+}

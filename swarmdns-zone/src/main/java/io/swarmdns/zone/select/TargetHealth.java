@@ -1,0 +1,67 @@
+package io.swarmdns.zone.select;
+
+import java.util.Map;
+import java.util.Optional;
+
+/// This node's verdicts on the health of targets, by `HealthCheck.id`. The verdicts are not part of
+/// any zone, so one change takes effect for all steered names at once, even without a leader.
+///
+/// Thread-safe. A batch of queries reads one immutable snapshot.
+public final class TargetHealth {
+  private volatile Snapshot current = new Snapshot(Map.of());
+
+  /// Replaces all verdicts atomically. Takes time in proportion to the number of verdicts.
+  ///
+  /// @param upById whether each target is up; a target without a verdict is omitted, and keeps the
+  ///   state that the leader last committed to the zone
+  public void replace(Map<Long, Boolean> upById) {
+    current = new Snapshot(upById);
+  }
+
+  /// Returns whether the target is up, or empty if this node has no verdict.
+  public Optional<Boolean> verdict(long id) {
+    return switch (current.get(id)) {
+      case Snapshot.UP -> Optional.of(true);
+      case Snapshot.DOWN -> Optional.of(false);
+      default -> Optional.empty();
+    };
+  }
+
+  Snapshot snapshot() {
+    return current;
+  }
+
+  /// A hash table with linear probing. The IDs are already hashes.
+  static final class Snapshot {
+    static final byte NONE = 0;
+    static final byte UP = 1;
+    static final byte DOWN = 2;
+
+    private final long[] ids;
+    private final byte[] verdicts;
+
+    private Snapshot(Map<Long, Boolean> upById) {
+      int capacity = Integer.highestOneBit(upById.size() + 1) * 4; // at most half full
+      ids = new long[capacity];
+      verdicts = new byte[capacity];
+      upById.forEach((id, isUp) -> {
+        int slot = slot(id);
+        ids[slot] = id;
+        verdicts[slot] = isUp ? UP : DOWN;
+      });
+    }
+
+    private int slot(long id) {
+      int mask = ids.length - 1;
+      int slot = (int) id & mask;
+      while (verdicts[slot] != NONE && ids[slot] != id) {
+        slot = (slot + 1) & mask;
+      }
+      return slot;
+    }
+
+    byte get(long id) {
+      return verdicts[slot(id)];
+    }
+  }
+}

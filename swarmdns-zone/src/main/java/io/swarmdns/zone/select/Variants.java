@@ -1,0 +1,54 @@
+package io.swarmdns.zone.select;
+
+import io.swarmdns.zone.name.RrType;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
+
+/// All possible answers of one steered RRset, in wire format. A [Selector] returns the number of
+/// the variant for a query. Immutable; the returned arrays must not be modified.
+public final class Variants {
+  private static final int RECORD_HEADER_BYTES = 12;
+  private static final short POINTER_TO_QNAME = (short) 0xc00c;
+  private static final short CLASS_IN = 1;
+
+  final CompiledPlan plan;
+  private final byte[][] signatures;
+  private final boolean isSigned;
+
+  Variants(CompiledPlan plan, Function<List<byte[]>, List<byte[]>> signaturesOf) {
+    this.plan = plan;
+    signatures =
+        plan.rdata.stream()
+            .map(it -> encode(RrType.RRSIG, plan.source.ttlSeconds(), signaturesOf.apply(it)))
+            .toArray(byte[][]::new);
+    isSigned = Arrays.stream(signatures).allMatch(each -> each.length > 0);
+  }
+
+  static byte[] encode(int type, int ttlSeconds, List<byte[]> records) {
+    int bytes = records.stream().mapToInt(rdata -> RECORD_HEADER_BYTES + rdata.length).sum();
+    var out = ByteBuffer.allocate(bytes);
+    for (byte[] rdata : records) {
+      out.putShort(POINTER_TO_QNAME).putShort((short) type).putShort(CLASS_IN).putInt(ttlSeconds);
+      out.putShort((short) rdata.length).put(rdata);
+    }
+    return out.array();
+  }
+
+  /// Returns the records of a variant. Each owner name is a compression pointer to the query name,
+  /// and no other name is compressed.
+  public byte[] records(int variant) {
+    return plan.records[variant];
+  }
+
+  /// Returns the RRSIG records of a variant, in the same format as [#records].
+  public byte[] signatures(int variant) {
+    return signatures[variant];
+  }
+
+  /// Returns whether every variant has a signature.
+  public boolean isSigned() {
+    return isSigned;
+  }
+}
