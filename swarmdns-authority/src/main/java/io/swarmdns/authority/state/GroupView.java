@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -36,6 +37,7 @@ public abstract sealed class GroupView permits GroupState {
   private volatile Supplier<ZoneFileInventory> inventory = () -> ZoneFileInventory.NONE;
   private volatile Supplier<Settings> cluster = this::settings;
   private volatile Function<DomainName, IntStream> deletedElsewhere = _ -> IntStream.empty();
+  private volatile LongPredicate healthyChecks = _ -> false;
 
   /// The zones that a standalone node loads from zone files. These zones are in the zone store, but
   /// not in the replicated log.
@@ -74,6 +76,26 @@ public abstract sealed class GroupView permits GroupState {
   /// Sets the source of the last serials of the zones that other placement groups have deleted.
   public void setDeletedElsewhere(Function<DomainName, IntStream> serials) {
     deletedElsewhere = serials;
+  }
+
+  /// The cluster-wide settings, which are stored in group 0.
+  public Settings clusterSettings() {
+    return cluster.get();
+  }
+
+  /// Sets the test for whether a health check passes, by the check's ID.
+  public void setHealthyChecks(LongPredicate test) {
+    healthyChecks = test;
+  }
+
+  /// Tests this node's verdicts, which are not replicated, when an edit derives a default RRset.
+  public LongPredicate healthyChecks() {
+    return healthyChecks;
+  }
+
+  /// See [ZoneStore#lease].
+  public Optional<Lease<ZoneVersion>> lease(DomainName origin) {
+    return store.lease(origin);
   }
 
   /// The cluster's [FeatureLevel].

@@ -1,0 +1,72 @@
+package io.swarmdns.authority.edit;
+
+import io.swarmdns.authority.state.GroupView;
+import io.swarmdns.authority.state.SourcePlans;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.steer.SteeringPlan;
+import io.swarmdns.zone.store.Derivation;
+import io.swarmdns.zone.store.EditOperation;
+import io.swarmdns.zone.store.SourceRecord;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Derives the plan and the default RRset of a POOL, STEER or LUA record in the edit that writes
+/// the record, so that the name is steered from that version on. Rejects records that name an
+/// unknown pool or policy. Each instance handles one change of one zone.
+final class SteeringDerivations {
+  private final GroupView state;
+  private final ZoneEditRequest zone;
+  private final SourcePlans plans;
+
+  SteeringDerivations(GroupView state, ZoneEditRequest zone) {
+    this.state = state;
+    this.zone = zone;
+    plans = new SourcePlans(state.clusterSettings(), zone.origin());
+  }
+
+  /// Checks the records of a whole zone. The leader's job derives their data after the commit.
+  void checkWholeZone(EditSource source) throws ChangesetRefused {
+    if (zone instanceof ZoneEditRequest.FullZone whole
+        && (source instanceof EditSource.User || source instanceof EditSource.File)) {
+      var error = plans.unknownNames(whole.version()).values().stream().findFirst();
+      if (error.isPresent()) {
+        throw new ChangesetRefused(Refused.Kind.INVALID, zone.origin(), error.get());
+      }
+    }
+  }
+
+  /// Returns the operations, followed by a derivation for each source record that they write.
+  List<EditOperation> appendTo(List<EditOperation> operations) {
+    var derivations =
+        operations.stream()
+            .filter(operation -> RrType.isPseudo(RestrictedSources.writtenType(operation)))
+            .map(EditOperation::owner)
+            .distinct()
+            .map(owner -> new EditOperation.Derive(owner, this::derive));
+    return Stream.concat(operations.stream(), derivations).toList();
+  }
+
+  private Optional<Derivation> derive(SourceRecord source) {
+    List<SteeringPlan> wanted;
+    try {
+      wanted = plans.of(source);
+    } catch (IllegalArgumentException e) {
+      if (zone instanceof ZoneEditRequest.RollBack) {
+        return Optional.empty(); // The name keeps the plan that is restored with the record.
+      }
+      throw e;
+    }
+    if (wanted.isEmpty()) {
+      return Optional.empty();
+    }
+    try (var current = state.lease(zone.origin()).orElse(null)) {
+      if (current != null) {
+        plans.chargeQuota(current.get(), source, wanted);
+      }
+    }
+    return Optional.of(
+        Derivation.steered(source, source.ttlSeconds(), wanted, state.healthyChecks()));
+  }
+}

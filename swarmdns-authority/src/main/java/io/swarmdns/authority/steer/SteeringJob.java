@@ -1,0 +1,205 @@
+package io.swarmdns.authority.steer;
+
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.health.HealthView;
+import io.swarmdns.authority.health.Verdict;
+import io.swarmdns.authority.jobs.JobContext;
+import io.swarmdns.authority.jobs.JobScheduler;
+import io.swarmdns.authority.jobs.JobScheduler.Job;
+import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.state.SteeringSettings;
+import io.swarmdns.authority.submit.DerivationSubmitter;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.gossip.log.LogListener;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.ZoneStore;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps the steered names current in the placement groups that this node leads. A zone is updated
+/// when its notes, a pool, a steering policy or the verdict of one of its checks changes. Answers
+/// fail over without this job; the job updates the default RRsets for secondary servers, and the
+/// signed sets of healthy targets. All state is in the zones, so any leader can continue.
+/// Thread-safe.
+public final class SteeringJob {
+  private static final Logger LOG = LoggerFactory.getLogger(SteeringJob.class);
+
+  /// Edits of a zone within this time cause only one run.
+  private static final Duration BATCH_DELAY = Duration.ofMillis(50);
+
+  private static final Duration GROUP_POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration FAILURE_RETRY = Duration.ofSeconds(1);
+  private static final Duration PROBLEM_RETRY = Duration.ofSeconds(30);
+  private static final int CONCURRENT_MAX = 16;
+
+  /// The result of the last run for a zone.
+  private record SteeredZone(Set<Long> checks, List<String> problems) {}
+
+  private final JobContext context;
+  private final HealthView health;
+  private final KeyedJob<DomainName> job;
+  private final Job groupPoll;
+  private final Map<DomainName, SteeredZone> zones = new ConcurrentHashMap<>();
+
+  /// The zones that have been edited since their last run began.
+  private final Set<DomainName> edited = ConcurrentHashMap.newKeySet();
+
+  /// The stores of the groups that are being watched. Accessed only by [#groupPoll].
+  private final Set<ZoneStore> watched = Collections.newSetFromMap(new WeakHashMap<>());
+
+  public SteeringJob(JobContext context, HealthView health) {
+    this.context = context;
+    this.health = health;
+    job = context.scheduler().addKeyedJob("steering", CONCURRENT_MAX, FAILURE_RETRY, this::run);
+    groupPoll = context.scheduler().addJob("steering groups", FAILURE_RETRY, this::watchGroups);
+  }
+
+  public void start() {
+    context.rootGroup().state().subscribeSettings(this::onSettingsChanged);
+    health.subscribe(this::onVerdictsChanged);
+    groupPoll.wake();
+  }
+
+  /// Returns the reasons why names in the zones that this node leads are not up to date.
+  public List<String> problems() {
+    return zones.values().stream().flatMap(zone -> zone.problems.stream()).sorted().toList();
+  }
+
+  private void onSettingsChanged(Settings now, Set<SettingKey> keys) {
+    if (keys.stream().anyMatch(SteeringSettings::isSteering)) {
+      zones.keySet().forEach(this::wake);
+    }
+    for (var key : keys) {
+      if (key.getKind() == Kind.PLACED_GROUP) {
+        groupPoll.wake();
+      } else if (key.getKind() == Kind.PLACED_ZONE && hasMoved(now, key)) {
+        wake(DomainName.parse(key.getName()));
+      }
+    }
+  }
+
+  private static boolean hasMoved(Settings now, SettingKey key) {
+    return now.get(Kind.PLACED_ZONE, key.getName())
+        .filter(setting -> setting.getPlacedZone().hasMovesFrom())
+        .isPresent();
+  }
+
+  private void onVerdictsChanged(Set<Long> ids) {
+    zones.forEach((origin, zone) -> {
+      // A run in progress may have read the former verdict of a check that is not recorded yet.
+      if (job.isRunning(origin) || !Collections.disjoint(ids, zone.checks)) {
+        wake(origin);
+      }
+    });
+  }
+
+  private void wake(DomainName origin) {
+    job.schedule(origin, Duration.ZERO);
+  }
+
+  private Duration watchGroups() {
+    var numbers = context.cluster().groups().keySet();
+    Stream.concat(Stream.of(0), numbers.stream())
+        .flatMap(number -> context.groups().apply(number).stream())
+        .filter(group -> watched.add(group.store()))
+        .forEach(this::watch);
+    return numbers.isEmpty() ? JobScheduler.NEVER : GROUP_POLL_INTERVAL;
+  }
+
+  private void watch(GroupContext group) {
+    group.state().setHealthyChecks(id -> health.verdict(id) == Verdict.UP);
+    group.store().subscribe(this::onZoneChanged);
+    group
+        .log()
+        .subscribe(
+            new LogListener() {
+              @Override
+              public void leadershipGained(long term) {
+                context.scheduler().execute(() -> wakeAll(group));
+              }
+
+              @Override
+              public void leadershipLost(long term) {
+                zones.keySet().forEach(SteeringJob.this::wake);
+              }
+            });
+    if (group.log().status().isLeader()) {
+      wakeAll(group);
+    }
+  }
+
+  private void wakeAll(GroupContext group) {
+    for (var zone : group.store().current().zones()) {
+      try (var version = group.store().lease(zone.origin()).orElse(null)) {
+        if (version != null && !version.get().notes().isEmpty()) {
+          wake(zone.origin());
+        }
+      }
+    }
+  }
+
+  @SuppressWarnings("ReferenceEquality") // An edit that changes no note keeps the same instance.
+  private void onZoneChanged(
+      DomainName origin, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
+    boolean hasNotes = after != null && !after.notes().isEmpty();
+    boolean keepsNotes = before != null && after != null && before.notes() == after.notes();
+    if (!keepsNotes && (hasNotes || zones.containsKey(origin)) && edited.add(origin)) {
+      job.schedule(origin, BATCH_DELAY);
+    }
+  }
+
+  private Duration run(DomainName origin) throws InterruptedException {
+    edited.remove(origin);
+    var group = context.ledGroup(origin);
+    SteeringUpdate update;
+    try (var zone = group.flatMap(led -> led.store().lease(origin)).orElse(null)) {
+      if (zone == null) {
+        zones.remove(origin);
+        return JobScheduler.NEVER;
+      }
+      // Register the zone before reading the settings and verdicts, so that no change is missed.
+      zones.putIfAbsent(origin, new SteeredZone(Set.of(), List.of()));
+      update =
+          new SteeringUpdate(
+              zone.get(), context.rootGroup().store().hasher(), context.cluster(), health::verdict);
+    }
+    if (!update.hasSources()) {
+      zones.remove(origin);
+      return JobScheduler.NEVER;
+    }
+    return submit(group.orElseThrow(), origin, update);
+  }
+
+  private Duration submit(GroupContext group, DomainName origin, SteeringUpdate update)
+      throws InterruptedException {
+    var problems = new ArrayList<>(update.problems());
+    var delay = problems.isEmpty() ? JobScheduler.NEVER : PROBLEM_RETRY;
+    var submitter = new DerivationSubmitter(group, context.random());
+    for (var batch : update.byAuthor().entrySet()) {
+      var outcome = submitter.submit(origin, batch.getKey(), "", batch.getValue());
+      if (!(outcome instanceof EditOutcome.Committed)) {
+        problems.add("cannot update the steered names of " + origin + ": " + outcome.text());
+        delay = FAILURE_RETRY;
+      }
+    }
+    var before = zones.put(origin, new SteeredZone(Set.copyOf(update.checks()), problems));
+    if (!problems.isEmpty() && (before == null || !before.problems.equals(problems))) {
+      LOG.warn("{} (steering problems in this zone: {})", problems.getFirst(), problems.size());
+    }
+    return delay;
+  }
+}

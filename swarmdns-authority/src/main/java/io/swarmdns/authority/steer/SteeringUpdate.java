@@ -1,0 +1,149 @@
+package io.swarmdns.authority.steer;
+
+import io.swarmdns.authority.health.Verdict;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.state.SourcePlans;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.steer.Pool;
+import io.swarmdns.zone.steer.SteeringPlan;
+import io.swarmdns.zone.steer.Target;
+import io.swarmdns.zone.store.Derivation;
+import io.swarmdns.zone.store.OwnerLookup;
+import io.swarmdns.zone.store.SourceRecord;
+import io.swarmdns.zone.store.SteeredRRset;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
+
+/// Computes the derivations that bring the steered names of one zone version up to date with the
+/// settings and the health verdicts. Confined to one thread.
+final class SteeringUpdate {
+  /// The author of changes that follow from a change of a pool, a policy or the zone.
+  static final String AUTHOR = "steering";
+
+  private final Map<String, List<Derivation>> byAuthor = new TreeMap<>();
+  private final List<String> problems = new ArrayList<>();
+
+  /// The verdict of each check, read only once so that all names agree.
+  private final Map<Long, Verdict> verdicts = new HashMap<>();
+
+  private final Map<SteeringPlan, Set<Long>> checkIds = new HashMap<>();
+  private final SourcePlans plans;
+  private final OwnerLookup lookup;
+  private final LongFunction<Verdict> health;
+  private final List<SourceRecord> sources;
+
+  /// @param zone a version that the caller retains during this call
+  SteeringUpdate(
+      ZoneVersion zone, NameHash hasher, Settings settings, LongFunction<Verdict> health) {
+    lookup = new OwnerLookup(hasher);
+    this.health = health;
+    plans = new SourcePlans(settings, zone.origin());
+    sources = SourceRecord.in(zone);
+    sources.forEach(source -> update(zone, source));
+  }
+
+  boolean hasSources() {
+    return !sources.isEmpty();
+  }
+
+  /// The derivations to submit, by the author under which the history lists them.
+  Map<String, List<Derivation>> byAuthor() {
+    return byAuthor;
+  }
+
+  /// The reasons why names cannot be updated.
+  List<String> problems() {
+    return problems;
+  }
+
+  /// The IDs of the checks that the zone depends on.
+  Set<Long> checks() {
+    return verdicts.keySet();
+  }
+
+  private void update(ZoneVersion zone, SourceRecord source) {
+    var stored = SteeredRRset.at(zone, source.owner());
+    var storedPlans = stored.stream().map(SteeredRRset::plan).toList();
+    // The ALIAS job chooses the plan and the TTL of an ALIAS to a steered name.
+    boolean isAlias = source.type() == RrType.ALIAS;
+    var wanted = isAlias ? storedPlans : resolve(zone, source).orElse(storedPlans);
+    if (wanted.isEmpty()) {
+      return;
+    }
+    int ttl = isAlias ? stored.getFirst().ttlSeconds() : source.ttlSeconds();
+    var wasHealthy = new HashSet<Long>();
+    stored.forEach(rrset -> wasHealthy.addAll(rrset.healthy()));
+    var healthy = healthy(wanted, wasHealthy);
+    var derivation = Derivation.steered(source, ttl, wanted, healthy::contains);
+    if (derivation.isApplied(zone, lookup)) {
+      return;
+    }
+    derivation
+        .conflict(zone, lookup)
+        .ifPresentOrElse(
+            problems::add,
+            () -> {
+              LongPredicate changed = id -> healthy.contains(id) != wasHealthy.contains(id);
+              var author = isSame(wanted, stored) ? healthAuthor(wanted, changed) : AUTHOR;
+              byAuthor.computeIfAbsent(author, _ -> new ArrayList<>()).add(derivation);
+            });
+  }
+
+  private Optional<List<SteeringPlan>> resolve(ZoneVersion zone, SourceRecord source) {
+    try {
+      var wanted = plans.of(source);
+      plans.chargeQuota(zone, source, wanted);
+      return Optional.of(wanted);
+    } catch (IllegalArgumentException e) {
+      problems.add(e.getMessage() + ". The name keeps its last targets, if it had any");
+      return Optional.empty();
+    }
+  }
+
+  /// A check without a verdict keeps its stored state, so that a new leader changes nothing merely
+  /// because it has no results yet.
+  private Set<Long> healthy(List<SteeringPlan> wanted, Set<Long> wasHealthy) {
+    var healthy = new HashSet<Long>();
+    for (var plan : wanted) {
+      for (long id : checkIds.computeIfAbsent(plan, it -> it.checks().keySet())) {
+        var verdict = verdicts.computeIfAbsent(id, health::apply);
+        if (verdict == Verdict.UP || (verdict == Verdict.PENDING && wasHealthy.contains(id))) {
+          healthy.add(id);
+        }
+      }
+    }
+    return healthy;
+  }
+
+  private static boolean isSame(List<SteeringPlan> wanted, List<SteeredRRset> stored) {
+    var perType = wanted.stream().flatMap(plan -> plan.types().stream().map(plan::only)).toList();
+    return Set.copyOf(perType).equals(Set.copyOf(stored.stream().map(SteeredRRset::plan).toList()));
+  }
+
+  private static String healthAuthor(List<SteeringPlan> plans, LongPredicate changed) {
+    return plans.stream()
+        .flatMap(plan -> plan.pools().stream())
+        .filter(pool -> ids(pool).anyMatch(changed::test))
+        .map(pool -> "health " + pool.name())
+        .findFirst()
+        .orElse(AUTHOR);
+  }
+
+  /// Returns the IDs of the checks that affect the answers of a pool.
+  private static Stream<Long> ids(Pool pool) {
+    var checked =
+        pool.serving(_ -> true).stream().filter(it -> it.state() == Target.State.AUTO).toList();
+    return pool.check().stream().flatMap(check -> checked.stream().map(check::id));
+  }
+}
