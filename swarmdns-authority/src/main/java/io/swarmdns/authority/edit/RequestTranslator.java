@@ -64,7 +64,10 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
               policy.isReadOnly(origin)
                   ? ZoneChange.Unsigning.NOT_OURS
                   : ZoneChange.Unsigning.ALLOWED);
-      case ZoneEditRequest.FullZone whole -> fullZoneChange(whole);
+      case ZoneEditRequest.FullZone whole -> {
+        new SteeringDerivations(state, zone).checkWholeZone(request.source());
+        yield fullZoneChange(whole);
+      }
       case ZoneEditRequest.Signing(var _, var names, boolean full) ->
           new ZoneChange.Sign(origin, names, full);
       case ZoneEditRequest.Removal _ -> new ZoneChange.Remove(origin);
@@ -82,7 +85,8 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
   /// Adds the operations that accompany a change of POOL, STEER, ALIAS or LUA records.
   private List<EditOperation> withSteering(
       EditRequest request, ZoneEditRequest zone, List<EditOperation> operations) {
-    return RestrictedSources.mark(request.scope(), zone, operations);
+    return new SteeringDerivations(state, zone)
+        .appendTo(RestrictedSources.mark(request.scope(), zone, operations));
   }
 
   /// Whether the result of the request depends on a zone's history.
