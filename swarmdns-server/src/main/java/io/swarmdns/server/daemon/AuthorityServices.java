@@ -196,7 +196,9 @@ final class AuthorityServices {
   private static Optional<byte[]> answer(
       RelayedQueryResponder responder, byte[] message, ClientAddress client) {
     var transport = ClientQuery.Transport.valueOf(client.transport().name());
-    var query = new ClientQuery(message, client.high(), client.low(), client.port(), transport);
+    var query =
+        new ClientQuery(
+            message, client.high(), client.low(), client.port(), transport, client.region());
     return responder.answer(List.of(query)).getFirst() instanceof Outcome.Answer(byte[] answer)
         ? Optional.of(answer)
         : Optional.empty();

@@ -29,6 +29,7 @@ import io.swarmdns.server.zones.ZoneImageCache;
 import io.swarmdns.system.SharedTimer;
 import io.swarmdns.transport.core.SocketAddressText;
 import io.swarmdns.zone.check.ZoneChecks;
+import io.swarmdns.zone.select.Steering;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
 import java.io.IOException;
@@ -107,7 +108,9 @@ public final class Node implements AutoCloseable {
     cache = ZoneImageCache.open(keepsImages ? dataDirectory.imageFile() : null);
     store =
         new ZoneStore(cache.hasher(), new ZoneChecks(cache.hasher(), ZoneChecks.WholeZones.LOADED));
-    served = new ServedZones(store);
+    served =
+        new ServedZones(
+            store, new Steering(configuration.cluster().region(), Thread::startVirtualThread));
     loadStatus = new ZoneLoadStatus(store);
     totals = new ZoneTotals(served, loadStatus::failed);
     signatures = new SignatureMonitor(served);
