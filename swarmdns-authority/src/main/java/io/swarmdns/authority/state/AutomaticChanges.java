@@ -11,6 +11,7 @@ import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -55,6 +56,20 @@ public final class AutomaticChanges {
         : RRsetChanges.newBuilder()
             .addAllChanges(all.stream().filter(it -> !NoteKind.isDerived(it.getType())).toList())
             .build();
+  }
+
+  /// Returns a history in which each run of automatic records is replaced by its summary.
+  public static List<HistoryRecord> abridgeAll(List<HistoryRecord> newestFirst) {
+    var abridged = new ArrayList<HistoryRecord>();
+    for (var record : newestFirst) {
+      if (!record.getAutomatic()) {
+        abridged.add(record);
+      } else {
+        boolean continues = !abridged.isEmpty() && abridged.getLast().getAutomatic();
+        abridged.add(abridge(record, continues ? abridged.removeLast() : record));
+      }
+    }
+    return abridged;
   }
 
   /// Summarizes consecutive automatic records in one small record. The summary keeps the history

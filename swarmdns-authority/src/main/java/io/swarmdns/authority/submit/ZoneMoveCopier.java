@@ -3,6 +3,7 @@ package io.swarmdns.authority.submit;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
+import io.swarmdns.authority.state.AutomaticChanges;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.Refused;
@@ -107,7 +108,9 @@ record ZoneMoveCopier(ZoneMove.MoveContext context) {
 
   /// Returns the newest history records that fit into one log entry together with the zone, oldest
   /// first.
-  private static List<HistoryRecord> recentHistory(List<HistoryRecord> newestFirst) {
+  private static List<HistoryRecord> recentHistory(List<HistoryRecord> all) {
+    long size = all.stream().mapToLong(HistoryRecord::getSerializedSize).sum();
+    var newestFirst = size > HISTORY_BYTES_MAX ? AutomaticChanges.abridgeAll(all) : all;
     int count = 0;
     for (int bytes = 0; count < newestFirst.size(); count++) {
       bytes += newestFirst.get(count).getSerializedSize();

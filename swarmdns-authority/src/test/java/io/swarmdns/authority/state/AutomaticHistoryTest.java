@@ -60,6 +60,16 @@ class AutomaticHistoryTest {
   }
 
   @Test
+  void eachRunOfAutomaticChangesCanBeSummarized() {
+    List.of(RrType.A, RrType.A, RrType.TXT, RrType.A).forEach(type -> add(type, 4));
+    assertEquals(
+        List.of("4 to 5", "3 to 4", "1 to 3"),
+        AutomaticChanges.abridgeAll(history.newestFirst()).stream()
+            .map(record -> record.getBefore().getSerial() + " to " + record.getAfter().getSerial())
+            .toList());
+  }
+
+  @Test
   void aHistoryFromASnapshotContinuesLikeTheOriginal() {
     for (int i = 0; i < 3_100; i++) {
       add(i % 3 == 0 ? RrType.TXT : RrType.A, 4);

@@ -31,6 +31,7 @@ import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.SteeredRRset;
 import io.swarmdns.zone.store.ZoneChange;
+import io.swarmdns.zone.store.ZoneSigner;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RdataText;
@@ -228,6 +229,17 @@ class DerivedDataTest {
   }
 
   @Test
+  void aSignedAddressIsServedUntilItsSourceRecordIsResolved() {
+    var plan = signing(1, NOW, SigningPlan.Denial.NSEC);
+    sign(plan);
+    edit(new EditOperation.DeleteRRset(name("ns"), RrType.A), set("ns ALIAS a.example."));
+    assertEquals(List.of("192.0.2.53"), served(name("ns"), RrType.A));
+    edit(Derivation.addresses(source(name("ns")), 60, List.of(new byte[16])).operation());
+    assertEquals(List.of("example.test. AAAA RRSIG NSEC"), served(name("ns"), RrType.NSEC));
+    assertEquals(List.of(), DueSignatures.in(zone(), plan, 10).names());
+  }
+
+  @Test
   void aVariantIsDueEvenIfTheDefaultRRsetIsFresh() {
     sign(signing(1, NOW, SigningPlan.Denial.NSEC));
     steer(WWW, "192.0.2.1");
@@ -236,6 +248,27 @@ class DerivedDataTest {
     fresh.rememberNotes(zone().notes());
     assertEquals(List.of(WWW), DueSignatures.in(fresh, later, 10).names());
     fresh.release();
+  }
+
+  @Test
+  void variantsLoseTheirSignaturesWithTheirName() {
+    sign(signing(1, NOW, SigningPlan.Denial.NSEC));
+    steer(WWW, "192.0.2.1");
+    store.signBy(
+        new ZoneSigner() {
+          @Override
+          public Optional<Signing> of(ZoneVersion zone) {
+            return Optional.empty();
+          }
+
+          @Override
+          public boolean isUnsigning(DomainName origin) {
+            return true;
+          }
+        });
+    edit(new EditOperation.DeleteRRset(WWW, RrType.RRSIG));
+    assertEquals(Map.of(), SteeredRRset.signatures(zone().notes().at(WWW), RrType.A));
+    assertTrue(derivation(WWW, "192.0.2.1").isApplied(zone(), lookup));
   }
 
   private static void assertSigned(
