@@ -66,7 +66,7 @@ public final class ServedZones {
 
   /// @param first the store for placement group 0
   public ServedZones(ZoneStore first) {
-    this(first, new Steering());
+    this(first, first.publisher().steering());
   }
 
   /// @param first the store for placement group 0
@@ -75,6 +75,9 @@ public final class ServedZones {
     this.first = first;
     this.steering = steering;
     stores.put(0, first);
+    synchronized (first) {
+      first.publisher().steerBy(steering);
+    }
   }
 
   public Steering steering() {

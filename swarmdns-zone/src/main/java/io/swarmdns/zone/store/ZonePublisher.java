@@ -3,6 +3,7 @@ package io.swarmdns.zone.store;
 import io.swarmdns.zone.memory.Epochs;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.select.Steering;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,6 +21,7 @@ final class ZonePublisher {
   private final Epochs epochs;
   private final List<ZoneListener> listeners = new CopyOnWriteArrayList<>();
   private volatile ZoneTable current;
+  private volatile SteeringIndexer indexer;
 
   /// The [ServedZones] that combines this store's zones with those of other stores, or null if the
   /// store has not joined one.
@@ -30,6 +32,7 @@ final class ZonePublisher {
     this.group = group;
     this.epochs = epochs;
     this.current = new ZoneTable(hasher);
+    this.indexer = new SteeringIndexer(hasher, new Steering());
   }
 
   ZoneTable current() {
@@ -40,11 +43,24 @@ final class ZonePublisher {
     listeners.add(listener);
   }
 
+  Steering steering() {
+    return indexer.steering();
+  }
+
+  /// Makes the current and all later versions use the node's geolocation tables.
+  void steerBy(Steering steering) {
+    if (!steering.equals(steering())) {
+      indexer = new SteeringIndexer(hasher, steering);
+      current.zones().forEach(zone -> indexer.index(zone.current()));
+    }
+  }
+
   /// See [ZoneStore#join].
   void join(ServedZones served, int number) {
     if (servedBy != null && servedBy != served) {
       throw new IllegalStateException("the zone store has already joined another ServedZones");
     }
+    steerBy(served.steering());
     group.number(number);
     served.show(group, current, ServedZones.names(current));
     servedBy = served;
@@ -77,6 +93,12 @@ final class ZonePublisher {
       if (next == null) {
         removed.add(step.origin());
       } else {
+        var changes = step.changes();
+        if (zone == null || changes == null) {
+          indexer.index(next);
+        } else {
+          indexer.index(zone.current(), changes, next);
+        }
         versions.add(next);
       }
     }

@@ -188,6 +188,11 @@ public final class ZoneStore {
     return group.expiredBySilence(current());
   }
 
+  /// Returns the publisher, whose table may only be changed under this store's commit lock.
+  ZonePublisher publisher() {
+    return publisher;
+  }
+
   /// Adds this store's zones to `served` as placement group `number`.
   ///
   /// @throws IllegalStateException if the store has already joined another [ServedZones]

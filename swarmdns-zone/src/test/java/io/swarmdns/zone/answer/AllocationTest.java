@@ -11,6 +11,10 @@ import io.swarmdns.zone.limit.RateTable;
 import io.swarmdns.zone.memory.Epochs;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.sign.SigningPlan;
+import io.swarmdns.zone.steer.ClientMatch;
+import io.swarmdns.zone.steer.Pool;
+import io.swarmdns.zone.steer.SteeringPlan;
 import io.swarmdns.zone.store.ExpireTimers;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.ServedZones;
@@ -191,6 +195,41 @@ final class AllocationTest {
     });
   }
 
+  @Test
+  void steeredQueriesAllocateNothing() throws Exception {
+    var all = SteeringFixture.pool("all", "10.0.0.1", "10.0.0.2", "10.0.0.3", "2001:db8::1");
+    var hashed = SteeringFixture.pool("hashed", Pool.Mode.HASHED, 1, "10.0.0.1", "10.0.0.4");
+    var weighted =
+        SteeringFixture.pool("weighted", Pool.Mode.WEIGHTED, 1, "10.0.0.5=9", "10.0.0.6");
+    var hosts = SteeringFixture.pool("hosts", "one.example.net.", "two.example.net.");
+    var match =
+        new ClientMatch.Or(
+            List.of(
+                SteeringFixture.networks("203.0.113.0/24", "2001:db8::/32"),
+                new ClientMatch.Continents(List.of("EU")),
+                new ClientMatch.NodeRegions(List.of("ams"))));
+    List<byte[]> queries = new ArrayList<>();
+    for (String name : List.of("www", "alias", "x.wild", "cdn", "static")) {
+      for (String subnet : List.of("", "203.0.113.0/24", "11.0.0.0/8", "2001:db8::/56", "::/0")) {
+        for (int type : List.of(Type.A, Type.AAAA, Type.ANY)) {
+          queries.add(SteeringFixture.query(name, type, subnet));
+        }
+      }
+    }
+    try (var zone = new SteeringFixture();
+        var arena = Arena.ofConfined()) {
+      zone.steer("www", SteeringFixture.split(match, hashed, weighted));
+      zone.steer("*.wild", SteeringPlan.of(all));
+      zone.steer("cdn", SteeringPlan.of(hosts));
+      zone.sign(SigningPlan.Denial.NSEC3);
+      zone.verdicts(Map.of("10.0.0.1", false, "10.0.0.2", true));
+      var batches = batches(arena, queries, Transport.UDP);
+      batches.getLast().receivedIn("nyc");
+      long bytes = bytesAllocated(zone.responder.responder, batches);
+      assertTrue(bytes <= BYTES_MAX, bytes + " bytes allocated");
+    }
+  }
+
   private static void checkEverythingHappened(QueryCounters counters, String zone) {
     var zoneClass = zone.equals("unsigned") ? ZoneClass.UNSIGNED : ZoneClass.SIGNED;
     for (var kind : AnswerKind.values()) {
@@ -210,18 +249,22 @@ final class AllocationTest {
   }
 
   private static long bytesAllocated(ResponderFixture fixture, Transport transport) {
-    var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     try (var arena = Arena.ofConfined()) {
       List<Batch> batches = new ArrayList<>(batches(arena, queries(fixture), transport));
       byte[] elsewhere = ResponderFixture.query(REMOTE, Type.A);
       var offering = batches(arena, List.of(elsewhere, elsewhere), transport).getFirst();
       offering.offer(1);
       batches.add(offering);
-      answer(fixture.responder, batches, WARM_UP_QUERIES);
-      long before = threads.getCurrentThreadAllocatedBytes();
-      answer(fixture.responder, batches, QUERIES / Transport.values().length);
-      return threads.getCurrentThreadAllocatedBytes() - before;
+      return bytesAllocated(fixture.responder, batches);
     }
+  }
+
+  private static long bytesAllocated(Responder responder, List<Batch> batches) {
+    var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    answer(responder, batches, WARM_UP_QUERIES);
+    long before = threads.getCurrentThreadAllocatedBytes();
+    answer(responder, batches, QUERIES / Transport.values().length);
+    return threads.getCurrentThreadAllocatedBytes() - before;
   }
 
   private static void answer(Responder responder, List<Batch> batches, int queries) {
