@@ -51,8 +51,8 @@ export async function story(origin, length, more, undone) {
     if (error.status !== 404) throw error;
     return { entries: [] };
   });
-  // Hide the DNSSEC signer's entries, because signature renewals would crowd out the changes made by users.
-  const entries = history.entries.filter((entry) => entry.author !== "signer");
+  // Hide signature renewals and automatic changes, because they would crowd out the changes made by users.
+  const entries = history.entries.filter((entry) => entry.author !== "signer" && !entry.automatic);
   const items = entries.slice(0, length).map(async (entry) => {
     const path = `${zonePath(origin)}/undo?serial=${entry.serial}`;
     const undo = async () =>

@@ -20,6 +20,7 @@ import io.swarmdns.authority.submit.DerivationSubmitter;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.DiffRequest;
 import io.swarmdns.proto.ExportRequest;
+import io.swarmdns.proto.HistoryRequest;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -119,6 +120,9 @@ class DerivedRecordsTest {
 
   @Test
   void anUndoSkipsAutomaticChanges() {
+    var history = node.admin().getHistory(HistoryRequest.newBuilder().setOrigin(name).build());
+    assertTrue(history.getEntries(0).getAutomatic());
+    assertFalse(history.getEntries(1).getAutomatic());
     assertRefused(Refused.Kind.INVALID, edit(node, zone().setUndo(4)));
     assertCommitted(edit(node, zone().setUndo(3)));
     assertEquals(STATIC, served());

@@ -194,7 +194,7 @@ final class ZoneHistoryCommands {
         converter = SerialConverter.class,
         description =
             "Serial of the version to restore; see swarmctl zone"
-                + " history. Default: the version before the last change that the DNSSEC signer did not make.")
+                + " history. Default: the version before the last change, ignoring automatic changes and signing.")
     private @Nullable Integer serial;
 
     @Override
@@ -252,7 +252,7 @@ final class ZoneHistoryCommands {
       var entries = session.cluster().call(admin -> admin.getHistory(request)).getEntriesList();
       var last =
           entries.stream()
-              .filter(entry -> !entry.getAuthor().equals(SIGNER))
+              .filter(entry -> !entry.getAutomatic() && !entry.getAuthor().equals(SIGNER))
               .findFirst()
               .filter(entry -> entry.getSerialBefore() != 0)
               .orElseThrow(() ->

@@ -101,7 +101,8 @@ public record HistoryHandler(ZoneStore store, GroupState state, ZoneLocator loca
         .setRrsetsChanged(record.getChanges().getChangesCount())
         .setWholeZone(!record.hasChanges())
         .setRequestId(record.getRequestId())
-        .setDeleted(record.getDeleted());
+        .setDeleted(record.getDeleted())
+        .setAutomatic(record.getAutomatic());
   }
 
   /// Sends the differences between two serials. Either serial may be the older one.

@@ -27,11 +27,15 @@ public final class ZoneHistory implements AutoCloseable {
   /// its size.
   public static final long BYTES_MAX = 4L << 20;
 
+  /// The limit for automatic records. It is less than a page of history, so the first page also has
+  /// the last change by a person.
+  private static final int AUTOMATIC_COUNT_MAX = COUNT_MAX / 2;
+
   private PackedHistory steps;
 
-  /// The records that count towards the limits. Automatic changes have separate limits of the same
-  /// size, so they never evict other changes. Abridged records are not counted, because at most one
-  /// precedes each other record.
+  /// The records that count towards the limits. Automatic changes have separate limits, so they
+  /// never evict other changes. Abridged records are not counted, because at most one precedes each
+  /// other record.
   private final Usage authored = new Usage();
 
   private final Usage automatic = new Usage();
@@ -84,7 +88,7 @@ public final class ZoneHistory implements AutoCloseable {
       }
       dropped.accept(oldest);
     }
-    if (automatic.exceeds(COUNT_MAX, BYTES_MAX)) {
+    if (automatic.exceeds(AUTOMATIC_COUNT_MAX, BYTES_MAX)) {
       abridge();
     }
   }
@@ -104,7 +108,8 @@ public final class ZoneHistory implements AutoCloseable {
     HistoryRecord summary = null;
     for (var record : forwards()) {
       if (record.getAbridged()
-          || record.getAutomatic() && automatic.exceeds(COUNT_MAX / 4 * 3, BYTES_MAX / 4 * 3)) {
+          || record.getAutomatic()
+              && automatic.exceeds(AUTOMATIC_COUNT_MAX / 4 * 3, BYTES_MAX / 4 * 3)) {
         count(record, -1);
         summary = AutomaticChanges.abridge(summary == null ? record : summary, record);
         continue;

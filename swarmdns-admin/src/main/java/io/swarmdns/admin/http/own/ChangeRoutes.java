@@ -83,14 +83,14 @@ public final class ChangeRoutes {
     commitOrPlan(call, changeset.setComment("undoes " + Integer.toUnsignedString(undone)));
   }
 
-  /// Returns the serial of the latest change that was not made by the DNSSEC signer.
+  /// Returns the serial of the latest change that was neither automatic nor made by the signer.
   private static int lastUserSerial(ApiCall call) {
     var origin = call.zone().toString();
     var read = ReadZoneRequest.newBuilder().setOrigin(origin).setLimit(0).setCurrent(true);
     var zone = call.admin().readZone(read.build()).next().getZone();
     var history = HistoryRequest.newBuilder().setOrigin(origin).setPageSize(1_000);
     return call.admin().getHistory(history.build()).getEntriesList().stream()
-        .filter(entry -> !entry.getAuthor().equals(Resigning.AUTHOR))
+        .filter(entry -> !entry.getAutomatic() && !entry.getAuthor().equals(Resigning.AUTHOR))
         .map(HistoryEntry::getSerial)
         .findFirst()
         .orElse(zone.getSerial());
