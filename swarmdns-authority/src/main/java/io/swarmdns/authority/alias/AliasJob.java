@@ -1,0 +1,216 @@
+package io.swarmdns.authority.alias;
+
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.jobs.JobContext;
+import io.swarmdns.authority.jobs.JobScheduler;
+import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
+import io.swarmdns.authority.submit.DerivationSubmitter;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.ZoneNotes;
+import io.swarmdns.zone.store.ZoneStore;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps the addresses of the ALIAS records current in the placement groups that this node leads.
+/// Thread-safe.
+///
+/// Each name that ALIAS records depend on is looked up once, regardless of how many records need
+/// it. A changed result updates the dependent zones, with one edit per zone. Queries to resolvers
+/// are a separate job, so that a slow resolver does not delay the targets in the cluster.
+public final class AliasJob {
+  private static final Logger LOG = LoggerFactory.getLogger(AliasJob.class);
+  private static final String AUTHOR = "alias";
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration RETRY = Duration.ofSeconds(2);
+
+  /// Changes of a target's zone within this time cause one round of lookups.
+  private static final Duration BATCH_DELAY = Duration.ofMillis(100);
+
+  private static final int CONCURRENT_MAX = 64;
+
+  private final JobContext context;
+  private final AliasLookups lookups;
+  private final LongPredicate healthy;
+  private final AliasTable table;
+  private final KeyedJob<DomainName> clusterLookup;
+  private final KeyedJob<DomainName> resolution;
+  private final KeyedJob<DomainName> zoneUpdate;
+  private final Set<DomainName> changedTargetZones = ConcurrentHashMap.newKeySet();
+
+  /// The reason for each failing ALIAS record, by zone and owner.
+  private final Map<DomainName, Map<DomainName, String>> failures = new ConcurrentHashMap<>();
+
+  // Both sets are written only by pollGroups().
+  private volatile Set<ZoneStore> heldStores = Set.of();
+  private volatile Set<Integer> ledGroups = Set.of();
+
+  /// @param healthy tests the ID of a health check, for the first default RRset of a steered target
+  public AliasJob(AliasLookups lookups, LongPredicate healthy) {
+    this.healthy = healthy;
+    this.lookups = lookups;
+    context = lookups.context();
+    var scheduler = context.scheduler();
+    clusterLookup = scheduler.addKeyedJob("ALIAS lookup", CONCURRENT_MAX, RETRY, this::lookUp);
+    resolution = scheduler.addKeyedJob("ALIAS resolution", CONCURRENT_MAX, RETRY, this::resolve);
+    zoneUpdate = scheduler.addKeyedJob("ALIAS update", CONCURRENT_MAX, RETRY, this::update);
+    table = new AliasTable(name -> clusterLookup.schedule(name, Duration.ZERO));
+  }
+
+  public void start() {
+    context.rootGroup().state().subscribeSettings((_, keys) -> keys.forEach(this::onSetting));
+    context.scheduler().addJob("ALIAS poll", POLL_INTERVAL, this::pollGroups).wake();
+  }
+
+  /// Describes each ALIAS record whose addresses could not be updated, in canonical order.
+  public List<String> failures() {
+    var all = new TreeMap<DomainName, String>();
+    failures.values().forEach(all::putAll);
+    return all.entrySet().stream().map(each -> each.getKey() + ": " + each.getValue()).toList();
+  }
+
+  private void onSetting(SettingKey key) {
+    if (key.getKind() == SettingKey.Kind.PLACED_ZONE && !ledGroups.isEmpty()) {
+      var origin = DomainName.parse(key.getName());
+      zoneUpdate.schedule(origin, Duration.ZERO);
+      onTargetZoneChanged(origin);
+    }
+  }
+
+  /// Detects the placement groups that this node has begun or ceased to hold or to lead.
+  private Duration pollGroups() {
+    var held =
+        Stream.concat(Stream.of(0), context.cluster().groups().keySet().stream())
+            .distinct()
+            .flatMap(number -> context.groups().apply(number).stream())
+            .toList();
+    var stores = held.stream().map(GroupContext::store).collect(Collectors.toSet());
+    var led = context.ledGroups();
+    if (!stores.equals(heldStores) || !led.equals(ledGroups)) {
+      held.stream().filter(group -> !heldStores.contains(group.store())).forEach(this::subscribe);
+      heldStores = stores;
+      ledGroups = led;
+      onTargetZoneChanged(DomainName.ROOT);
+      table.zones().forEach(zone -> zoneUpdate.schedule(zone, Duration.ZERO));
+      held.stream().filter(group -> led.contains(group.number())).forEach(this::scheduleZones);
+    }
+    return POLL_INTERVAL;
+  }
+
+  private void scheduleZones(GroupContext group) {
+    for (var each : group.store().current().zones()) {
+      try (var zone = group.store().lease(each.origin()).orElse(null)) {
+        if (zone != null && !zone.get().notes().isEmpty()) {
+          zoneUpdate.schedule(each.origin(), Duration.ZERO);
+        }
+      }
+    }
+  }
+
+  private void subscribe(GroupContext group) {
+    group
+        .store()
+        .subscribe((origin, before, after) -> {
+          if (ledGroups.contains(group.number()) && haveNotesChanged(before, after)) {
+            zoneUpdate.schedule(origin, Duration.ZERO);
+          }
+          onTargetZoneChanged(origin);
+        });
+  }
+
+  @SuppressWarnings("ReferenceEquality") // An edit without notes keeps the instance.
+  private static boolean haveNotesChanged(
+      @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
+    return (before == null ? ZoneNotes.NONE : before.notes())
+        != (after == null ? ZoneNotes.NONE : after.notes());
+  }
+
+  private void onTargetZoneChanged(DomainName origin) {
+    if (table.hasNamesAtOrBelow(origin) && changedTargetZones.add(origin)) {
+      var scheduler = context.scheduler();
+      scheduler.executeAfter(BATCH_DELAY, () -> scheduler.execute(() -> scheduleLookups(origin)));
+    }
+  }
+
+  private void scheduleLookups(DomainName origin) {
+    changedTargetZones.remove(origin);
+    table.namesAtOrBelow(origin).forEach(name -> clusterLookup.schedule(name, Duration.ZERO));
+  }
+
+  private Duration lookUp(DomainName name) {
+    if (!table.isNeeded(name)) {
+      return JobScheduler.NEVER;
+    }
+    var result = lookups.inCluster(name);
+    if (result.step().isPresent()) {
+      scheduleUpdates(table.putInternal(name, result.step().get()));
+    } else if (table.markExternal(name)) {
+      resolution.schedule(name, Duration.ZERO);
+    }
+    return result.refresh();
+  }
+
+  private Duration resolve(DomainName name) {
+    if (!table.isExternal(name)) {
+      return JobScheduler.NEVER;
+    }
+    var result = lookups.atResolver(name);
+    scheduleUpdates(table.putExternal(name, result.step().orElseThrow()));
+    return result.refresh();
+  }
+
+  private void scheduleUpdates(List<DomainName> zones) {
+    zones.forEach(zone -> zoneUpdate.schedule(zone, Duration.ZERO));
+  }
+
+  private Duration update(DomainName origin) throws InterruptedException {
+    var group = context.heldGroup(origin).filter(held -> ledGroups.contains(held.number()));
+    var update = new AliasUpdate();
+    try (var zone = group.flatMap(led -> led.store().lease(origin)).orElse(null)) {
+      if (zone != null) {
+        update.addAll(
+            zone.get(), lookups.served().hasher(), name -> table.use(origin, name), healthy);
+      }
+    }
+    table.retain(origin, update.names());
+    var failed = new TreeMap<>(update.failures());
+    var delay = JobScheduler.NEVER;
+    if (!update.derivations().isEmpty()) {
+      var outcome =
+          new DerivationSubmitter(group.orElseThrow(), context.random())
+              .submit(
+                  origin,
+                  AUTHOR,
+                  "ALIAS targets resolved",
+                  List.copyOf(update.derivations().values()));
+      if (!(outcome instanceof EditOutcome.Committed)) {
+        var reason = "cannot commit the addresses: " + outcome.text();
+        update.derivations().keySet().forEach(owner -> failed.put(owner, reason));
+        delay = RETRY;
+      }
+    }
+    report(origin, failed);
+    return delay;
+  }
+
+  private void report(DomainName origin, Map<DomainName, String> failed) {
+    var before = failed.isEmpty() ? failures.remove(origin) : failures.put(origin, failed);
+    failed.forEach((owner, reason) -> {
+      if (before == null || !before.containsKey(owner)) {
+        LOG.warn("resolving the ALIAS record of {} failed and will be retried: {}", owner, reason);
+      }
+    });
+  }
+}

@@ -1,0 +1,124 @@
+package io.swarmdns.authority.alias;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.steer.HealthCheck.Reach;
+import io.swarmdns.zone.steer.SteeringPlan;
+import io.swarmdns.zone.store.NodeRRsets;
+import io.swarmdns.zone.store.OwnerLookup;
+import io.swarmdns.zone.store.OwnerNode;
+import io.swarmdns.zone.store.SourceRecord;
+import io.swarmdns.zone.store.SteeredRRset;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+
+/// Looks up an ALIAS target in one zone, following RFC 1034 §4.3.2. The caller must hold a lease on
+/// the zone version. Not thread-safe.
+final class ZoneTargetLookup {
+  static final List<Integer> ADDRESS_TYPES = List.of(RrType.A, RrType.AAAA);
+
+  private static final DomainName ASTERISK = DomainName.parse("*.");
+
+  private final ZoneVersion zone;
+  private final OwnerLookup nodes;
+
+  ZoneTargetLookup(ZoneVersion zone, NameHash hasher) {
+    this.zone = zone;
+    nodes = new OwnerLookup(hasher);
+  }
+
+  /// Returns empty if the zone delegates the name to other servers.
+  ///
+  /// @param name a name at or below the zone's apex
+  Optional<AliasStep> find(DomainName name) {
+    var encloser = zone.origin();
+    var path = name.upwards().takeWhile(each -> each.isAtOrBelow(zone.origin())).toList();
+    for (var each : path.reversed().stream().filter(this::exists).toList()) {
+      encloser = each;
+      long node = nodes.find(zone, each);
+      if (node != 0 && OwnerNode.has(node, OwnerNode.CUT)) {
+        return Optional.empty();
+      }
+      var dname = target(each, RrType.DNAME);
+      if (dname.isPresent() && !each.equals(name)) {
+        return Optional.of(
+            substitute(name, each, dname.get())
+                .<AliasStep>map(target -> new AliasStep.Redirect(target, Reach.ANY))
+                .orElseGet(() -> missing(name)));
+      }
+    }
+    var owner =
+        encloser.equals(name) ? Optional.of(name) : substitute(ASTERISK, DomainName.ROOT, encloser);
+    return Optional.of(owner.filter(this::exists).map(this::step).orElseGet(() -> missing(name)));
+  }
+
+  private AliasStep missing(DomainName name) {
+    return new AliasStep.Failed(name + " does not exist in zone " + zone.origin());
+  }
+
+  /// A name with an unresolved ALIAS record has no node yet.
+  private boolean exists(DomainName name) {
+    long node = nodes.find(zone, name);
+    return (node != 0 && !OwnerNode.has(node, OwnerNode.NSEC3_ONLY))
+        || SourceRecord.at(zone, name).isPresent();
+  }
+
+  /// Replaces the suffix of a name (RFC 6672 §2.2). Returns empty if the result is too long.
+  private static Optional<DomainName> substitute(
+      DomainName name, DomainName suffix, DomainName replacement) {
+    int kept = name.wireLength() - suffix.wireLength();
+    int length = kept + replacement.wireLength();
+    byte[] wire =
+        ByteBuffer.allocate(length).put(name.wire(), 0, kept).put(replacement.wire()).array();
+    return length > DomainName.LENGTH_MAX
+        ? Optional.empty()
+        : Optional.of(DomainName.ofWire(wire, 0, length));
+  }
+
+  /// For a steered CNAME, the chain continues with the default RRset.
+  private AliasStep step(DomainName owner) {
+    return SourceRecord.at(zone, owner)
+        .filter(source -> source.type() == RrType.ALIAS)
+        .<AliasStep>map(alias -> new AliasStep.Redirect(alias.target(), alias.reach()))
+        .or(() -> target(owner, RrType.CNAME).map(to -> new AliasStep.Redirect(to, Reach.ANY)))
+        .orElseGet(() -> found(owner));
+  }
+
+  private AliasStep found(DomainName owner) {
+    var addresses = new HashSet<ByteString>();
+    var plans = new ArrayList<SteeringPlan>();
+    for (int type : ADDRESS_TYPES) {
+      var steered = SteeredRRset.read(zone.notes().at(owner), type);
+      if (steered == null) {
+        records(owner, type).forEach(rdata -> addresses.add(ByteString.copyFrom(rdata)));
+      } else {
+        plans.add(steered.plan());
+      }
+    }
+    return new AliasStep.Found(addresses, plans);
+  }
+
+  private Optional<DomainName> target(DomainName owner, int type) {
+    return records(owner, type).stream()
+        .findFirst()
+        .map(rdata -> DomainName.ofWire(rdata, 0, rdata.length));
+  }
+
+  /// Returns the RDATA of an RRset; empty if the RRset does not exist.
+  List<byte[]> records(DomainName owner, int type) {
+    long node = nodes.find(zone, owner);
+    if (node == 0 || OwnerNode.rrset(node, type) == 0) {
+      return List.of();
+    }
+    var rrsets = new NodeRRsets(zone.origin());
+    rrsets.read(node);
+    var rrset = rrsets.ofType(type);
+    return rrset == null ? List.of() : rrset.records();
+  }
+}

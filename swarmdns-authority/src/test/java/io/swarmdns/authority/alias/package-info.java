@@ -1,0 +1,4 @@
+@NullMarked
+package io.swarmdns.authority.alias;
+
+import org.jspecify.annotations.NullMarked;
