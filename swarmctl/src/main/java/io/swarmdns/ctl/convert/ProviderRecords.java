@@ -24,8 +24,22 @@ final class ProviderRecords {
     this.problems = problems;
   }
 
-  /// Returns the record with the TTL that the provider served.
-  ImportedRecord withServedTtl(ImportedRecord record) {
+  /// Returns the record as the provider served it.
+  ImportedRecord asServed(ImportedRecord exported) {
+    var record = withServedTtl(exported);
+    if (!isFromCloudflare || record.type() != RrType.CNAME || !record.owner().equals(origin)) {
+      return record;
+    }
+    problems.warning(
+        record.file(),
+        record.line(),
+        "Cloudflare flattens a CNAME record at the apex, so it becomes an ALIAS record",
+        "");
+    return new ImportedRecord(
+        record.file(), record.line(), origin, RrType.ALIAS, record.ttlSeconds(), record.rdata());
+  }
+
+  private ImportedRecord withServedTtl(ImportedRecord record) {
     if (!isFromCloudflare || record.ttlSeconds() != AUTOMATIC_TTL) {
       return record;
     }

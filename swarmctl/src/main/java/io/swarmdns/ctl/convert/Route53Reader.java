@@ -19,6 +19,8 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -26,13 +28,24 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Reads the output of `aws route53 list-resource-record-sets`, or only its array of record sets.
-/// Alias records and routing policies are errors, because no DNS record is equivalent to them.
+/// Aliases of type A and AAAA become ALIAS records. Other aliases and routing policies are errors.
 ///
 /// @param file the file's name in messages
-record Route53Reader(String file, Consumer<ImportedRecord> records, Problems problems) {
-  private static final Set<String> SIMPLE_FIELDS = Set.of("Name", "Type", "TTL", "ResourceRecords");
+/// @param aliases the owner and target of each alias that has been read, because the A and AAAA
+///   aliases of a name become one record
+record Route53Reader(
+    String file, Consumer<ImportedRecord> records, Problems problems, Set<List<Object>> aliases) {
+  /// Route 53 exports no TTL for an alias. Its load balancers use this TTL.
+  private static final String ALIAS_TTL = "60";
+
+  private static final Set<String> SIMPLE_FIELDS =
+      Set.of("Name", "Type", "TTL", "ResourceRecords", "AliasTarget");
   private static final Pattern ESCAPE = Pattern.compile("\\\\(?:([0-3][0-7]{2})|.)");
   private static final Pattern LINE = Pattern.compile(" at line (\\d+)");
+
+  Route53Reader(String file, Consumer<ImportedRecord> records, Problems problems) {
+    this(file, records, problems, new HashSet<>());
+  }
 
   void read(InputStream in) throws IOException {
     var json = new JsonReader(new InputStreamReader(in, StandardCharsets.UTF_8.newDecoder()));
@@ -102,20 +115,16 @@ record Route53Reader(String file, Consumer<ImportedRecord> records, Problems pro
     var owner = DomainName.parse(AsciiNames.of(withDecimalEscapes(text(set, "Name"))));
     var type = text(set, "Type");
     var others = set.keySet().stream().filter(key -> !SIMPLE_FIELDS.contains(key)).toList();
-    if (set.has("AliasTarget")) {
-      problems.error(
-          file,
-          line,
-          "%s %s is an alias for %s, and only Route 53 can resolve aliases"
-              .formatted(owner, type, text(set.get("AliasTarget"), "DNSName")),
-          "replace AliasTarget with TTL and ResourceRecords: a CNAME, or addresses at the apex");
-    } else if (!others.isEmpty()) {
+    if (!others.isEmpty()) {
       problems.error(
           file,
           line,
           "%s %s has a routing policy or other unsupported fields: %s"
               .formatted(owner, type, String.join(", ", others)),
-          "keep the record sets that all clients should receive, and remove these fields");
+          "keep the record sets that all clients should receive, and remove these fields;"
+              + " to recreate the policy, see swarmctl steering create --help");
+    } else if (set.has("AliasTarget")) {
+      readAlias(owner, type, withDecimalEscapes(text(set.get("AliasTarget"), "DNSName")), line);
     } else if (set.get("ResourceRecords") instanceof JsonArray values && !values.isEmpty()) {
       for (var value : values) {
         var data = withDecimalEscapes(text(value, "Value"));
@@ -123,6 +132,25 @@ record Route53Reader(String file, Consumer<ImportedRecord> records, Problems pro
       }
     } else {
       problems.error(file, line, owner + " " + type + " has no ResourceRecords", "");
+    }
+  }
+
+  private void readAlias(DomainName owner, String type, String target, int line) {
+    if (!type.equals("A") && !type.equals("AAAA")) {
+      problems.error(
+          file,
+          line,
+          "%s %s is an alias for %s, but an ALIAS record yields only A and AAAA records"
+              .formatted(owner, type, target),
+          "replace AliasTarget with TTL and ResourceRecords");
+    } else if (aliases.add(List.of(owner, DomainName.parse(target)))) {
+      records.accept(ImportedRecord.parse(file, line, owner, "ALIAS", ALIAS_TTL, target));
+      problems.warning(
+          file,
+          line,
+          "the alias %s becomes an ALIAS record with TTL %s, which yields both A and AAAA records"
+              .formatted(owner, ALIAS_TTL),
+          "");
     }
   }
 

@@ -72,7 +72,7 @@ public final class ZoneFileConverter implements AutoCloseable {
             if (provider.isProviderNameServer(record)) {
               nameServers.add(record);
             }
-            write(provider.withServedTtl(record), writer, lines, problems);
+            write(provider.asServed(record), writer, lines, problems);
           };
       read(file, source, records, problems);
       for (var name : problems.namesWithAllowedErrors()) {
@@ -124,9 +124,14 @@ public final class ZoneFileConverter implements AutoCloseable {
           if (provider.isProviderNameServer(record)) {
             nameServers.add(record);
           } else {
-            int ttl = provider.withServedTtl(record).ttlSeconds();
+            var served = provider.asServed(record);
             rrsets.add(
-                record.file(), record.line(), record.owner(), record.type(), ttl, record.data());
+                served.file(),
+                served.line(),
+                served.owner(),
+                served.type(),
+                served.ttlSeconds(),
+                served.data());
           }
         };
     read(file, source, records, problems);

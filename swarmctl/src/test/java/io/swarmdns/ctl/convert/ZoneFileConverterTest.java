@@ -69,7 +69,7 @@ class ZoneFileConverterTest {
         convert(
             """
             {"ResourceRecordSets": [
-              {"Name": "a.test.", "Type": "A", "AliasTarget": {"DNSName": "lb.b.test."}},
+              {"Name": "a.test.", "Type": "MX", "AliasTarget": {"DNSName": "lb.b.test."}},
               {"Name": "w.a.test.", "Type": "A", "TTL": 1, "SetIdentifier": "x", "Weight": 0,
                "ResourceRecords": [{"Value": "192.0.2.1"}]},
               {"Name": "x.a.test.", "Type": "A", "TTL": 1, "ResourceRecords": []},
@@ -79,11 +79,37 @@ class ZoneFileConverterTest {
             """);
     assertProblems(
         zone.errors(),
-        "2 a.test. A is an alias for lb.b.test.",
+        "2 a.test. MX is an alias for lb.b.test.",
         "3 SetIdentifier, Weight",
         "5 has no ResourceRecords",
         "6 field TTL",
         "8 only a part of the zone");
+  }
+
+  @Test
+  void theAddressAliasesOfRoute53BecomeOneAliasRecord() throws IOException {
+    var zone =
+        convert(
+            """
+            {"ResourceRecordSets": [
+              {"Name": "a.test.", "Type": "A", "AliasTarget": {"DNSName": "lb.b.test."}},
+              {"Name": "a.test.", "Type": "AAAA", "AliasTarget": {"DNSName": "lb.b.test"}}]}
+            """);
+    assertEquals("a.test. 60 IN ALIAS lb.b.test.\n", records(zone));
+    assertProblems(zone.warnings(), "2 becomes an ALIAS record");
+  }
+
+  @Test
+  void cloudflaresApexCnameBecomesAnAliasRecord() throws IOException {
+    var zone =
+        convert(
+            """
+            a.test. 60 IN CNAME lb.b.test. ; cf_tags=cf-proxied:false
+            www.a.test. 60 IN CNAME lb.b.test.
+            """);
+    assertEquals(
+        "a.test. 60 IN ALIAS lb.b.test.\nwww.a.test. 60 IN CNAME lb.b.test.\n", records(zone));
+    assertProblems(zone.warnings(), "1 becomes an ALIAS record");
   }
 
   @Test

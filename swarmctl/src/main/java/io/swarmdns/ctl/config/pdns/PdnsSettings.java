@@ -65,6 +65,11 @@ record PdnsSettings(ImportNotes remarks) {
   private static final KeywordSet DYNAMIC_ANSWERS =
       new KeywordSet("enable-lua-records expand-alias svc-autohints views");
 
+  private static final String STEERING_NOTE =
+      "ALIAS and LUA records have no effect in a secondary zone. Before you switch over a zone that"
+          + " has such records, release it, and import the output of pdnsutil list-zone with"
+          + " swarmctl zone import.";
+
   /// The settings that are disabled by an empty value.
   private static final KeywordSet DISABLED_IF_EMPTY =
       new KeywordSet("lua-*-script proxy-protocol-from");
@@ -86,7 +91,11 @@ record PdnsSettings(ImportNotes remarks) {
           Stream.of(
               new UnsupportedSetting(
                   line.place(), name, Effect.UPDATE_GRANTS, "replaces the ACLs for updates"));
-      case "launch", "enable-lua-records", "expand-alias", "svc-autohints", "views" ->
+      case "enable-lua-records", "expand-alias" -> {
+        remarks.add(line.place(), STEERING_NOTE);
+        yield Stream.empty();
+      }
+      case "launch", "svc-autohints", "views" ->
           Stream.of(
               new UnsupportedSetting(
                   line.place(),

@@ -162,11 +162,11 @@ class PdnsConfigTest {
           launch=bind; dnsupdate            | | launch                      | UPDATE_GRANTS
           proxy-protocol-from=::1           | | proxy-protocol-from         | TRANSFER_GRANTS
           launch=gmysql; launch+=geoip:eu   | | launch                      | ZONE
-          enable-lua-records=shared         | | enable-lua-records          | ZONE
+          svc-autohints=yes                 | | svc-autohints               | ZONE
           gmysql-any-query=select 1         | | gmysql-any-query            | ZONE
           include-dir=$DIR/gone             | | include-dir                 | ZONE
           future-option                     | | future-option               | ZONE
-          api | ENABLE-LUA-RECORDS=1          | enable-lua-records          | ZONE
+          api | SIGNALING-ZONE=1              | signaling-zone              | ZONE
           api | allow-axfr-from=::1           | allow-axfr-from             | ZONE
           api | ALLOW-AXFR-FROM=::1, ::2      | allow-axfr-from             | TRANSFER_GRANTS
           """)
@@ -175,6 +175,20 @@ class PdnsConfigTest {
     withZone(settings, metadata);
     assertEquals(List.of("a."), ConfigFixture.skipped(config.read("pdns.txt"), effect));
     assertEquals(List.of(), ConfigFixture.skipped(config.readIgnoring("pdns.txt", name), effect));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"enable-lua-records=shared,", "expand-alias=yes,", "api,ENABLE-LUA-RECORDS=1"})
+  void aliasAndLuaSettingsGetANoteInsteadOfSkippingZones(String settings, String metadata)
+      throws IOException {
+    withZone(settings, metadata);
+    var server = config.read("pdns.txt");
+    assertEquals(List.of(), ConfigFixture.skipped(server, Effect.ZONE));
+    assertEquals(
+        1,
+        server.remarks().messages().keySet().stream()
+            .filter(note -> note.contains("pdnsutil list-zone"))
+            .count());
   }
 
   @Test
