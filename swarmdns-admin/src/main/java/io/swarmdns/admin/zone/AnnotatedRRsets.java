@@ -5,11 +5,13 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.RRsetComment;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RdataText;
 import io.swarmdns.zone.text.RecordTexts;
@@ -17,6 +19,7 @@ import io.swarmdns.zone.text.RecordTypes;
 import io.swarmdns.zone.text.TextRefused;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -54,7 +57,7 @@ final class AnnotatedRRsets {
   }
 
   /// Visits all RRsets in canonical order, except for the DNSSEC records that the cluster
-  /// generates.
+  /// generates, and the records that it derives from POOL, STEER, ALIAS and LUA records.
   void forEach(Visitor visitor) throws InterruptedException {
     var noted = new ArrayDeque<>(zone.notes().byOwner().keySet());
     var nodes = zone.nodes();
@@ -87,20 +90,28 @@ final class AnnotatedRRsets {
         }
       }
     }
+    var derived = new ArrayList<String>();
+    for (int type : SourceRecord.DERIVED_TYPES) {
+      var data = SourceRecord.isDerived(zone, owner, type) ? all.remove(type) : null;
+      if (data != null) {
+        derived.addAll(texts(type, data, Map.of()));
+      }
+    }
     var types = new TreeSet<Integer>();
     all.keySet().stream()
-        .filter(type -> !NoteKind.SPELLING.has(type))
+        .filter(type -> !NoteKind.SPELLING.has(type) && !NoteKind.isDerived(type))
         .map(NoteKind::recordType)
         .forEach(types::add);
     for (int type : types) {
-      if (!visitor.visit(rrset(owner, type, all))) {
+      var rrset = rrset(owner, type, all).addAllServed(RrType.isPseudo(type) ? derived : List.of());
+      if (!visitor.visit(rrset.build())) {
         return false;
       }
     }
     return true;
   }
 
-  private NotedRRset rrset(DomainName owner, int type, Map<Integer, RRsetData> all) {
+  private NotedRRset.Builder rrset(DomainName owner, int type, Map<Integer, RRsetData> all) {
     var none = new RRsetData(0, List.of());
     var disabled = all.getOrDefault(NoteKind.DISABLED.on(type), none);
     var spelled = spellings(type, all.getOrDefault(NoteKind.SPELLING.on(type), none));
@@ -119,8 +130,7 @@ final class AnnotatedRRsets {
                 .map(AnnotatedRRsets::comment)
                 .sorted(Comparator.comparingInt(RRsetComment::getPlace))
                 .toList())
-        .setByUpdate(zone.updated().contains(owner, type))
-        .build();
+        .setByUpdate(zone.updated().contains(owner, type));
   }
 
   private static List<String> texts(int type, RRsetData data, Map<String, String> spelled) {

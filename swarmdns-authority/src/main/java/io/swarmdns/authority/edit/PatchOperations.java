@@ -24,7 +24,7 @@ record PatchOperations(
   /// The record types for which the client's original text is preserved. The data of these types
   /// can be written in several ways, and client programs compare the data as text.
   private static final Set<String> SPELLED =
-      Set.of("TXT", "SPF", "CAA", "LOC", "SVCB", "HTTPS", "NAPTR", "URI", "HINFO");
+      Set.of("TXT", "SPF", "CAA", "LOC", "SVCB", "HTTPS", "NAPTR", "URI", "HINFO", "LUA");
 
   List<EditOperation> all() {
     var on = data.subList(0, patch.getRrset().getRecordsCount());

@@ -8,10 +8,13 @@ import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
+import io.swarmdns.authority.state.FeatureLevel;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -20,7 +23,8 @@ import java.util.stream.Stream;
 ///
 /// @param version the SwarmDNS version
 /// @param metrics supplies the node's metrics in the Prometheus text format
-public record PowerDnsRoutes(String version, Supplier<String> metrics) {
+/// @param geoDatabase the node's geolocation database
+public record PowerDnsRoutes(String version, Supplier<String> metrics, Optional<Path> geoDatabase) {
 
   /// The PowerDNS version reported to clients, which use it to select features. This is the first
   /// version with the change types EXTEND and PRUNE.
@@ -36,6 +40,11 @@ public record PowerDnsRoutes(String version, Supplier<String> metrics) {
           "GET networks",
           "GET networks/{ip}/{prefixlen}",
           "PUT networks/{ip}/{prefixlen}");
+
+  /// Creates the routes of a node without a geolocation database.
+  public PowerDnsRoutes(String version, Supplier<String> metrics) {
+    this(version, metrics, Optional.empty());
+  }
 
   public List<Route> all() {
     var routes = new ArrayList<>(supported());
@@ -127,15 +136,18 @@ public record PowerDnsRoutes(String version, Supplier<String> metrics) {
   }
 
   /// Clients detect features from these settings. For example, poweradmin offers DNSSEC only if the
-  /// backend in `launch` has a `-dnssec` setting, and octoDNS checks `enable-lua-records`.
+  /// backend in `launch` has a `-dnssec` setting, and octoDNS uses dynamic records only with
+  /// `enable-lua-records` and `geoip-database-files`.
   private Map<String, Object> settings(ApiCall call) {
+    var steering = call.settings().featureLevel() >= FeatureLevel.DNSSEC_SAFETY ? "yes" : "no";
     return Json.object(
         "api", "yes",
         "autosecondary", "yes",
         "default-ttl", Integer.toString(CreateZoneAction.TTL_SECONDS),
         "dnsupdate", "yes",
-        "enable-lua-records", "no",
-        "expand-alias", "no",
+        "enable-lua-records", steering,
+        "expand-alias", steering,
+        "geoip-database-files", geoDatabase.map(file -> "mmdb:" + file.getFileName()).orElse(""),
         "launch", "swarmdns",
         "primary", "yes",
         "secondary", "yes",

@@ -81,7 +81,10 @@ record RecordChecks(DomainName origin, Pattern hostName) {
   }
 
   static boolean isSingleton(int type) {
-    return type == RrType.CNAME || type == RrType.DNAME || type == RrType.SOA;
+    return type == RrType.CNAME
+        || type == RrType.DNAME
+        || type == RrType.SOA
+        || type == RrType.ALIAS;
   }
 
   static ApiException invalid(DomainName owner, int type, String reason) {
