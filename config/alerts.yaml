@@ -330,3 +330,24 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has not checked its stored backups for corruption in 15 days"
           description: "The node's log shows why the check (scrub) has not completed."
+      - alert: SwarmdnsTargetDown
+        expr: min by (job, pool, target) (swarmdns_pool_target_up) == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Target {{ $labels.target }} of pool {{ $labels.pool }} fails its health check"
+          description: "swarmctl pool show lists the error in each region. During planned maintenance, force the target down to silence this alert."
+      - alert: SwarmdnsAllTargetsDown
+        expr: max by (job) (swarmdns_pools_down) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "All targets of a pool fail their health checks"
+          description: "Answers use the next pool, or all targets if no pool is healthy. swarmctl status names the pool, and swarmctl pool show lists the errors."
+      - alert: SwarmdnsHealthResultsStale
+        expr: swarmdns_pool_targets_stale > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has no recent health check results for {{ $value }} targets"
+          description: "These targets keep their last state and cannot fail over. swarmctl status names one of them. Make sure that the node can reach a primary node, and that health.allow-networks permits the check."

@@ -326,6 +326,27 @@ public enum Metric {
       "swarmdns_trail_open",
       "1 if queries are relayed to a node, or 0 if the node is failing or draining.",
       "node"),
+  POOL_TARGETS(
+      Kind.GAUGE,
+      "swarmdns_pool_targets",
+      "Pool targets that follow a health check, by state.",
+      "state"),
+  POOL_TARGET_UP(
+      Kind.GAUGE,
+      "swarmdns_pool_target_up",
+      "1 if a target is up, or 0 if it is down; for at most 200 targets, those that are down first.",
+      "pool",
+      "target"),
+  POOLS_DOWN(
+      Kind.GAUGE, "swarmdns_pools_down", "Pools in which health checks have removed all targets."),
+  POOL_TARGETS_STALE(
+      Kind.GAUGE,
+      "swarmdns_pool_targets_stale",
+      "Pool targets for which health check results are overdue."),
+  POOL_RESULT_AGE(
+      Kind.GAUGE,
+      "swarmdns_pool_result_age_seconds",
+      "Age of the newest health check result, for the target whose result is oldest."),
   RESIDENT(Kind.GAUGE, "process_resident_memory_bytes", "Resident memory size of the process.");
 
   enum Kind {

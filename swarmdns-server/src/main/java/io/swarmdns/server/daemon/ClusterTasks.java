@@ -21,6 +21,7 @@ import io.swarmdns.cluster.backup.FileBackupSigningService;
 import io.swarmdns.cluster.backup.VaultMaintenance;
 import io.swarmdns.cluster.backup.VaultRegistry;
 import io.swarmdns.cluster.backup.VaultService;
+import io.swarmdns.cluster.health.PoolHealth;
 import io.swarmdns.cluster.node.ClockSkewMonitor;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.cluster.node.ClusterFiles;
@@ -59,6 +60,7 @@ final class ClusterTasks {
   private final NodeOptions options;
   private final Optional<Path> file;
   private final Consumer<LoadReport> loadListener;
+  private final PoolHealth pools;
   private final AuthorityServices servers;
   private final LocalNodeInfo facts;
   private volatile Optional<BackupScheduler> backups = Optional.empty();
@@ -79,6 +81,7 @@ final class ClusterTasks {
       Configuration configuration,
       Optional<Path> file,
       Consumer<LoadReport> loadListener,
+      PoolHealth pools,
       AuthorityServices servers,
       LocalNodeInfo facts) {
     this.facts = facts;
@@ -88,6 +91,7 @@ final class ClusterTasks {
     options = new NodeOptions(configuration);
     this.file = file;
     this.loadListener = loadListener;
+    this.pools = pools;
     this.servers = servers;
   }
 
@@ -105,7 +109,8 @@ final class ClusterTasks {
                 () -> node.state().settings().backupSigner(),
                 other -> NodePermissions.isRestricted(node.state().settings(), other),
                 InstantSource.system()),
-            new FileBackupSigningService(node::authority)),
+            new FileBackupSigningService(node::authority),
+            pools.service()),
         context -> {
           var holders = new VaultRegistry(context, vault, configuration.backup().vaults());
           var section = configuration.backup();
@@ -123,6 +128,7 @@ final class ClusterTasks {
           maintenance.start();
           vaultMaintenance = Optional.of(maintenance);
           follower = follower(context);
+          pools.join(context);
           var secondaries = servers.start(context);
           new DnssecKeyEscrow(context, context.settingsWriter()).start();
           var clocks = ClockSkewMonitor.of(context);

@@ -90,6 +90,7 @@ final class HealthMonitor implements AutoCloseable {
     view()
         .flatMap(cluster -> signatures.checkReleased(cluster::wasTransferred))
         .ifPresent(all::add);
+    all.addAll(context.pools().report().warnings());
     all.addAll(traffic.check());
     all.addAll(NodeWarnings.ofCertificates(certificateExpiries(), now));
     heapWarning().ifPresent(all::add);

@@ -4,6 +4,7 @@ import io.swarmdns.admin.http.ApiMetrics;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.cluster.backup.BackupScheduler;
+import io.swarmdns.cluster.health.PoolHealth;
 import io.swarmdns.cluster.node.ClusterFiles;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.node.ZoneStores;
@@ -60,6 +61,9 @@ public final class Node implements AutoCloseable {
   /// nodes' backups.
   static final String VAULT_DIRECTORY = "backup";
 
+  /// The file in the data directory that keeps the states of pool targets across a restart.
+  private static final String VERDICT_FILE = "target-health";
+
   public static final int EXIT_REMOVED = 5;
   public static final int EXIT_DUPLICATE = 6;
 
@@ -79,6 +83,7 @@ public final class Node implements AutoCloseable {
   private final SharedTimer timer = new SharedTimer();
   private final ZoneLoadStatus loadStatus;
   private final QueryServer queries;
+  private final PoolHealth pools;
   private final NodeMode mode;
   private final HealthMonitor health;
   private final ApiMetrics apiCounts = new ApiMetrics();
@@ -115,12 +120,23 @@ public final class Node implements AutoCloseable {
     totals = new ZoneTotals(served, loadStatus::failed);
     signatures = new SignatureMonitor(served);
     placeholders = new PlaceholderMonitor(served);
+    pools =
+        new PoolHealth(
+            configuration.cluster().region(),
+            dataDirectory.path().resolve(VERDICT_FILE),
+            served.steering().health(),
+            timer,
+            (cluster, reports) -> CheckRunners.create(configuration, cluster, reports));
+    if (isStandalone) {
+      pools.startStandalone(new NodeOptions(configuration).memberName());
+    }
     registerStore(store);
     timer.repeat(RECLAIM_INTERVAL, RECLAIM_INTERVAL, store.epochs()::collect);
     queries = new QueryServer(configuration, served);
     var zones = new ZoneStores(store, served, this::newStore);
     var context =
-        new NodeContext(configuration, file, files, zones, queries, loadStatus, timer, this::enter);
+        new NodeContext(
+            configuration, file, files, zones, queries, loadStatus, pools, timer, this::enter);
     mode =
         isStandalone
             ? new StandaloneMode(context, cache)
@@ -136,6 +152,7 @@ public final class Node implements AutoCloseable {
     var sources = new ArrayList<>(queries.metrics());
     sources.add(apiCounts);
     sources.add(signatures);
+    sources.add(samples -> pools.report().collect(samples));
     sources.add(new HealthMetrics(health::snapshot));
     sources.add(
         new NodeMetrics(
@@ -185,6 +202,7 @@ public final class Node implements AutoCloseable {
     totals.count(fresh);
     signatures.watch(fresh);
     placeholders.watch(fresh);
+    pools.watch(fresh);
     compactor.watch(fresh);
   }
 
@@ -306,6 +324,7 @@ public final class Node implements AutoCloseable {
   public synchronized void close() throws IOException {
     state = NodeState.DRAINING;
     health.close();
+    pools.close();
     mode.leave();
     queries.drain();
     mode.close();

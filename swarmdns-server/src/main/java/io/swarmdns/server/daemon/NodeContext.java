@@ -3,6 +3,7 @@ package io.swarmdns.server.daemon;
 import io.swarmdns.admin.rpc.LocalNodeInfo;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.cluster.backup.BackupSigners;
+import io.swarmdns.cluster.health.PoolHealth;
 import io.swarmdns.cluster.node.ClusterFiles;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.node.ZoneStores;
@@ -28,6 +29,7 @@ record NodeContext(
     ZoneStores zones,
     QueryServer queries,
     ZoneLoadStatus loadStatus,
+    PoolHealth pools,
     SharedTimer timer,
     Consumer<NodeState> stateListener) {
   NodeOptions options() {
@@ -47,6 +49,7 @@ record NodeContext(
         configuration,
         file,
         loadStatus::update,
+        pools,
         new AuthorityServices(
             member, zones.served(), queries, configuration.transfers().sourceAddresses()),
         new LocalNodeInfo(

@@ -6,7 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.admin.http.ApiMetrics;
+import io.swarmdns.authority.health.CheckStatus;
+import io.swarmdns.authority.health.Verdict;
 import io.swarmdns.authority.leader.EditCounts;
+import io.swarmdns.cluster.health.KnownPool;
+import io.swarmdns.cluster.health.PoolReport;
 import io.swarmdns.cluster.request.RequestMetrics;
 import io.swarmdns.cluster.status.BackupSummary;
 import io.swarmdns.cluster.status.ClusterSummary;
@@ -24,10 +28,14 @@ import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.answer.QueryEvent;
 import io.swarmdns.zone.answer.ZoneClass;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.steer.HealthCheck;
+import io.swarmdns.zone.steer.Pool;
+import io.swarmdns.zone.steer.Target;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -123,7 +131,16 @@ class MetricsTest {
               new TransferMetrics(
                   () -> Optional.of(new SecondarySummary(1, 17, 2, 100, 3)),
                   () -> Optional.of(Map.of())),
+              poolWithOneTarget(),
               new QueryLog()));
+
+  private static PoolReport poolWithOneTarget() {
+    var check = HealthCheck.of(HealthCheck.Protocol.TCP, 80);
+    var pool =
+        new Pool("eu", List.of(new Target("192.0.2.1")), Optional.of(check), 1, Pool.Mode.ALL);
+    var status = new CheckStatus(Verdict.UP, Instant.EPOCH, Duration.ofSeconds(2), List.of());
+    return PoolReport.of(List.of(new KnownPool("eu", pool)), _ -> Optional.of(status));
+  }
 
   private static PeerPheromone pheromone(String node, boolean ejected) {
     return new PeerPheromone(
@@ -206,6 +223,15 @@ class MetricsTest {
     assertShows(text, "swarmdns_swarm_log{health=\"ok\"} 0.0");
     assertShows(text, "swarmdns_swarm_gossip_drops_total{reason=\"malformed\"} 2.0");
     assertShows(text, "swarmdns_swarm_edits_total{outcome=\"committed\"} 0.0");
+  }
+
+  @Test
+  void poolsAreShown() {
+    var text = metrics.text();
+
+    assertShows(text, "swarmdns_pool_target_up{pool=\"eu\",target=\"192.0.2.1\"} 1.0");
+    assertShows(text, "swarmdns_pool_targets{state=\"up\"} 1.0");
+    assertShows(text, "swarmdns_pool_result_age_seconds 2.0");
   }
 
   @Test

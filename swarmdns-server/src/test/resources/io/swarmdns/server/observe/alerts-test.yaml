@@ -151,3 +151,25 @@ tests:
         expr: count by (alertname) (ALERTS{alertstate="firing"})
         exp_samples: [{labels: '{alertname="SwarmdnsSignaturesInvalid"}', value: 1}]
       - {eval_time: 35m, expr: 'count by (alertname) (ALERTS{alertstate="firing"})'}
+
+  - name: a target fails, then its whole pool fails, and then one node receives no results
+    interval: 1m
+    input_series:
+      - {series: 'swarmdns_pool_target_up{job="dns", instance="n1", pool="eu", target="192.0.2.1"}', values: "1 0x18 1x20"}
+      - {series: 'swarmdns_pool_target_up{job="dns", instance="n2", pool="eu", target="192.0.2.1"}', values: "1 0x18 1x20"}
+      - {series: 'swarmdns_pools_down{job="dns", instance="n1"}', values: "0x11 1x7 0x20"}
+      - {series: 'swarmdns_pool_targets_stale{job="dns", instance="n2"}', values: "0x24 2x15"}
+    promql_expr_test:
+      - {eval_time: 4m, expr: 'count by (alertname) (ALERTS{alertstate="firing"})'}
+      - eval_time: 10m
+        expr: count by (alertname) (ALERTS{alertstate="firing"})
+        exp_samples: [{labels: '{alertname="SwarmdnsTargetDown"}', value: 1}]
+      - eval_time: 15m
+        expr: count by (alertname) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - {labels: '{alertname="SwarmdnsAllTargetsDown"}', value: 1}
+          - {labels: '{alertname="SwarmdnsTargetDown"}', value: 1}
+      - {eval_time: 23m, expr: 'count by (alertname) (ALERTS{alertstate="firing"})'}
+      - eval_time: 30m
+        expr: count by (alertname) (ALERTS{alertstate="firing"})
+        exp_samples: [{labels: '{alertname="SwarmdnsHealthResultsStale"}', value: 1}]

@@ -1,0 +1,128 @@
+package io.swarmdns.cluster.health;
+
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.state.SteeringSettings;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.steer.HealthCheck;
+import io.swarmdns.zone.steer.Pool;
+import io.swarmdns.zone.steer.Target;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.SourceRecord;
+import io.swarmdns.zone.store.SteeredRRset;
+import io.swarmdns.zone.store.ZoneNotes;
+import io.swarmdns.zone.store.ZoneStore;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/// Collects the pools that this node knows: those in the settings, and the copies in the plans of
+/// the zones that it holds. LUA records and restored zones have only such copies. Thread-safe.
+final class PoolCatalog {
+  /// A zone is in two stores while it moves to another placement group.
+  private record StoredZone(ZoneStore store, DomainName origin) {}
+
+  /// Identifies copies of a pool, which may have the targets of only one address family.
+  private record PoolMember(String pool, Optional<HealthCheck> check, Target target) {}
+
+  private final Executor executor;
+  private final Consumer<List<KnownPool>> listener;
+  private final Map<StoredZone, ZoneNotes> steeredZones = new ConcurrentHashMap<>();
+  private final AtomicBoolean isScheduled = new AtomicBoolean();
+  private volatile Settings settings = Settings.EMPTY;
+
+  /// The pools of each zone at the last scan.
+  private Map<StoredZone, ZoneScan> scans = Map.of();
+
+  private record ZoneScan(ZoneNotes notes, List<KnownPool> pools) {}
+
+  /// @param executor runs the scans, which take too long for the thread that commits changes
+  /// @param listener receives all pools after each scan
+  PoolCatalog(Executor executor, Consumer<List<KnownPool>> listener) {
+    this.executor = executor;
+    this.listener = listener;
+  }
+
+  /// Includes the zones of a store, which must still be empty.
+  @SuppressWarnings("ReferenceEquality") // an edit that changes no note keeps the same object
+  void watch(ZoneStore store) {
+    store.subscribe((origin, before, after) -> {
+      if (after != null && after.hasSteering()) {
+        if (steeredZones.put(new StoredZone(store, origin), after.notes()) != after.notes()) {
+          scheduleScan();
+        }
+      } else if (before != null && before.hasSteering()) {
+        steeredZones.remove(new StoredZone(store, origin));
+        scheduleScan();
+      }
+    });
+  }
+
+  void setSettings(Settings changed) {
+    settings = changed;
+    scheduleScan();
+  }
+
+  private void scheduleScan() {
+    if (isScheduled.compareAndSet(false, true)) {
+      executor.execute(this::scan);
+    }
+  }
+
+  @SuppressWarnings("ReferenceEquality") // a deep comparison would cost as much as the scan
+  private synchronized void scan() {
+    isScheduled.set(false);
+    var pools = new ArrayList<KnownPool>();
+    SteeringSettings.pools(settings).forEach(pool -> pools.add(new KnownPool(pool.name(), pool)));
+    var next = new HashMap<StoredZone, ZoneScan>();
+    steeredZones.forEach((zone, notes) -> {
+      var last = scans.get(zone);
+      next.put(zone, last != null && last.notes() == notes ? last : scanZone(notes));
+    });
+    scans = next;
+    var seen = new HashSet<PoolMember>();
+    pools.forEach(known -> seen.addAll(members(known.pool())));
+    next.values().stream()
+        .flatMap(zone -> zone.pools().stream())
+        .sorted(Comparator.comparing(KnownPool::label))
+        .filter(known -> seen.addAll(members(known.pool())))
+        .forEach(pools::add);
+    listener.accept(pools);
+  }
+
+  private static List<PoolMember> members(Pool pool) {
+    return pool.targets().stream()
+        .map(it -> new PoolMember(pool.name(), pool.check(), it))
+        .toList();
+  }
+
+  /// Decodes each distinct plan once, because thousands of names may have the same plan.
+  private static ZoneScan scanZone(ZoneNotes notes) {
+    Set<RRsetData> plans = new HashSet<>();
+    var pools = new ArrayList<KnownPool>();
+    notes
+        .byOwner()
+        .forEach((owner, atOwner) -> {
+          for (int type : SourceRecord.DERIVED_TYPES) {
+            var plan = atOwner.get(NoteKind.PLAN.on(type));
+            if (plan != null && plans.add(plan)) {
+              for (var pool :
+                  Objects.requireNonNull(SteeredRRset.read(atOwner, type)).plan().pools()) {
+                pools.add(new KnownPool(pool.name() + " at " + owner, pool));
+              }
+            }
+          }
+        });
+    return new ZoneScan(notes, pools);
+  }
+}
