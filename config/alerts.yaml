@@ -330,6 +330,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has not checked its stored backups for corruption in 15 days"
           description: "The node's log shows why the check (scrub) has not completed."
+      - alert: SwarmdnsAliasFailing
+        expr: sum by (job) (swarmdns_alias_failures) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} ALIAS records cannot be resolved"
+          description: "These names keep their last addresses. swarmctl status names one of them with the reason, and the leader's log names all."
       - alert: SwarmdnsTargetDown
         expr: min by (job, pool, target) (swarmdns_pool_target_up) == 0
         for: 5m

@@ -276,6 +276,10 @@ public enum Metric {
       "swarmdns_signatures_zones",
       "Served zones with RRSIGs that are about to expire or are invalid, by state.",
       "state"),
+  ALIAS_FAILURES(
+      Kind.GAUGE,
+      "swarmdns_alias_failures",
+      "ALIAS records that cannot be resolved, in the placement groups that this node leads."),
   DS_MISMATCHES(
       Kind.GAUGE,
       "swarmdns_ds_mismatch_zones",

@@ -2,11 +2,15 @@ package io.swarmdns.server.daemon;
 
 import io.grpc.BindableService;
 import io.grpc.Status;
+import io.swarmdns.authority.alias.AliasJob;
+import io.swarmdns.authority.alias.AliasLookups;
+import io.swarmdns.authority.alias.AliasTargetService;
 import io.swarmdns.authority.catalog.CatalogScheduler;
 import io.swarmdns.authority.client.ClientSockets;
 import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.ServerAddress;
+import io.swarmdns.authority.client.StubResolver;
 import io.swarmdns.authority.client.SystemSockets;
 import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.authority.dnssec.DnskeyCheck;
@@ -59,6 +63,8 @@ final class AuthorityServices {
   private final ServedZones served;
   private final QueryServer queries;
   private final ClientSockets sockets;
+  private final StubResolver resolver;
+  private volatile Optional<AliasJob> aliases = Optional.empty();
 
   private volatile @Nullable DnsRequestHandler handler;
   private volatile Optional<RefreshScheduler> primaries = Optional.empty();
@@ -67,22 +73,26 @@ final class AuthorityServices {
 
   /// @param sourceAddresses the source addresses of requests to other DNS servers; if empty, the
   ///   operating system chooses
+  /// @param resolver resolves the targets of ALIAS records
   AuthorityServices(
       ClusterNode node,
       ServedZones served,
       QueryServer queries,
-      List<InetAddress> sourceAddresses) {
+      List<InetAddress> sourceAddresses,
+      StubResolver resolver) {
     this.node = node;
     this.served = served;
     this.queries = queries;
+    this.resolver = resolver;
     sockets = new SystemSockets(sourceAddresses);
   }
 
-  /// Returns the gRPC services for other nodes: forwarded DNS requests, proxied zone transfers and
-  /// forwarded NOTIFY messages.
+  /// Returns the gRPC services for other nodes: forwarded DNS requests, lookups of ALIAS targets,
+  /// proxied zone transfers and forwarded NOTIFY messages.
   List<BindableService> services() {
     return List.of(
         new ForwardedRequestService(this::settings, this::handler),
+        new AliasTargetService(served, this::settings),
         new TransferProxyService(
             this::settings,
             new DnsClient(
@@ -118,6 +128,12 @@ final class AuthorityServices {
             nameServerKeys(context));
     signer.start();
     signing = Optional.of(signer);
+    var aliasJob =
+        new AliasJob(
+            new AliasLookups(jobs, served, context.peers()::holderChannels, resolver),
+            id -> served.steering().health().verdict(id).orElse(false));
+    aliasJob.start();
+    aliases = Optional.of(aliasJob);
     var network =
         new NotifyService.Network(
             client,
@@ -236,6 +252,11 @@ final class AuthorityServices {
   /// the node signs no zones.
   OptionalLong signaturesValidSeconds() {
     return signing.map(SigningScheduler::secondsValid).orElse(OptionalLong.empty());
+  }
+
+  /// Describes the failing ALIAS records in the placement groups that this node leads.
+  List<String> aliasFailures() {
+    return aliases.map(AliasJob::failures).orElse(List.of());
   }
 
   /// Returns the number of signed zones whose DS records break the chain of trust.

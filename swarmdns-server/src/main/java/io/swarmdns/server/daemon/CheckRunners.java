@@ -57,7 +57,8 @@ final class CheckRunners {
         .toList();
   }
 
-  private static StubResolver resolver(Configuration configuration) {
+  /// Returns the client of `alias.resolvers`.
+  static StubResolver resolver(Configuration configuration) {
     var sockets = new SystemSockets(configuration.transfers().sourceAddresses());
     return StubResolver.of(
         new DnsClient(TransferLimits.SMALL, sockets, InstantSource.system(), new SecureRandom()),

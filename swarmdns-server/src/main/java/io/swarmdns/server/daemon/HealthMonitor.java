@@ -91,6 +91,9 @@ final class HealthMonitor implements AutoCloseable {
         .flatMap(cluster -> signatures.checkReleased(cluster::wasTransferred))
         .ifPresent(all::add);
     all.addAll(context.pools().report().warnings());
+    tasks
+        .flatMap(each -> NodeWarnings.ofAliases(each.servers().aliasFailures()))
+        .ifPresent(all::add);
     all.addAll(traffic.check());
     all.addAll(NodeWarnings.ofCertificates(certificateExpiries(), now));
     heapWarning().ifPresent(all::add);

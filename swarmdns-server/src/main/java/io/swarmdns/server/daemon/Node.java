@@ -182,6 +182,7 @@ public final class Node implements AutoCloseable {
                     .map(tasks -> tasks.servers().signaturesValidSeconds())
                     .orElse(OptionalLong.empty()),
             () -> mode.tasks().map(tasks -> tasks.servers().dsMismatches()),
+            () -> mode.tasks().map(tasks -> tasks.servers().aliasFailures().size()).orElse(0),
             () -> mode.cluster().flatMap(ClusterNode::isHsmAvailable)));
     return sources;
   }

@@ -51,7 +51,11 @@ record NodeContext(
         loadStatus::update,
         pools,
         new AuthorityServices(
-            member, zones.served(), queries, configuration.transfers().sourceAddresses()),
+            member,
+            zones.served(),
+            queries,
+            configuration.transfers().sourceAddresses(),
+            CheckRunners.resolver(configuration)),
         new LocalNodeInfo(
             options().webUrl(),
             queries::count,

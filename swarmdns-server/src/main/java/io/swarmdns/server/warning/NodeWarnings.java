@@ -190,6 +190,17 @@ public final class NodeWarnings {
         "For details, run swarmctl secondary list");
   }
 
+  /// @param failures the name of each failing ALIAS record, with the reason
+  public static Optional<NodeWarning> ofAliases(List<String> failures) {
+    return failures.stream()
+        .findFirst()
+        .map(first ->
+            new NodeWarning(
+                "alias",
+                "cannot resolve the ALIAS record of " + first + andMore(failures.size()),
+                "The name keeps its last addresses. Check the target and alias.resolvers"));
+  }
+
   public static Optional<NodeWarning> ofJournal(JournalSummary journal) {
     return warnIf(
         journal.lagMillis() > JOURNAL_LAG_MAX.toMillis(),

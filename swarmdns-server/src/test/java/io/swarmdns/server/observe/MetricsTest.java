@@ -118,6 +118,7 @@ class MetricsTest {
                   () -> zones,
                   () -> OptionalLong.of(700_000),
                   () -> Optional.of(2L),
+                  () -> 1,
                   () -> Optional.of(false)),
               SignatureMonitorTest.withOneZone(),
               new NodeMetrics("1.2.3", "ns1", () -> NodeState.READY),

@@ -173,3 +173,15 @@ tests:
       - eval_time: 30m
         expr: count by (alertname) (ALERTS{alertstate="firing"})
         exp_samples: [{labels: '{alertname="SwarmdnsHealthResultsStale"}', value: 1}]
+
+  - name: an ALIAS record keeps failing across a change of leader
+    interval: 1m
+    input_series:
+      - {series: 'swarmdns_alias_failures{job="dns", instance="n1"}', values: "1x5 0x20"}
+      - {series: 'swarmdns_alias_failures{job="dns", instance="n2"}', values: "0x5 1x10 0x10"}
+    promql_expr_test:
+      - {eval_time: 8m, expr: 'count by (alertname) (ALERTS{alertstate="firing"})'}
+      - eval_time: 12m
+        expr: count by (alertname) (ALERTS{alertstate="firing"})
+        exp_samples: [{labels: '{alertname="SwarmdnsAliasFailing"}', value: 1}]
+      - {eval_time: 20m, expr: 'count by (alertname) (ALERTS{alertstate="firing"})'}
