@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /// Keeps derived data consistent with its [SourceRecord] during one edit.
 ///
@@ -32,11 +31,11 @@ record SteeringEdit(ZoneVersion base, ZoneDraft draft, ZoneChange edit) {
     if (edit instanceof ZoneChange.Dynamic) {
       operations().forEach(this::checkUpdate);
     }
-    owners().forEach(this::hideDerived);
+    var owners = owners();
+    owners.forEach(this::hideDerived);
     resolve.accept(draft);
-    var touched = draft.owners();
-    touched.forEach(this::check);
-    touched.forEach(this::restoreDerived);
+    owners.forEach(this::check);
+    owners.stream().filter(this::hasSteeringData).forEach(this::restoreDerived);
     for (var operation : operations()) {
       if (operation instanceof EditOperation.Derive derive) {
         source(derive.owner()).ifPresent(source -> derive(source, derive));
@@ -46,11 +45,19 @@ record SteeringEdit(ZoneVersion base, ZoneDraft draft, ZoneChange edit) {
 
   /// Removes the signatures of the variants at all edited names, in a zone that is not signed.
   void removeVariantSignatures() {
-    for (var owner : draft.owners()) {
+    if (base.notes().isEmpty()) {
+      return;
+    }
+    for (var owner : owners()) {
       for (int type : SourceRecord.DERIVED_TYPES) {
         draft.replace(owner, NoteKind.VARIANT_SIGNATURES.on(type), null);
       }
     }
+  }
+
+  private boolean hasSteeringData(DomainName owner) {
+    return formerSource(owner).isPresent()
+        || draft.after(owner).keySet().stream().anyMatch(NoteKind::isSteering);
   }
 
   private List<EditOperation> operations() {
@@ -62,10 +69,13 @@ record SteeringEdit(ZoneVersion base, ZoneDraft draft, ZoneChange edit) {
     };
   }
 
-  private Stream<DomainName> owners() {
-    return edit instanceof ZoneChange.Edit(var _, var edits)
-        ? edits.stream().map(RRsetEdit::owner)
-        : operations().stream().map(EditOperation::owner);
+  /// Returns the names that the edit's operations refer to.
+  private List<DomainName> owners() {
+    var owners =
+        edit instanceof ZoneChange.Edit(var _, var edits)
+            ? edits.stream().map(RRsetEdit::owner)
+            : operations().stream().map(EditOperation::owner);
+    return owners.distinct().toList();
   }
 
   private Optional<SourceRecord> source(DomainName owner) {

@@ -61,11 +61,6 @@ final class ZoneDraft {
     return name;
   }
 
-  /// Returns the names that have been read or changed so far.
-  List<DomainName> owners() {
-    return List.copyOf(names.keySet());
-  }
-
   /// Returns the name's RRsets and notes in the base version.
   Map<Integer, RRsetData> before(DomainName owner) {
     return Collections.unmodifiableMap(at(owner).before);

@@ -150,6 +150,16 @@ class DerivedDataTest {
   }
 
   @Test
+  void anAliasAtTheApexDoesNotAffectOtherEdits() {
+    edit(new EditOperation.SetRRset(ORIGIN, RrType.ALIAS, 60, List.of(WWW.wire())));
+    edit(Derivation.addresses(source(ORIGIN), 60, List.of(new byte[4])).operation());
+    var text = set("x TXT a").records();
+    edit(new EditOperation.SetRRset(name("x"), RrType.TXT, EditOperation.TTL_AS_IT_IS, text));
+    edit(new EditOperation.SetRRset(ORIGIN, RrType.TXT, 60, text));
+    assertEquals(List.of("0.0.0.0"), served(ORIGIN, RrType.A));
+  }
+
+  @Test
   void anUpdateCannotChangeDerivedRecords() {
     steer(WWW, "192.0.2.2");
     for (var operation :
