@@ -55,6 +55,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.13.4</junit.version>
     <logback.version>1.5.21</logback.version>
+    <maxmind-db.version>4.2.0</maxmind-db.version>
     <micrometer.version>1.16.0</micrometer.version>
     <netty.version>4.2.18.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -245,6 +246,11 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.maxmind.db</groupId>
+        <artifactId>maxmind-db</artifactId>
+        <version>${maxmind-db.version}</version>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>

@@ -8,6 +8,7 @@ import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.ClockSkew;
 import io.swarmdns.gossip.log.LogHealth;
+import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.NodeStatus.Liveness;
 import io.swarmdns.proto.NodeStatus.Vote;
@@ -24,6 +25,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// Builds the warnings of `swarmctl status`, most urgent first. Each warning states a problem and
@@ -70,6 +73,7 @@ final class StatusWarnings {
     checkNodes();
     addGossipedWarnings();
     checkVoters();
+    ofGeoDatabases(status).ifPresent(warnings::add);
     checkIssuer();
     checkAdministrators();
     checkBackups();
@@ -165,6 +169,30 @@ final class StatusWarnings {
         + " since "
         + Instant.ofEpochMilli(sinceMillis).truncatedTo(ChronoUnit.SECONDS)
         + ": ";
+  }
+
+  /// Warns if live nodes use different geolocation databases. A node that has no database warns by
+  /// itself, because only that node knows whether its zones need one.
+  static Optional<String> ofGeoDatabases(SwarmStatus status) {
+    var nodesByDatabase =
+        status.getNodesList().stream()
+            .filter(node -> node.getLiveness() != Liveness.SILENT)
+            .map(NodeStatus::getMetadata)
+            .filter(node -> !node.getGeoDatabase().isEmpty())
+            .collect(
+                Collectors.groupingBy(
+                    NodeMetadata::getGeoDatabase,
+                    TreeMap::new,
+                    Collectors.mapping(NodeMetadata::getName, Collectors.joining(", "))));
+    if (nodesByDatabase.size() < 2) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "the nodes use different geolocation databases, so they may steer a client differently: "
+            + nodesByDatabase.entrySet().stream()
+                .map(entry -> entry.getKey() + " on " + entry.getValue())
+                .collect(Collectors.joining("; "))
+            + ". Install the same file for geo.database on all nodes");
   }
 
   private void checkAdministrators() {

@@ -173,6 +173,13 @@ public final class Peers {
     }
   }
 
+  /// Publishes through gossip which geolocation database this node uses.
+  public void publishGeoDatabase(String description) {
+    if (!membership.self().getGeoDatabase().equals(description)) {
+      membership.update(metadata -> metadata.toBuilder().setGeoDatabase(description).build());
+    }
+  }
+
   /// Publishes this node's warnings through gossip, as far as they fit into the metadata.
   public void publishWarnings(List<NodeTrouble> warnings) {
     membership.update(metadata -> {

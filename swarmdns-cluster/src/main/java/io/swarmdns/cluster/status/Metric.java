@@ -116,6 +116,14 @@ public enum Metric {
       "version",
       "java",
       "node"),
+  GEO_DATABASE_AGE(
+      Kind.GAUGE,
+      "swarmdns_geo_database_age_seconds",
+      "Time since the geolocation database in use was built."),
+  GEO_DATABASE_FAILURES(
+      Kind.COUNTER,
+      "swarmdns_geo_database_failures",
+      "Failed attempts to load the geolocation database."),
   QUERY_LOG(
       Kind.COUNTER,
       "swarmdns_query_log_lines",

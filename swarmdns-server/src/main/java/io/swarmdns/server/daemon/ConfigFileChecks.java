@@ -8,6 +8,7 @@ import io.swarmdns.backup.vault.VaultPlace;
 import io.swarmdns.cluster.node.ClusterFiles;
 import io.swarmdns.gossip.identity.BootstrapSecret;
 import io.swarmdns.server.config.Configuration;
+import io.swarmdns.server.geo.MmdbFile;
 import io.swarmdns.system.pki.TrustStore;
 import io.swarmdns.transport.Frontends;
 import java.io.IOException;
@@ -66,6 +67,10 @@ public final class ConfigFileChecks {
       var tls = new NodeOptions(configuration).frontends().tls();
       check("tls.certificate", problems, () -> Frontends.requireUsable(tls));
     }
+    configuration
+        .geo()
+        .database()
+        .ifPresent(file -> check("geo.database", problems, () -> MmdbFile.read(file)));
     var queries = configuration.queryLog();
     if (queries.enabled()) {
       check("query-log.file", problems, () -> requireDirectory(queries.file().resolveSibling("")));

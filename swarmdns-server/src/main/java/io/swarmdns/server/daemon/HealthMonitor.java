@@ -8,6 +8,7 @@ import io.swarmdns.cluster.node.ClusterHealth;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.status.HealthSnapshot;
 import io.swarmdns.cluster.status.NodeWarning;
+import io.swarmdns.server.geo.GeoDatabase;
 import io.swarmdns.server.observe.PlaceholderMonitor;
 import io.swarmdns.server.observe.SignatureMonitor;
 import io.swarmdns.server.warning.NodeWarnings;
@@ -38,6 +39,7 @@ final class HealthMonitor implements AutoCloseable {
   private final SharedTimer timer;
   private final SignatureMonitor signatures;
   private final PlaceholderMonitor placeholders;
+  private final GeoDatabase geo;
 
   // The following fields are used only by check(), which never runs concurrently.
   private final WarningTracker tracker = new WarningTracker();
@@ -49,7 +51,9 @@ final class HealthMonitor implements AutoCloseable {
       NodeContext context,
       NodeMode mode,
       SignatureMonitor signatures,
-      PlaceholderMonitor placeholders) {
+      PlaceholderMonitor placeholders,
+      GeoDatabase geo) {
+    this.geo = geo;
     this.placeholders = placeholders;
     this.signatures = signatures;
     this.context = context;
@@ -66,6 +70,7 @@ final class HealthMonitor implements AutoCloseable {
     var now = Instant.now();
     var warnings = tracker.update(warnings(now), now);
     view().ifPresent(cluster -> cluster.context().peers().publishWarnings(warnings));
+    view().ifPresent(cluster -> cluster.context().peers().publishGeoDatabase(geo.description()));
   }
 
   /// Returns the current warnings, the most urgent first.
@@ -94,6 +99,7 @@ final class HealthMonitor implements AutoCloseable {
     tasks
         .flatMap(each -> NodeWarnings.ofAliases(each.servers().aliasFailures()))
         .ifPresent(all::add);
+    geo.warning().ifPresent(all::add);
     all.addAll(traffic.check());
     all.addAll(NodeWarnings.ofCertificates(certificateExpiries(), now));
     heapWarning().ifPresent(all::add);

@@ -13,6 +13,7 @@ import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.cluster.status.RelayMetrics;
 import io.swarmdns.server.config.Configuration;
+import io.swarmdns.server.geo.GeoDatabase;
 import io.swarmdns.server.log.Logging;
 import io.swarmdns.server.observe.BackupMetrics;
 import io.swarmdns.server.observe.ClusterMetrics;
@@ -36,6 +37,7 @@ import io.swarmdns.zone.store.ZoneStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +70,7 @@ public final class Node implements AutoCloseable {
   public static final int EXIT_DUPLICATE = 6;
 
   private static final Set<String> RELOADABLE_SECTIONS =
-      Set.of("log", "answers", "cookies", "rate-limit", "query-log");
+      Set.of("log", "answers", "cookies", "rate-limit", "query-log", "geo");
 
   private final Configuration startupConfig;
   private volatile Configuration configuration;
@@ -84,6 +86,7 @@ public final class Node implements AutoCloseable {
   private final ZoneLoadStatus loadStatus;
   private final QueryServer queries;
   private final PoolHealth pools;
+  private final GeoDatabase geo;
   private final NodeMode mode;
   private final HealthMonitor health;
   private final ApiMetrics apiCounts = new ApiMetrics();
@@ -141,7 +144,14 @@ public final class Node implements AutoCloseable {
         isStandalone
             ? new StandaloneMode(context, cache)
             : new ClusterMode(context, this::onEvicted);
-    health = new HealthMonitor(context, mode, signatures, placeholders);
+    var rules = served.steering().ruleTables();
+    geo =
+        new GeoDatabase(
+            rules::setLocations,
+            // The first test spares most nodes the scan of all zones.
+            () -> rules.mayNeedLocations() && served.needsLocations(),
+            InstantSource.system());
+    health = new HealthMonitor(context, mode, signatures, placeholders, geo);
     metrics =
         configuration.metrics().enabled()
             ? Optional.of(new Metrics(metricSources()))
@@ -153,6 +163,7 @@ public final class Node implements AutoCloseable {
     sources.add(apiCounts);
     sources.add(signatures);
     sources.add(samples -> pools.report().collect(samples));
+    sources.add(geo);
     sources.add(new HealthMetrics(health::snapshot));
     sources.add(
         new NodeMetrics(
@@ -273,6 +284,10 @@ public final class Node implements AutoCloseable {
           "serving metrics and health checks at http://{}",
           SocketAddressText.of(statusServer.address()));
     }
+    // Resolvers would cache wrong answers if the node answered before it can locate clients.
+    geo.configure(startupConfig.geo().database());
+    var interval = GeoDatabase.POLL_INTERVAL;
+    timer.repeatOn(Thread::startVirtualThread, interval, interval, geo::reloadIfChanged);
     mode.start();
     if (WebServices.areEnabled(startupConfig)) {
       mode.tasks().orElseThrow().openWeb(apiCounts, () -> metrics.map(Metrics::text).orElse(""));
@@ -318,6 +333,7 @@ public final class Node implements AutoCloseable {
     configuration = changed;
     queries.reload(changed);
     mode.reloadZoneFiles();
+    geo.configure(changed.geo().database());
   }
 
   /// Stops listening, finishes the queries in flight, and releases all resources.

@@ -22,6 +22,8 @@ import io.swarmdns.cluster.status.RelayMetrics;
 import io.swarmdns.gossip.relay.PeerPheromone;
 import io.swarmdns.gossip.relay.RelayCounters;
 import io.swarmdns.gossip.relay.RelayServiceCounters;
+import io.swarmdns.server.geo.GeoDatabase;
+import io.swarmdns.testkit.geo.MmdbWriter;
 import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.zone.answer.AnswerKind;
 import io.swarmdns.zone.answer.Batch.Transport;
@@ -32,10 +34,12 @@ import io.swarmdns.zone.steer.HealthCheck;
 import io.swarmdns.zone.steer.Pool;
 import io.swarmdns.zone.steer.Target;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -133,7 +137,21 @@ class MetricsTest {
                   () -> Optional.of(new SecondarySummary(1, 17, 2, 100, 3)),
                   () -> Optional.of(Map.of())),
               poolWithOneTarget(),
+              loadedGeoDatabase(),
               new QueryLog()));
+
+  private static GeoDatabase loadedGeoDatabase() {
+    var database = new GeoDatabase(_ -> {}, () -> false, InstantSource.system());
+    try {
+      var file = Files.createTempFile("geo", ".mmdb");
+      database.configure(
+          Optional.of(new MmdbWriter().add("192.0.2.0/24", "EU", "", "").write(file)));
+      Files.delete(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return database;
+  }
 
   private static PoolReport poolWithOneTarget() {
     var check = HealthCheck.of(HealthCheck.Protocol.TCP, 80);

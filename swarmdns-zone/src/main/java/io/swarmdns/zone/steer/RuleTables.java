@@ -113,6 +113,7 @@ public final class RuleTables {
       if (table.mergedBytes() == 0 && (usedBytes < budgetBytes || !table.needsLocations())) {
         table.merge();
         usedBytes += chargedBytes(table);
+        Thread.yield(); // a virtual thread shares its carrier with more urgent work
       }
     }
   }
