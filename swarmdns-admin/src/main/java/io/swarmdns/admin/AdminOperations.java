@@ -32,6 +32,9 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.ApiKeys;
 import io.swarmdns.admin.rpc.OperationTable;
 import io.swarmdns.admin.rpc.ZoneRouting;
+import io.swarmdns.admin.steer.ExplainHandler;
+import io.swarmdns.admin.steer.SteeringHandler;
+import io.swarmdns.admin.steer.SteeringUsesHandler;
 import io.swarmdns.admin.xfr.CatalogHandler;
 import io.swarmdns.admin.xfr.FollowFileHandler;
 import io.swarmdns.admin.xfr.PrimaryServerHandler;
@@ -55,6 +58,7 @@ import io.swarmdns.proto.DiffRequest;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.MoveZoneRequest;
 import io.swarmdns.proto.ReadZoneRequest;
+import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.SignatureRequest;
 import io.swarmdns.proto.ZoneRequest;
@@ -73,6 +77,7 @@ record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRe
     addPrimaryServers();
     addSecondaryServers();
     addDnssec();
+    addSteering();
     addCluster(status);
     addCredentials();
     addDnsAccess();
@@ -235,6 +240,38 @@ record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRe
         .routeByZone(SignatureRequest::getOrigin);
     rows.unary(AdminGrpc.getTakeSignaturesMethod(), MANAGE, externalKeys::importSignatures);
     rows.unary(AdminGrpc.getChangeForeignKeysMethod(), MANAGE, externalKeys::changeForeignKeys);
+  }
+
+  private void addSteering() {
+    var uses = new SteeringUsesHandler(context, groups);
+    var steering = new SteeringHandler(context, uses);
+    rows.unary(AdminGrpc.getListPoolsMethod(), READ, (_, request) -> steering.listPools(request));
+    rows.unary(AdminGrpc.getGetPoolMethod(), READ, (_, name) -> steering.getPool(name));
+    rows.unary(AdminGrpc.getPutPoolMethod(), EDIT, steering::putPool);
+    rows.unary(AdminGrpc.getSetTargetStateMethod(), EDIT, steering::setTargetState);
+    rows.unary(
+        AdminGrpc.getDeletePoolMethod(),
+        EDIT,
+        (actor, name) -> steering.delete(actor, Kind.POOL, name));
+    rows.unary(
+        AdminGrpc.getListSteeringPoliciesMethod(),
+        READ,
+        (_, request) -> steering.listPolicies(request));
+    rows.unary(AdminGrpc.getGetSteeringPolicyMethod(), READ, (_, name) -> steering.getPolicy(name));
+    rows.unary(AdminGrpc.getPutSteeringPolicyMethod(), EDIT, steering::putPolicy);
+    rows.unary(
+        AdminGrpc.getDeleteSteeringPolicyMethod(),
+        EDIT,
+        (actor, name) -> steering.delete(actor, Kind.STEERING_POLICY, name));
+    rows.unary(AdminGrpc.getApplySteeringMethod(), EDIT, steering::apply);
+    rows.unary(AdminGrpc.getGetSteeringUsesMethod(), READ, (_, request) -> uses.find(request))
+        .forwardable();
+    var explanations = new ExplainHandler(context);
+    rows.unary(
+            AdminGrpc.getExplainSteeringMethod(),
+            READ,
+            (_, request) -> explanations.explain(request))
+        .routeByGroup(ExplainHandler::group);
   }
 
   private void addCluster(StatusHandler status) {

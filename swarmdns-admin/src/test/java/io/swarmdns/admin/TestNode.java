@@ -28,6 +28,9 @@ import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
 import io.swarmdns.authority.dnssec.ZoneKeySealer;
 import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.health.CheckStatus;
+import io.swarmdns.authority.health.HealthView;
+import io.swarmdns.authority.health.Verdict;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.live.ProgressTracker;
@@ -64,6 +67,7 @@ import io.swarmdns.system.SharedTimer;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -81,6 +85,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -91,6 +96,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -256,6 +262,8 @@ public final class TestNode implements AutoCloseable {
             directory,
             () -> new ReachableVaults(vault, () -> Map.of(name, vault), (_, _) -> true),
             secondaries(),
+            new NoChecks(),
+            new ServedZones(store),
             workers,
             timer,
             clock,
@@ -347,6 +355,22 @@ public final class TestNode implements AutoCloseable {
     var part = GroupPart.newBuilder().setGroup(number).setReady(true);
     updateMetadata(name, metadata -> metadata.addGroups(part));
     return group;
+  }
+
+  /// The view of a node that runs no health checks.
+  private static final class NoChecks implements HealthView {
+    @Override
+    public Verdict verdict(long id) {
+      return Verdict.PENDING;
+    }
+
+    @Override
+    public Optional<CheckStatus> status(long id) {
+      return Optional.empty();
+    }
+
+    @Override
+    public void subscribe(Consumer<Set<Long>> listener) {}
   }
 
   private final class CallerInterceptor implements ServerInterceptor {

@@ -4,6 +4,7 @@ import io.grpc.Channel;
 import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
+import io.swarmdns.authority.health.HealthView;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.notify.NotifyService;
@@ -23,6 +24,7 @@ import io.swarmdns.proto.Done;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.system.SharedTimer;
 import io.swarmdns.zone.check.ZoneTextLoader;
+import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -62,6 +64,8 @@ import java.util.function.Supplier;
 /// @param vaults the backup vaults on this node and on reachable nodes; each instance is for one
 ///   operation
 /// @param secondaries sends NOTIFY to secondary servers when zones change
+/// @param health the verdicts of health checks
+/// @param served the zones from which this node answers queries
 /// @param workers runs blocking work; concurrency is limited before work is submitted
 /// @param timer runs delayed tasks, which must not block
 public record AdminContext(
@@ -85,6 +89,8 @@ public record AdminContext(
     Path dataDirectory,
     Supplier<ReachableVaults> vaults,
     NotifyService secondaries,
+    HealthView health,
+    ServedZones served,
     Executor workers,
     SharedTimer timer,
     InstantSource clock,

@@ -4,10 +4,12 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.HistoryAccess;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.state.SourcePlans;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ImportBase;
 import io.swarmdns.authority.submit.ImportTracker;
 import io.swarmdns.authority.submit.LoadedZoneText;
+import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.submit.RrsigLookup;
 import io.swarmdns.authority.submit.ZoneSource;
 import io.swarmdns.gossip.channel.ResponseStream;
@@ -15,17 +17,21 @@ import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
+import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneResult;
 import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.RecordTypes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -124,6 +130,11 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster) {
           responses.complete(PlanBuilder.refusal(loaded.refused().get()));
           return;
         }
+        var unknown = unknownSteering(header, base, loaded.version());
+        if (unknown.isPresent()) {
+          responses.complete(PlanBuilder.refusal(unknown.get()));
+          return;
+        }
         var summary =
             PlanSummary.newBuilder()
                 .setWarning(tracker.warning())
@@ -131,6 +142,24 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster) {
         sendPlan(base, loaded, summary, responses);
       }
     }
+  }
+
+  /// Returns a rejection if a record names a pool or steering policy that will not exist. A
+  /// restored zone is not checked, because its own pools return only with the zone.
+  private Optional<Refused> unknownSteering(
+      ImportHeader header, ImportBase base, ZoneVersion version) {
+    boolean isRestore = base.isNew() && header.getRestoreKeys();
+    return new SourcePlans(cluster.get(), version.origin())
+        .unknownNames(version).entrySet().stream()
+            .filter(error -> !isRestore && !isPlanned(header, error.getKey()))
+            .map(error -> Refusals.of(Refused.Kind.INVALID, version.origin(), error.getValue(), ""))
+            .findFirst();
+  }
+
+  private static boolean isPlanned(ImportHeader header, SourceRecord source) {
+    return header
+        .getPlannedSteeringList()
+        .contains(RecordTypes.name(source.type()) + " " + source.name());
   }
 
   private static void sendPlan(

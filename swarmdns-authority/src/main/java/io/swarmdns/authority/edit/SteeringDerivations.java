@@ -4,7 +4,6 @@ import io.swarmdns.authority.state.GroupView;
 import io.swarmdns.authority.state.SourcePlans;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.RrType;
-import io.swarmdns.zone.steer.SteeringPlan;
 import io.swarmdns.zone.store.Derivation;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.SourceRecord;
@@ -49,15 +48,7 @@ final class SteeringDerivations {
   }
 
   private Optional<Derivation> derive(SourceRecord source) {
-    List<SteeringPlan> wanted;
-    try {
-      wanted = plans.of(source);
-    } catch (IllegalArgumentException e) {
-      if (zone instanceof ZoneEditRequest.RollBack) {
-        return Optional.empty(); // The name keeps the plan that is restored with the record.
-      }
-      throw e;
-    }
+    var wanted = plans.of(source);
     if (wanted.isEmpty()) {
       return Optional.empty();
     }

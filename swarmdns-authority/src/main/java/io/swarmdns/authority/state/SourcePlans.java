@@ -73,7 +73,7 @@ public final class SourcePlans {
           .filter(_ ->
               SteeredRRset.at(version, source.owner()).stream()
                   .noneMatch(stored -> stored.plan().name().equals(source.name())))
-          .ifPresent(kind -> errors.put(source, unknown(source, kind)));
+          .ifPresent(kind -> errors.put(source, source.owner() + ": " + unknown(source, kind)));
     }
     return errors;
   }
@@ -97,8 +97,8 @@ public final class SourcePlans {
     wanted.forEach(plan -> all.addAll(plan.checks().keySet()));
     if (all.size() > RESTRICTED_CHECKS_MAX) {
       throw new IllegalArgumentException(
-          "%s would exceed the zone's quota of %d checked targets in LUA records: delete unused records"
-              .formatted(source.owner(), RESTRICTED_CHECKS_MAX));
+          "the record would exceed the zone's quota of %d checked targets in LUA records: delete unused records"
+              .formatted(RESTRICTED_CHECKS_MAX));
     }
     restrictedChecks.addAll(all);
   }
@@ -113,10 +113,8 @@ public final class SourcePlans {
         settings.resolve(other, zone, source.name()).isPresent()
             ? "use the record type POOL for a pool, and STEER for a steering policy"
             : "create it with " + SteeringSettings.command(kind) + " create " + source.name();
-    return "%s uses %s, which does not exist: %s"
+    return "%s does not exist; %s"
         .formatted(
-            source.owner(),
-            SteeringSettings.describe(SteeringSettings.key(kind, "", source.name())),
-            advice);
+            SteeringSettings.describe(SteeringSettings.key(kind, "", source.name())), advice);
   }
 }

@@ -106,7 +106,7 @@ final class SteeringUpdate {
       plans.chargeQuota(zone, source, wanted);
       return Optional.of(wanted);
     } catch (IllegalArgumentException e) {
-      problems.add(e.getMessage() + ". The name keeps its last targets, if it had any");
+      problems.add(source.owner() + ": " + e.getMessage());
       return Optional.empty();
     }
   }

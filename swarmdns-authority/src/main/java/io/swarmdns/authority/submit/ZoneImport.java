@@ -154,7 +154,16 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
                     job.origin(),
                     "a zone of this name was deleted during the import",
                     "retry")
-                : send(job, submission, loaded));
+                : sendNew(job, submission, loaded));
+  }
+
+  private EditOutcome sendNew(Job job, SubmitRequest.Builder edit, LoadedZoneText loaded)
+      throws InterruptedException {
+    var refused =
+        job.header().getRestoreKeys()
+            ? names.lifetimes().restoreSteering(edit.getAuthor(), job.origin())
+            : Optional.<Refused>empty();
+    return refused.isPresent() ? new EditOutcome.Rejected(refused.get()) : send(job, edit, loaded);
   }
 
   private EditOutcome change(Job job, ImportBase base, LoadedZoneText loaded)

@@ -58,16 +58,6 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
   /// Gives a deleted zone its keys back, so that the zone is signed from its first version on. Also
   /// enables its pools and steering policies. Returns the reason for a failure.
   Optional<Refused> prepareRestore(String author, DomainName origin) throws InterruptedException {
-    var failure =
-        change(
-            author,
-            origin,
-            now ->
-                ifNeeded(advance(now, origin, Lifetime.ZONE_DELETED, Lifetime.ZONE_EXISTS))
-                    .filter(_ -> !exists(now, origin)));
-    if (failure.isPresent()) {
-      return failure;
-    }
     return change(
         author,
         origin,
@@ -77,6 +67,16 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
                 .filter(keys -> !keys.getSignedZone().getSuperseded())
                 .filter(_ -> !exists(now, origin) && now.zoneKeys(origin).isEmpty())
                 .map(keys -> DeletedZoneKeys.reuse(keys, keys.getSignedZone())));
+  }
+
+  /// Enables the pools and steering policies of a deleted zone that is about to be restored. If the
+  /// restore fails, the next creation of the zone disables them again. Returns the reason for a
+  /// failure.
+  Optional<Refused> restoreSteering(String author, DomainName origin) throws InterruptedException {
+    return change(
+        author,
+        origin,
+        now -> ifNeeded(advance(now, origin, Lifetime.ZONE_DELETED, Lifetime.ZONE_EXISTS)));
   }
 
   /// Adapts the settings of a name to whether its zone exists. Idempotent. Returns the reason for a

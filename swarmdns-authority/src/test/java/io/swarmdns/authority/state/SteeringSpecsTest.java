@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.proto.CheckSpec;
+import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SteeringPolicySpec;
 import io.swarmdns.proto.SteeringSetting;
 import io.swarmdns.zone.steer.ClientMatch;
@@ -85,6 +86,16 @@ class SteeringSpecsTest {
   void theDefaultTimeoutFitsAShortInterval() {
     var timing = check(url("tcp://:80").setIntervalMillis(1_000)).timing();
     assertEquals(Duration.ofSeconds(1), timing.timeout());
+  }
+
+  @Test
+  void poolsAndPoliciesAreRestoredFromABackup() {
+    var saved =
+        SteeringSettings.KINDS.stream()
+            .map(kind -> Setting.newBuilder().setKey(Settings.key(kind, "eu")).build())
+            .toList();
+    var restored = SnapshotStreams.restoredSettings(Settings.of(saved), Settings.EMPTY);
+    assertTrue(restored.containsAll(saved), restored::toString);
   }
 
   @Test

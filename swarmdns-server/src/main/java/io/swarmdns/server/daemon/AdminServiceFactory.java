@@ -7,6 +7,7 @@ import io.swarmdns.admin.rpc.GossipNodeState;
 import io.swarmdns.admin.rpc.LocalNodeInfo;
 import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.dnssec.ParentZones;
+import io.swarmdns.authority.health.HealthView;
 import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.authority.xfrin.ZoneComparer;
 import io.swarmdns.cluster.backup.ClusterVaults;
@@ -15,6 +16,7 @@ import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.cluster.node.ControlServices;
 import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.zone.check.ZoneTextLoader;
+import io.swarmdns.zone.store.ServedZones;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -30,6 +32,8 @@ import java.util.List;
 record AdminServiceFactory(
     ClusterVaults backups,
     NotifyService secondaries,
+    HealthView health,
+    ServedZones served,
     DnskeyCheck nameServers,
     ParentZones parents,
     ZoneComparer comparer,
@@ -77,6 +81,8 @@ record AdminServiceFactory(
             context.files().dataDirectory(),
             backups::reachable,
             secondaries,
+            health,
+            served,
             context.workers(),
             context.timer(),
             context.clock(),

@@ -17,12 +17,14 @@ import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.dnssec.KnownDs;
 import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.dnssec.SigningScheduler;
+import io.swarmdns.authority.health.HealthView;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.authority.notify.SecondaryState;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.steer.SteeringJob;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.xfrin.AutoPrimaries;
 import io.swarmdns.authority.xfrin.NotifyForwarder;
@@ -39,6 +41,7 @@ import io.swarmdns.cluster.request.RequestForwarder;
 import io.swarmdns.cluster.request.TransferProxyService;
 import io.swarmdns.cluster.request.UpdateForwardHandler;
 import io.swarmdns.cluster.request.UpdateHandler;
+import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.gossip.relay.ClientQuery;
 import io.swarmdns.gossip.relay.RelayedQueryHandler.Outcome;
 import io.swarmdns.server.observe.SecondarySummary;
@@ -54,7 +57,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Runs a node's exchanges with other DNS servers: handles AXFR, IXFR, NOTIFY and UPDATE requests,
 /// refreshes zones from primary servers, synchronizes catalog zones and notifies secondary servers.
-/// Also starts the DNSSEC signing scheduler. Thread-safe.
+/// Also starts the DNSSEC signing scheduler and the steering job. Thread-safe.
 final class AuthorityServices {
   /// A secondary server counts as lagging if it has not transferred a change within this time.
   private static final long BEHIND_MILLIS_MIN = 60_000;
@@ -65,11 +68,13 @@ final class AuthorityServices {
   private final ClientSockets sockets;
   private final StubResolver resolver;
   private volatile Optional<AliasJob> aliases = Optional.empty();
+  private final HealthView health;
 
   private volatile @Nullable DnsRequestHandler handler;
   private volatile Optional<RefreshScheduler> primaries = Optional.empty();
   private volatile Optional<NotifyService> secondaries = Optional.empty();
   private volatile Optional<SigningScheduler> signing = Optional.empty();
+  private volatile Optional<SteeringJob> steering = Optional.empty();
 
   /// @param sourceAddresses the source addresses of requests to other DNS servers; if empty, the
   ///   operating system chooses
@@ -79,7 +84,9 @@ final class AuthorityServices {
       ServedZones served,
       QueryServer queries,
       List<InetAddress> sourceAddresses,
-      StubResolver resolver) {
+      StubResolver resolver,
+      HealthView health) {
+    this.health = health;
     this.node = node;
     this.served = served;
     this.queries = queries;
@@ -134,6 +141,9 @@ final class AuthorityServices {
             id -> served.steering().health().verdict(id).orElse(false));
     aliasJob.start();
     aliases = Optional.of(aliasJob);
+    var steeredNames = new SteeringJob(jobs, health);
+    steeredNames.start();
+    steering = Optional.of(steeredNames);
     var network =
         new NotifyService.Network(
             client,
@@ -257,6 +267,25 @@ final class AuthorityServices {
   /// Describes the failing ALIAS records in the placement groups that this node leads.
   List<String> aliasFailures() {
     return aliases.map(AliasJob::failures).orElse(List.of());
+  }
+
+  /// Returns a warning if steered names in the zones that this node leads cannot be updated.
+  Optional<NodeWarning> steeringWarning() {
+    var problems = steering.map(SteeringJob::problems).orElse(List.of());
+    return problems.stream()
+        .findFirst()
+        .map(first ->
+            new NodeWarning(
+                "steering",
+                first,
+                "Until then, the name keeps its last targets (such problems: "
+                    + problems.size()
+                    + ")"));
+  }
+
+  /// The zones from which this node answers queries.
+  ServedZones served() {
+    return served;
   }
 
   /// Returns the number of signed zones whose DS records break the chain of trust.

@@ -138,6 +138,8 @@ final class ClusterTasks {
               new AdminServiceFactory(
                       new ClusterVaults(context, vault, holders),
                       secondaries,
+                      pools.view(),
+                      servers.served(),
                       servers.nameServerKeys(context),
                       servers.parentZones(context),
                       servers.refreshScheduler().orElseThrow().comparer(),

@@ -100,6 +100,7 @@ final class HealthMonitor implements AutoCloseable {
         .flatMap(each -> NodeWarnings.ofAliases(each.servers().aliasFailures()))
         .ifPresent(all::add);
     geo.warning().ifPresent(all::add);
+    tasks.flatMap(running -> running.servers().steeringWarning()).ifPresent(all::add);
     all.addAll(traffic.check());
     all.addAll(NodeWarnings.ofCertificates(certificateExpiries(), now));
     heapWarning().ifPresent(all::add);

@@ -55,7 +55,8 @@ record NodeContext(
             zones.served(),
             queries,
             configuration.transfers().sourceAddresses(),
-            CheckRunners.resolver(configuration)),
+            CheckRunners.resolver(configuration),
+            pools.view()),
         new LocalNodeInfo(
             options().webUrl(),
             queries::count,

@@ -29,6 +29,7 @@ import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.gossip.identity.IdentityDirectory;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.AdminPolicy.Level;
+import io.swarmdns.proto.ApplySteeringRequest;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.CreateAdminRequest;
 import io.swarmdns.proto.EditRequest;
@@ -37,13 +38,19 @@ import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.ImportRequest;
 import io.swarmdns.proto.NodeRequest;
 import io.swarmdns.proto.PeerGrpc;
+import io.swarmdns.proto.PoolSpec;
+import io.swarmdns.proto.PutPoolRequest;
+import io.swarmdns.proto.PutSteeringPolicyRequest;
 import io.swarmdns.proto.SavedGroup;
+import io.swarmdns.proto.SetTargetStateRequest;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.Sockets;
 import io.swarmdns.proto.StandingRequest;
 import io.swarmdns.proto.StatusRequest;
+import io.swarmdns.proto.SteeringName;
+import io.swarmdns.proto.SteeringPolicySpec;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.system.pki.Pkcs10Request;
 import java.io.ByteArrayInputStream;
@@ -119,7 +126,13 @@ class PermissionsIT {
             "GetSigning",
             "ListSigning",
             "CheckSigning",
-            "ListSigningPolicies"));
+            "ListSigningPolicies",
+            "ListPools",
+            "GetPool",
+            "ListSteeringPolicies",
+            "GetSteeringPolicy",
+            "GetSteeringUses",
+            "ExplainSteering"));
     GROUPS.put(
         "Edit zones",
         Set.of(
@@ -133,7 +146,13 @@ class PermissionsIT {
             "FollowZone",
             "NotifyZone",
             "ChangeMetadata",
-            "RefreshZone"));
+            "RefreshZone",
+            "PutPool",
+            "SetTargetState",
+            "DeletePool",
+            "PutSteeringPolicy",
+            "DeleteSteeringPolicy",
+            "ApplySteering"));
     GROUPS.put("`web`", Set.of("CreateLink"));
     GROUPS.put("Decrypt backups", Set.of("GetSavedZoneEpochs", "ExportSavedZone"));
     GROUPS.put("Drain that node", Set.of("DrainNode", "UndrainNode"));
@@ -377,11 +396,25 @@ class PermissionsIT {
           ImportRequest.newBuilder()
               .setHeader(ImportHeader.newBuilder().setOrigin(zone).setRequestId(requestId()))
               .build();
+      case SteeringName _ -> SteeringName.newBuilder().setName("none").setZone(zone).build();
+      case SetTargetStateRequest _ ->
+          SetTargetStateRequest.newBuilder().setName("none").setZone(zone).build();
+      case PutPoolRequest _ -> PutPoolRequest.newBuilder().setPool(emptyPool(zone)).build();
+      case ApplySteeringRequest _ ->
+          ApplySteeringRequest.newBuilder().addPools(emptyPool(zone)).build();
+      case PutSteeringPolicyRequest _ ->
+          PutSteeringPolicyRequest.newBuilder()
+              .setPolicy(SteeringPolicySpec.newBuilder().setName("none").setZone(zone))
+              .build();
       default -> {
         var origin = empty.getDescriptorForType().findFieldByName("origin");
         yield origin == null ? empty : empty.toBuilder().setField(origin, zone).build();
       }
     };
+  }
+
+  private static PoolSpec emptyPool(String zone) {
+    return PoolSpec.newBuilder().setName("none").setZone(zone).build();
   }
 
   private static ByteString requestId() {

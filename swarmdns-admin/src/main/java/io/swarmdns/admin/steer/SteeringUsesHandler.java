@@ -1,0 +1,107 @@
+package io.swarmdns.admin.steer;
+
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
+import io.swarmdns.admin.zone.GroupHandlerRegistry;
+import io.swarmdns.authority.state.SourcePlans;
+import io.swarmdns.authority.state.SteeringSettings;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SteeringUses;
+import io.swarmdns.proto.SteeringUsesRequest;
+import io.swarmdns.zone.store.SourceRecord;
+import java.util.Optional;
+
+/// Finds the records and steering policies that use a pool or a policy. Blocks.
+public record SteeringUsesHandler(AdminContext context, GroupHandlerRegistry groups) {
+  private static final int OWNERS_MAX = 10;
+
+  /// Searches all placement groups, or only one group if another node forwarded the call.
+  public SteeringUses find(SteeringUsesRequest request) {
+    var kind = request.getPolicy() ? Kind.STEERING_POLICY : Kind.POOL;
+    var key = SteeringHandler.key(kind, request.getZone(), request.getName());
+    if (ForwardedCallInterceptor.group().isEmpty()) {
+      return find(key);
+    }
+    return search(groups.current().group(), key);
+  }
+
+  /// @throws io.grpc.StatusRuntimeException UNAVAILABLE if a placement group cannot be searched
+  SteeringUses find(SettingKey key) {
+    var request =
+        SteeringUsesRequest.newBuilder()
+            .setName(SteeringSettings.name(key))
+            .setZone(SteeringSettings.zone(key))
+            .setPolicy(key.getKind() == Kind.STEERING_POLICY)
+            .build();
+    var uses = search(context.rootGroup(), key).toBuilder();
+    for (int number : context.clusterSettings().groups().keySet()) {
+      var found =
+          groups
+              .find(number)
+              .map(held -> search(held.group(), key))
+              .orElseGet(
+                  () -> context.remoteGroups().call(number, node -> node.getSteeringUses(request)));
+      uses.setCount(uses.getCount() + found.getCount());
+      found.getOwnersList().stream()
+          .limit(OWNERS_MAX - uses.getOwnersCount())
+          .forEach(uses::addOwners);
+    }
+    var settings = new SteeringSettings(context.clusterSettings());
+    for (var setting : settings.all(Kind.STEERING_POLICY)) {
+      var policy = setting.getSteering().getPolicy();
+      if (key.getKind() == Kind.POOL
+          && SteeringSettings.poolNames(policy).contains(request.getName())
+          && isVisible(key, policy.getZone())) {
+        uses.addPolicies(SteeringSettings.describe(setting.getKey()));
+      }
+    }
+    return uses.build();
+  }
+
+  private SteeringUses search(GroupContext group, SettingKey key) {
+    group.catchUp();
+    var uses = SteeringUses.newBuilder();
+    for (var zone : group.store().current().zones()) {
+      try (var version = group.store().lease(zone.origin()).orElse(null)) {
+        if (version != null
+            && !version.get().notes().isEmpty()
+            && isVisible(key, zone.origin().toString())) {
+          SourceRecord.in(version.get()).forEach(source -> count(source, key, uses));
+        }
+      }
+    }
+    return uses.build();
+  }
+
+  private static void count(SourceRecord source, SettingKey key, SteeringUses.Builder uses) {
+    if (SourcePlans.kind(source).equals(Optional.of(key.getKind()))
+        && source.name().equals(SteeringSettings.name(key))) {
+      uses.setCount(uses.getCount() + 1);
+      if (uses.getOwnersCount() < OWNERS_MAX) {
+        uses.addOwners(source.owner().toString());
+      }
+    }
+  }
+
+  /// Whether the key's name refers to that key's setting in a zone, or will once the setting
+  /// exists.
+  private boolean isVisible(SettingKey key, String zone) {
+    if (!SteeringSettings.zone(key).isEmpty()) {
+      return SteeringSettings.zone(key).equals(zone);
+    }
+    return new SteeringSettings(context.clusterSettings())
+        .resolve(key.getKind(), zone, SteeringSettings.name(key))
+        .map(Setting::getKey)
+        .orElse(key)
+        .equals(key);
+  }
+
+  /// Returns a phrase such as `www.example.org. and 12 more`.
+  static String owners(SteeringUses uses) {
+    long more = uses.getCount() - uses.getOwnersCount();
+    return String.join(", ", uses.getOwnersList()) + (more == 0 ? "" : " and " + more + " more");
+  }
+}

@@ -1,0 +1,138 @@
+package io.swarmdns.admin;
+
+import static io.swarmdns.admin.AdminRequests.assertCommitted;
+import static io.swarmdns.admin.AdminRequests.assertFails;
+import static io.swarmdns.admin.AdminRequests.createZone;
+import static io.swarmdns.admin.AdminRequests.edit;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Status.Code;
+import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.AdminPolicy;
+import io.swarmdns.proto.EditProgress;
+import io.swarmdns.proto.PoolSpec;
+import io.swarmdns.proto.PutPoolRequest;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SteeringName;
+import io.swarmdns.proto.ZoneEdit;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Tests the admin calls for pools on nodes that run no health checks.
+class SteeringAdminTest {
+  private static final String ENROLMENT = "ab".repeat(16);
+
+  @TempDir Path directory;
+  private TestNode node;
+
+  @BeforeEach
+  void start() throws Exception {
+    node = new TestNode(directory);
+    node.set(
+        SettingsChanges.setting(Kind.FEATURE_LEVEL, Settings.SINGLETON)
+            .setFeatureLevel(FeatureLevel.CURRENT)
+            .build());
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  private static PoolSpec.Builder pool(String zone, String name, int targets) {
+    var pool = PoolSpec.newBuilder().setZone(zone).setName(name);
+    pool.getCheckBuilder().setUrl("tcp://:443");
+    IntStream.rangeClosed(1, targets)
+        .forEach(i -> pool.addTargetsBuilder().setAddress("192.0.2." + i));
+    return pool;
+  }
+
+  private void put(PoolSpec.Builder pool) {
+    var _ = node.admin().putPool(PutPoolRequest.newBuilder().setPool(pool).build());
+  }
+
+  private static EditProgress set(TestNode at, String owner, String type, String data) {
+    var zone = ZoneEdit.newBuilder().setOrigin("example.");
+    var set = zone.getOperationsBuilder().addOperationsBuilder().getSetBuilder();
+    set.setOwner(owner).setType(type).addRecords(data);
+    return edit(at, zone);
+  }
+
+  private void becomeScopedEditor() throws Exception {
+    var bob =
+        AdminPolicy.newBuilder()
+            .setLevel(AdminPolicy.Level.EDITOR)
+            .addZones("example.")
+            .setEnrolment(ByteString.copyFrom(HexFormat.of().parseHex(ENROLMENT)));
+    node.set(SettingsChanges.setting(Kind.ADMIN, "bob").setAdmin(bob).build());
+    node.caller = node.admin("bob", ENROLMENT);
+  }
+
+  @Test
+  void aPoolThatIsUsedInAGroupOfAnotherNodeCannotBeDeleted() throws Exception {
+    try (var other = new TestNode("n2", Files.createDirectory(directory.resolve("n2")), node)) {
+      other.hold(1);
+      put(pool("", "eu", 1));
+      assertCommitted(edit(other, createZone("example.", 1)));
+      assertCommitted(set(other, "www", "POOL", "eu"));
+      var name = SteeringName.newBuilder().setName("eu").build();
+      assertFails(Code.FAILED_PRECONDITION, "www.example.", () -> node.admin().deletePool(name));
+
+      assertCommitted(edit(other, AdminRequests.remove("example.")));
+      var _ = node.admin().deletePool(name);
+      assertFails(Code.NOT_FOUND, "pool eu not found", () -> node.admin().getPool(name));
+    }
+  }
+
+  @Test
+  void theQuotaOfAScopedEditorCoversAllItsZones() throws Exception {
+    becomeScopedEditor();
+    assertCommitted(edit(node, createZone("example.")));
+    assertCommitted(edit(node, createZone("sub.example.")));
+    put(pool("example.", "a", 100));
+    put(pool("sub.example.", "b", 100));
+    assertFails(Code.FAILED_PRECONDITION, "quota of 200", () -> put(pool("example.", "c", 1)));
+    put(pool("example.", "c", 1).clearCheck());
+  }
+
+  @Test
+  void theLuaChecksOfAScopedEditorHaveAQuota() throws Exception {
+    becomeScopedEditor();
+    assertCommitted(edit(node, createZone("example.")));
+    var targets =
+        IntStream.rangeClosed(1, 100)
+            .mapToObj(i -> "'192.0.2." + i + "'")
+            .collect(Collectors.joining(","));
+    var script = "A \"ifportup(%d, {" + targets + "})\"";
+    assertCommitted(set(node, "a", "LUA", script.formatted(1)));
+    assertCommitted(set(node, "b", "LUA", script.formatted(2)));
+    assertCommitted(set(node, "same-checks", "LUA", script.formatted(2)));
+    var refused = set(node, "c", "LUA", script.formatted(3)).getRefused();
+    assertTrue(refused.toString().contains("quota of 200"), refused::toString);
+  }
+
+  @Test
+  void aChangeBasedOnAnOutdatedDefinitionIsRejected() {
+    put(pool("", "eu", 1));
+    put(pool("", "eu", 2));
+    var request =
+        PutPoolRequest.newBuilder()
+            .setPool(pool("", "eu", 3))
+            .setExpected(pool("", "eu", 1))
+            .build();
+    assertFails(Code.FAILED_PRECONDITION, "another request", () -> node.admin().putPool(request));
+    var name = SteeringName.newBuilder().setName("eu").build();
+    assertEquals(2, node.admin().getPool(name).getTargetsCount());
+  }
+}
