@@ -76,7 +76,7 @@ public final class HealthTracker implements HealthView {
   private HealthNetwork network;
   private Checker self;
   private Set<String> primaries = Set.of();
-  private boolean haveChecksChanged;
+  private boolean isChoiceOutdated;
   private boolean isTicking;
   private boolean isBatching;
 
@@ -123,7 +123,7 @@ public final class HealthTracker implements HealthView {
       if (!checks.keySet().equals(byId.keySet())) {
         checks.keySet().stream().filter(id -> !byId.containsKey(id)).toList().forEach(this::remove);
         byId.values().stream().filter(check -> !checks.containsKey(check.id())).forEach(this::add);
-        haveChecksChanged = true;
+        isChoiceOutdated = true;
         watchPrimaries();
         scheduleTick();
       }
@@ -155,7 +155,7 @@ public final class HealthTracker implements HealthView {
   ///
   /// @return an action to run when the stream has ended
   public Runnable addWatcher(String node, Watcher watcher) {
-    var feed = new ResultFeed(watcher, List.of());
+    var feed = new ResultFeed(watcher);
     execute(() -> {
       feeds.put(node, feed);
       self.knownChecks().forEach(feed::markChanged);
@@ -247,7 +247,7 @@ public final class HealthTracker implements HealthView {
 
   private void watchPrimaries() {
     var enrolled = network.primaries();
-    haveChecksChanged |= !enrolled.equals(primaries);
+    isChoiceOutdated |= !enrolled.equals(primaries);
     primaries = enrolled;
     var others = new TreeSet<>(checks.isEmpty() ? Set.of() : enrolled);
     others.remove(self.name());
@@ -255,8 +255,8 @@ public final class HealthTracker implements HealthView {
   }
 
   private void assignChecks(long nowNanos) {
-    boolean hasChanged = haveChecksChanged;
-    haveChecksChanged = false;
+    boolean hasChanged = isChoiceOutdated;
+    isChoiceOutdated = false;
     if (peers.tick() || hasChanged) {
       var nodes = checkers();
       checks.values().forEach(check -> check.chooseCheckers(nodes));

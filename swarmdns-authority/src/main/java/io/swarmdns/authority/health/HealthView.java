@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 /// Reads this node's verdicts. A check is identified by the 64-bit ID of its (check, target) pair.
 /// Forced target states are not applied here. Thread-safe.
 public interface HealthView {
-  /// Returns the verdict, or [Verdict#PENDING] if this node does not know the check.
+  /// Returns the verdict, or [Verdict#PENDING] if this node has none.
   Verdict verdict(long id);
 
   /// Returns the details, or empty if this node does not know the check.

@@ -2,7 +2,6 @@ package io.swarmdns.authority.health;
 
 import io.swarmdns.authority.health.HealthNetwork.Watcher;
 import io.swarmdns.proto.HealthUpdate;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -13,12 +12,11 @@ final class ResultFeed {
   static final int REPORTS_PER_MESSAGE_MAX = 5_000;
 
   private final Watcher watcher;
-  private final Set<Long> changed;
+  private final Set<Long> changed = new LinkedHashSet<>();
   private final Set<Long> refreshed = new LinkedHashSet<>();
 
-  ResultFeed(Watcher watcher, Collection<Long> knownChecks) {
+  ResultFeed(Watcher watcher) {
     this.watcher = watcher;
-    changed = new LinkedHashSet<>(knownChecks);
   }
 
   void markChanged(long id) {

@@ -84,7 +84,7 @@ public final class PoolHealth implements AutoCloseable {
     catalog.watch(store);
   }
 
-  /// Runs all checks on this node.
+  /// Runs all checks on this node. Call this before [#join].
   public void startStandalone(String node) {
     isStandalone = true;
     tracker.start(new HealthNetwork.Isolated(node, Set.of(node)));
