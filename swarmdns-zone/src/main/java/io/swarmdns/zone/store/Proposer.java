@@ -69,8 +69,12 @@ final class Proposer {
     }
     Set<DomainName> seen = new HashSet<>();
     for (var change : changes) {
-      var refusal =
-          seen.add(change.origin()) ? step(change, steps) : duplicateZone(change.origin());
+      Refusal refusal;
+      try {
+        refusal = seen.add(change.origin()) ? step(change, steps) : duplicateZone(change.origin());
+      } catch (EditRefused e) {
+        refusal = Refusal.of(Kind.INVALID, change.origin(), e.getMessage());
+      }
       if (refusal != null) {
         return refusal;
       }
@@ -232,11 +236,7 @@ final class Proposer {
     }
     var draft = draft(base);
     var steering = new SteeringEdit(base, draft, edit);
-    try {
-      steering.apply(resolve);
-    } catch (EditRefused e) {
-      return Refusal.of(Kind.INVALID, base.origin(), e.getMessage());
-    }
+    steering.apply(resolve);
     if (edit instanceof ZoneChange.Authored || edit instanceof ZoneChange.Dynamic) {
       Placeholders.removeIfSuperseded(draft);
     }
@@ -263,8 +263,6 @@ final class Proposer {
     if (signing.isPresent()) {
       try {
         changes = draftSigner.signEdit(base, draft, changes, signing.get());
-      } catch (EditRefused e) {
-        return Refusal.of(Kind.INVALID, base.origin(), e.getMessage());
       } catch (IllegalStateException e) {
         return cannotSign(base, e);
       }
@@ -291,8 +289,6 @@ final class Proposer {
         return null;
       }
       isWhole = change.isAnew() || !signing.get().hasBegun(base);
-    } catch (EditRefused e) {
-      return Refusal.of(Kind.INVALID, base.origin(), e.getMessage());
     } catch (IllegalStateException e) {
       return cannotSign(base, e);
     }
