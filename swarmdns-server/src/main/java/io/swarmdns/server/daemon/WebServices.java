@@ -124,7 +124,9 @@ final class WebServices implements AutoCloseable {
   }
 
   private List<Route> routes(Supplier<String> metrics) {
-    var routes = new ArrayList<>(new PowerDnsRoutes(ServerVersion.current(), metrics).all());
+    var geoDatabase = configuration.geo().database();
+    var routes =
+        new ArrayList<>(new PowerDnsRoutes(ServerVersion.current(), metrics, geoDatabase).all());
     routes.addAll(ChangeRoutes.routes());
     routes.addAll(BrowseRoutes.routes());
     routes.addAll(InputRoutes.routes());
