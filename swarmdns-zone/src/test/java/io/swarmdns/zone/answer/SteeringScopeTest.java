@@ -17,6 +17,9 @@ import io.swarmdns.zone.steer.LocationTable;
 import io.swarmdns.zone.steer.Pool;
 import io.swarmdns.zone.steer.SteeringPlan;
 import io.swarmdns.zone.steer.SteeringRule;
+import io.swarmdns.zone.store.ServedZones;
+import io.swarmdns.zone.store.ZoneStore;
+import io.swarmdns.zone.store.ZoneValidator;
 import io.swarmdns.zone.text.Prefix;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -109,6 +112,23 @@ final class SteeringScopeTest {
     byte[] response = zone.responder.send(Transport.UDP, List.of(query)).getFirst().orElseThrow();
     String hex = HexFormat.of().formatHex(response);
     assertTrue(hex.contains("0a000001") && hex.endsWith("00027877" + address), hex);
+  }
+
+  @Test
+  void theZonesOfAnAddedPlacementGroupUseTheNodesGeolocationDatabase() {
+    var europe = new ClientMatch.Continents(List.of("EU"));
+    zone.steer("www", split(europe, pool("near", NEAR), pool("far", FAR)));
+    var first = new ZoneStore(zone.store.hasher(), ZoneValidator.NONE, zone.store.epochs());
+    var node = new ServedZones(first);
+    var locations = new LocationTable.Builder();
+    locations.add(Prefix.parse("11.0.0.0/8"), new Location("EU", "DE", ""));
+    node.steering().ruleTables().setLocations(locations.build());
+    node.add(1, zone.store);
+    try (var responder = new ResponderFixture(ResponderSettings.DEFAULT, first, node)) {
+      var response = responder.send(SteeringFixture.query("www", Type.A, "11.1.2.0/24"));
+      assertEquals(NEAR, answer(response.orElseThrow()));
+      assertEquals(8, scope(response.orElseThrow()));
+    }
   }
 
   /// Compares the answers with a model that stores the rule of every client, before and after the
