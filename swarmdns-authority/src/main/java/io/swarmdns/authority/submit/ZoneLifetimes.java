@@ -55,8 +55,8 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
                 + origin));
   }
 
-  /// Gives a deleted zone its keys back, so that the zone is signed from its first version on. Also
-  /// enables its pools and steering policies. Returns the reason for a failure.
+  /// Gives a deleted zone its keys back, so that the zone is signed from its first version on.
+  /// Returns the reason for a failure.
   Optional<Refused> prepareRestore(String author, DomainName origin) throws InterruptedException {
     return change(
         author,

@@ -1,0 +1,266 @@
+package io.swarmdns.server.it;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.SOARecord;
+import org.xbill.DNS.Type;
+import org.xbill.DNS.ZoneTransferIn;
+
+/// Tests pools and steering policies with `swarmctl` and one node. Each test uses its own zones and
+/// pools. The only health check connects to a socket that the test opens.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class SteeringIT {
+  private TestCluster cluster;
+  private TestNode node;
+
+  @BeforeAll
+  void start() throws Exception {
+    cluster = new TestCluster().inProcess();
+    cluster.configure("health:\n  allow-networks: [127.0.0.0/8]\n");
+    node = cluster.found("n1");
+    cluster.await("the node is ready", node::isReady);
+    run("grant transfer --all-zones --from 127.0.0.0/8");
+  }
+
+  @AfterAll
+  void stop() throws Exception {
+    cluster.close();
+  }
+
+  private String run(String command) {
+    return node.ctl(command.split(" ", -1)).mustSucceed();
+  }
+
+  private void assertRefused(String command, String reason) {
+    assertRefused(node.ctl(command.split(" ", -1)), reason);
+  }
+
+  private static void assertRefused(JavaProgram.Result result, String reason) {
+    assertEquals(3, result.code(), result.text());
+    assertContains(result.text(), reason);
+  }
+
+  private static void assertContains(String text, String... parts) {
+    for (var part : parts) {
+      assertTrue(text.contains(part), () -> part + " is missing in:\n" + text);
+    }
+  }
+
+  private Set<String> answer(String name, int type) throws Exception {
+    return Set.copyOf(node.query(name, type).orElse(List.of()));
+  }
+
+  private void awaitAnswer(String name, String... addresses) throws Exception {
+    cluster.await(
+        name + " has new addresses", () -> answer(name, Type.A).equals(Set.of(addresses)));
+  }
+
+  private List<Record> axfr(String zone) throws Exception {
+    var transfer = ZoneTransferIn.newAXFR(Name.fromString(zone), node.dns(), null);
+    transfer.run();
+    return transfer.getAXFR();
+  }
+
+  private long serial(String zone) throws Exception {
+    return ((SOARecord) axfr(zone).getFirst()).getSerial();
+  }
+
+  private static List<String> addresses(List<Record> records, String name) {
+    return records.stream()
+        .filter(record -> record.getType() == Type.A && record.getName().toString().equals(name))
+        .map(Record::rdataToString)
+        .sorted()
+        .toList();
+  }
+
+  private void awaitDefault(String zone, String name, String... addresses) throws Exception {
+    cluster.await(
+        "the default RRset of " + name + " is current",
+        () -> addresses(axfr(zone), name).equals(List.of(addresses)));
+  }
+
+  @Test
+  void aSignedZoneIsSteeredTransferredRolledBackAndRestarted(@TempDir Path directory)
+      throws Exception {
+    ZoneVerifier.assumeInstalled();
+    var zone = "example.org.";
+    var www = "www." + zone;
+    run("zone create example.org --ns ns.example.net");
+    run("zone sign example.org");
+    cluster.await("the zone is signed", () -> !answer(zone, Type.DNSKEY).isEmpty());
+    run("pool create eu --target 192.0.2.1 --target 192.0.2.2");
+    run("pool create us --target 198.51.100.1=90 --target 198.51.100.2=10 --mode weighted");
+    run("record set example.org www POOL eu --ttl 30 --wait live");
+    assertEquals(Set.of("192.0.2.1", "192.0.2.2"), answer(www, Type.A));
+    run(
+        "steering create shop --rule continent=EU eu,us --rule network=203.0.113.0/24 us"
+            + " --default us,eu");
+    run("record set example.org shop STEER shop --ttl 30 --wait live");
+    assertEquals(1, answer("shop." + zone, Type.A).size());
+    assertContains(
+        run("explain shop.example.org A --client 203.0.113.9"),
+        "STEER shop",
+        "network=203.0.113.0/24",
+        "Pool us, chosen");
+
+    long serial = serial(zone);
+    run("pool force eu 192.0.2.1 down");
+    awaitDefault(zone, www, "192.0.2.2");
+    var ixfr = ZoneTransferIn.newIXFR(Name.fromString(zone), serial, false, node.dns(), null);
+    ixfr.run();
+    var deleted = ixfr.getIXFR().stream().flatMap(delta -> delta.deletes.stream()).toList();
+    assertTrue(addresses(deleted, www).contains("192.0.2.1"), deleted::toString);
+
+    run("record set example.org www POOL us --wait live --if-serial " + serial);
+    run("zone rollback example.org " + serial + " --yes --wait live");
+    assertEquals(Set.of("192.0.2.2"), answer(www, Type.A), "a rollback keeps the pool's state");
+
+    node.stop();
+    node.start();
+    cluster.await("the node is ready", node::isReady);
+    awaitAnswer(www, "192.0.2.2");
+    run("pool force eu 192.0.2.1 auto");
+    awaitDefault(zone, www, "192.0.2.1", "192.0.2.2");
+    assertEquals(ZoneVerifier.Signing.SIGNED, new ZoneVerifier(directory).verify(node, zone));
+    assertContains(run("audit"), "pool eu set: ", "steering policy shop set: ");
+  }
+
+  @Test
+  void aVerdictChangesTheDefaultRRsetUnderTheAuthorHealth() throws Exception {
+    var zone = "health.example.";
+    run("zone create health.example --ns ns.example.net");
+    run("pool create spare --target 192.0.2.9");
+    try (var server = new ServerSocket(0, 1_000, InetAddress.getByName(node.address()))) {
+      var check = " --check tcp://:" + server.getLocalPort() + " --interval 1s --fall 1";
+      run("pool create web --target " + node.address() + check);
+      run("steering create failover --default web,spare");
+      run("record set health.example www STEER failover --ttl 30");
+      awaitDefault(zone, "www." + zone, node.address());
+    }
+    awaitDefault(zone, "www." + zone, "192.0.2.9");
+    assertContains(run("zone history health.example"), "health web");
+    assertContains(run("pool show web -o json"), "\"node\":\"n1\",\"state\":\"down\"");
+    run("pool set web --no-check");
+  }
+
+  @Test
+  void namesAndTypesDoNotDisappearByAccident() throws Exception {
+    run("group spread 1 --copies 1");
+    cluster.await(
+        "the placement group accepts zones",
+        () ->
+            node.ctl("zone create used.example --ns ns.example.net --group 1".split(" ", -1)).code()
+                == 0);
+    assertRefused("record set used.example www POOL one", "pool one does not exist");
+    run("pool create one --target 192.0.2.1");
+    assertRefused("record set used.example www STEER one", "record type POOL for a pool");
+    run("record set used.example www POOL one --wait live");
+    assertRefused("pool delete one", "in use by www.used.example.");
+    assertRefused("pool set one --target 2001:db8::1", "from A to AAAA");
+    assertRefused("pool create one --zone used.example --target 2001:db8::1", "from A to AAAA");
+    assertRefused("pool set one --target lb.example.net --change-types", "from A to CNAME");
+    run("pool set one --add-target 2001:db8::1 --change-types");
+    cluster.await("AAAA is served", () -> !answer("www.used.example.", Type.AAAA).isEmpty());
+
+    run("pool create two --target 192.0.2.2");
+    assertRefused("steering create mixed --default one,two", "same record types");
+    run("steering create second --default two");
+    assertRefused("pool delete two", "in use by steering policy second");
+
+    long serial = serial("used.example.");
+    run("record set used.example www POOL two");
+    run("pool delete one");
+    assertRefused("zone rollback used.example " + serial + " --yes", "pool one does not exist");
+
+    run("zone delete used.example --yes");
+    run("steering delete second");
+    run("pool delete two");
+    run("zone undelete used.example");
+    awaitAnswer("www.used.example.", "192.0.2.2");
+    assertContains(run("explain www.used.example"), "pool two does not exist");
+    cluster.await(
+        "status warns", () -> node.ctl("status").text().contains("pool two does not exist"));
+  }
+
+  @Test
+  void thePoolsOfAZoneReturnOnlyWithThatZone() throws Exception {
+    run("zone create tenant.example --ns ns.example.net --group 0");
+    run("pool create own --zone tenant.example --target 192.0.2.1");
+    run("record set tenant.example www POOL own");
+    run("zone delete tenant.example --yes");
+    assertFalse(run("pool list").contains("tenant.example"));
+    run("zone undelete tenant.example");
+    run("pool set own --zone tenant.example --target 192.0.2.7");
+    awaitAnswer("www.tenant.example.", "192.0.2.7");
+
+    run("zone delete tenant.example --yes");
+    run("zone create tenant.example --ns ns.example.net --group 0");
+    assertRefused("pool delete own --zone tenant.example", "not found");
+  }
+
+  @Test
+  void aScopedEditorHasOnlyPoolsOfItsZonesWithPublicChecks(@TempDir Path directory) {
+    var identity = directory.resolve("bob.pem");
+    run("zone create bob.example --ns ns.example.net --group 0");
+    run("admin create bob --level editor --zone bob.example --out " + identity);
+    var bob = " -s " + node.control() + " -i " + identity;
+    assertRefused(as(bob, "pool create bobs --target 192.0.2.1"), "add --zone");
+    var create = "pool create bobs --zone bob.example --target " + node.address();
+    assertRefused(as(bob, create + " --check tcp://:9"), "only public addresses");
+    assertContains(as(bob, create + " -o json").mustSucceed(), "\"restricted\":true");
+    assertRefused("pool set bobs --zone bob.example --check tcp://:9", "only public addresses");
+  }
+
+  private static JavaProgram.Result as(String connection, String command) {
+    return Swarmctl.run(List.of((command + connection).split(" ", -1)));
+  }
+
+  @Test
+  void applyCreatesPoolsWithTheirZoneAndAnExportAppliesWithoutChanges(@TempDir Path directory)
+      throws Exception {
+    var source = Files.createDirectory(directory.resolve("source"));
+    Files.writeString(
+        source.resolve("applied.example.zone"),
+        """
+        $TTL 30
+        @ SOA ns.example.net. hostmaster 1 3600 600 86400 30
+        @ NS ns.example.net.
+        www STEER site
+        """);
+    assertRefused("apply --yes " + source, "steering policy site does not exist");
+    Files.writeString(
+        source.resolve("steering.yaml"),
+        """
+        pools:
+          - {name: site, zone: applied.example, targets: [{address: 192.0.2.5}]}
+        policies:
+          - {name: site, zone: applied.example, default-pools: [site]}
+        """);
+    assertContains(run("apply --dry-run " + source), "new pool site", "+ - address: 192.0.2.5");
+    assertRefused("pool show site --zone applied.example", "not found");
+    run("apply --yes " + source);
+    awaitAnswer("www.applied.example.", "192.0.2.5");
+
+    var export = directory.resolve("export");
+    run("zone export --zones applied.* --all " + export);
+    assertContains(Files.readString(export.resolve("steering.yaml")), "zone: applied.example.");
+    long serial = serial("applied.example.");
+    assertContains(run("apply " + export), "pools and steering policies: no changes");
+    assertEquals(serial, serial("applied.example."));
+  }
+}
