@@ -46,6 +46,7 @@ import picocli.CommandLine.Spec;
       DeletionBench.class,
       SignBench.class,
       SignedBench.class,
+      SteerBench.class,
       OutageBench.class,
       HttpBench.class,
       HosterBench.class,

@@ -34,16 +34,8 @@ record PowerDnsServer(PeerProcess process, PdnsApiEditClient edits) implements A
   static PowerDnsServer start(Path home, int port, Backend backend, int zones)
       throws IOException, InterruptedException {
     Files.createDirectories(home);
-    Path schema =
-        SCHEMAS.stream()
-            .filter(Files::exists)
-            .findFirst()
-            .orElseThrow(() ->
-                new IOException(
-                    "the PowerDNS schema for SQLite was not found at any of "
-                        + SCHEMAS
-                        + "; install pdns-backend-sqlite3"));
-    ExternalCommand.run(home, DATABASE.path(), "pdns.db", ".read " + schema, smallZones(zones));
+    createDatabase(home);
+    ExternalCommand.run(home, DATABASE.path(), "pdns.db", smallZones(zones));
     var sqlite =
         "gsqlite3-database=%s/pdns.db\ngsqlite3-dnssec=yes\ngsqlite3-pragma-synchronous=2\n"
             .formatted(home.toAbsolutePath());
@@ -61,6 +53,20 @@ record PowerDnsServer(PeerProcess process, PdnsApiEditClient edits) implements A
             new PdnsApiEditClient(port + 1, "bench"));
     server.process.await(server.edits::createZone);
     return server;
+  }
+
+  /// Creates the empty SQLite database `pdns.db` in a directory.
+  static void createDatabase(Path home) throws IOException, InterruptedException {
+    Path schema =
+        SCHEMAS.stream()
+            .filter(Files::exists)
+            .findFirst()
+            .orElseThrow(() ->
+                new IOException(
+                    "the PowerDNS schema for SQLite was not found at any of "
+                        + SCHEMAS
+                        + "; install pdns-backend-sqlite3"));
+    ExternalCommand.run(home, DATABASE.path(), "pdns.db", ".read " + schema);
   }
 
   private static void configure(Path home, int port, String launch) throws IOException {
