@@ -16,8 +16,11 @@ import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.PoolSpec;
 import io.swarmdns.proto.PutPoolRequest;
+import io.swarmdns.proto.PutSteeringPolicyRequest;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SteeringName;
+import io.swarmdns.proto.SteeringPolicySpec;
+import io.swarmdns.proto.SteeringSetting;
 import io.swarmdns.proto.ZoneEdit;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -120,6 +123,18 @@ class SteeringAdminTest {
     assertCommitted(set(node, "same-checks", "LUA", script.formatted(2)));
     var refused = set(node, "c", "LUA", script.formatted(3)).getRefused();
     assertTrue(refused.toString().contains("quota of 200"), refused::toString);
+  }
+
+  @Test
+  void aPolicyWhosePoolIsMissingCanBeRepaired() throws Exception {
+    var policy = SteeringPolicySpec.newBuilder().setName("shop").addDefaultPools("gone");
+    node.set(
+        SettingsChanges.setting(Kind.STEERING_POLICY, "shop")
+            .setSteering(SteeringSetting.newBuilder().setPolicy(policy))
+            .build());
+    put(pool("", "eu", 1));
+    var request = PutSteeringPolicyRequest.newBuilder().setPolicy(policy.setDefaultPools(0, "eu"));
+    assertEquals(policy.build(), node.admin().putSteeringPolicy(request.build()));
   }
 
   @Test

@@ -60,7 +60,7 @@ public final class PoolCommand extends CommandGroup {
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
       var pool = PoolSpec.newBuilder().setName(name.get().getName()).setZone(name.get().getZone());
-      options.applyTo(pool);
+      options.applyTo(session, pool);
       if (pool.getTargetsCount() == 0) {
         throw CommandFailure.usage("a pool needs at least one target: add --target ADDRESS");
       }
@@ -136,7 +136,7 @@ public final class PoolCommand extends CommandGroup {
     protected ExitCode run(CommandSession session) throws InterruptedException {
       var before = session.cluster().call(admin -> admin.getPool(name.get())).getPool();
       var pool = removesCheck ? before.toBuilder().clearCheck() : before.toBuilder();
-      options.applyTo(pool);
+      options.applyTo(session, pool);
       removed.forEach(target -> remove(pool, PoolOptions.address(target)));
       added.forEach(target -> add(pool, PoolOptions.target(target, before.getTargetsList())));
       if (pool.build().equals(before)) {

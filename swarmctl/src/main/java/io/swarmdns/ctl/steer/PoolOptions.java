@@ -1,5 +1,6 @@
 package io.swarmdns.ctl.steer;
 
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.CheckSpec;
 import io.swarmdns.proto.PoolSpec;
@@ -10,7 +11,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /// The options that `pool create` and `pool set` share. An absent option changes nothing.
 final class PoolOptions {
@@ -99,7 +102,13 @@ final class PoolOptions {
       description = "Do not verify the targets' TLS certificates.")
   private @Nullable Boolean insecure;
 
-  void applyTo(PoolSpec.Builder pool) {
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec command = CommandSpec.create();
+
+  void applyTo(CommandSession session, PoolSpec.Builder pool) {
+    if (timeout == null && command.commandLine().getParseResult().hasMatchedOption("--timeout")) {
+      session.warn("--timeout limits only this command; for the health check, use --check-timeout");
+    }
     if (!targets.isEmpty()) {
       var before = pool.build().getTargetsList();
       pool.clearTargets();

@@ -175,7 +175,7 @@ final class SteeringChange {
     var plan = validated(key, () -> after.plan(setting));
     before
         .resolve(key.getKind(), SteeringSettings.zone(key), SteeringSettings.name(key))
-        .map(before::plan)
+        .flatMap(this::formerPlan)
         .filter(old -> !old.types().equals(plan.types()))
         .ifPresent(old -> checkTypeChange(key, old, plan, request));
     if (!keys.contains(key)) {
@@ -184,6 +184,16 @@ final class SteeringChange {
     // The policy is valid only as long as its pools stay as they are.
     for (var name : SteeringSettings.poolNames(setting.getSteering().getPolicy())) {
       before.resolve(Kind.POOL, SteeringSettings.zone(key), name).ifPresent(change::addExpected);
+    }
+  }
+
+  /// A policy can be invalid if one of its pools was deleted while the policy was being created.
+  /// Such a policy has no plan, and must remain repairable.
+  private Optional<SteeringPlan> formerPlan(Setting setting) {
+    try {
+      return Optional.of(before.plan(setting));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
     }
   }
 

@@ -155,7 +155,7 @@ class SteeringIT {
     awaitDefault(zone, "www." + zone, "192.0.2.9");
     assertContains(run("zone history health.example"), "health web");
     assertContains(run("pool show web -o json"), "\"node\":\"n1\",\"state\":\"down\"");
-    run("pool set web --no-check");
+    assertContains(run("pool set web --no-check --timeout 60s"), "use --check-timeout");
   }
 
   @Test
