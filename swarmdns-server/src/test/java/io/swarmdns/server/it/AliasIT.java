@@ -26,17 +26,6 @@ import org.xbill.DNS.Type;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // initialized by start()
 final class AliasIT {
-  /// A dynamic record as octoDNS writes it. The comment normally holds the encoded pools and rules.
-  private static final String OCTODNS_SCRIPT =
-      """
-      ;-- octodns-dynamic:v1:%s==
-      if (netmask({'127.0.0.0/8'})) then return pickwhashed({{1, '%s'}})
-      elseif (country('JP')) or (continent('EU')) or (country('US') and region('CA')) then \
-      return pickwhashed({{9, '%s'}, {1, '%<s'}})
-      end
-      return pickwhashed({{1, '%<s'}})\
-      """;
-
   private TestCluster cluster;
   private TestNode node;
   private ApiClient api;
@@ -99,8 +88,19 @@ final class AliasIT {
     cluster.await("a warning with " + text, () -> node.ctl("status").text().contains(text));
   }
 
+  /// A dynamic record as octoDNS writes it. The comment normally holds the encoded pools and rules.
   private static String octoDns(String type, String local, String others) {
-    return type + " \"" + OCTODNS_SCRIPT.formatted("eyJwb29s".repeat(70), local, others) + "\"";
+    var script =
+        """
+        ;-- octodns-dynamic:v1:%s==
+        if (netmask({'127.0.0.0/8'})) then return pickwhashed({{1, '%s'}})
+        elseif (country('JP')) or (continent('EU')) or (country('US') and region('CA')) then \
+        return pickwhashed({{9, '%s'}, {1, '%<s'}})
+        end
+        return pickwhashed({{1, '%<s'}})\
+        """
+            .formatted("eyJwb29s".repeat(70), local, others);
+    return type + " \"" + script + "\"";
   }
 
   @Test
@@ -235,6 +235,8 @@ final class AliasIT {
                     == 0);
         first.ctl("record", "set", zone, "@", "ALIAS", "lb.g1.test.").mustSucceed();
       }
+      var groups = first.ctl("group", "list", "-o", "json").mustSucceed();
+      assertTrue(groups.contains("[\"n1\"]") && groups.contains("[\"n2\"]"), groups);
       for (var address : List.of("192.0.2.1", "192.0.2.2")) {
         first.ctl("record", "set", "g1.test.", "lb", "A", address).mustSucceed();
         for (var zone : List.of("g1.test.", "g2.test.", "g3.test.", "g4.test.")) {
