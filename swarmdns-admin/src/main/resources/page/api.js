@@ -3,8 +3,8 @@
 export const SECRET = "swarmdns-session";
 
 /**
- * Dispatches the server's "zone", "swarm" and "obstacle" events, "ended" when the session expires, and "connection",
- * whose detail is true while the event stream is connected.
+ * Dispatches the server's "zone", "swarm", "obstacle" and "steering" events, "ended" when the session expires, and
+ * "connection", whose detail is true while the event stream is connected.
  */
 export const events = new EventTarget();
 
@@ -64,11 +64,23 @@ export const convert = (typed) => send("POST", "input", typed);
 
 const tell = (name, detail) => events.dispatchEvent(new CustomEvent(name, { detail }));
 
+/** The path of the event stream, with the optional events that the current view needs. */
+let eventsPath = "events";
+
+/** Requests an optional kind of event until the signal aborts. */
+export function subscribe(name, signal) {
+  if (signal.aborted) return;
+  eventsPath = `events?${name}`;
+  signal.addEventListener("abort", () => {
+    eventsPath = "events";
+  });
+}
+
 /** Reads the event stream. A hidden tab disconnects, because browsers allow only six connections per server. */
-async function readEvents() {
+async function readEvents(path) {
   const stop = new AbortController();
   let silence = setTimeout(() => stop.abort(), 8000);
-  const response = await request("GET", "events", undefined, "text/event-stream", stop.signal);
+  const response = await request("GET", path, undefined, "text/event-stream", stop.signal);
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
   tell("connection", true);
   let rest = "";
@@ -81,6 +93,7 @@ async function readEvents() {
       const [, name, data] = block.match(/^event: (\w+)\ndata: (.*)$/s) ?? [];
       if (name) tell(name, JSON.parse(data));
     }
+    if (path !== eventsPath) break;
   }
   stop.abort();
 }
@@ -88,13 +101,14 @@ async function readEvents() {
 export async function listen() {
   let ended;
   for (;;) {
+    const path = eventsPath;
     if (!document.hidden && secret() !== ended) {
       const used = secret();
-      await readEvents().catch((error) => {
+      await readEvents(path).catch((error) => {
         if (error.status === 401) ended = used;
         tell(error.status === 401 ? "ended" : "connection", false);
       });
     }
-    await new Promise((resolve) => setTimeout(resolve, 2000));
+    if (path === eventsPath) await new Promise((resolve) => setTimeout(resolve, 2000));
   }
 }

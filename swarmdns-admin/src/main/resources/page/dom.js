@@ -94,12 +94,14 @@ export function form(kind, submit, ...children) {
 /** The labels of the submit buttons that are styled as destructive. */
 const DESTRUCTIVE = /^(Delete|Disable|Revoke|Sign out)/;
 
+/** A result of a dialog's `submit` function that keeps the dialog open. */
+export const STAY_OPEN = Symbol();
+
 /** Opens a dialog that closes when `submit` succeeds. `verb` labels the submit button; omit it for a plain message. */
 export function dialog(title, content, verb, submit) {
   const box = h("dialog", { "aria-label": title, onclose: () => box.remove() });
   const done = async (values) => {
-    await submit(values);
-    box.close();
+    if ((await submit(values)) !== STAY_OPEN) box.close();
   };
   const buttons = h(
     "div.push",

@@ -12,8 +12,10 @@ import { unicodeName } from "./words.js";
 import { zone } from "./zone.js";
 import { zones } from "./zones.js";
 
-const VIEWS = new Map(Object.entries({ zones, zone, swarm, keys, backups }));
-const TABS = { zones: "Zones", swarm: "Cluster", keys: "Access", backups: "Backups" };
+const steering = async (context) => (await import("./steering.js")).steering(context);
+
+const VIEWS = new Map(Object.entries({ zones, zone, steering, swarm, keys, backups }));
+const TABS = { zones: "Zones", steering: "Steering", swarm: "Cluster", keys: "Access", backups: "Backups" };
 const main = document.querySelector("main");
 const find = document.querySelector(".find input");
 const unreachable = h("span.badge");
@@ -38,7 +40,7 @@ async function show() {
   document.body.dataset.view = name;
   put(
     document.querySelector("nav"),
-    (seesAll() ? Object.keys(TABS) : ["zones"]).map((tab) =>
+    (seesAll() ? Object.keys(TABS) : ["zones", "steering"]).map((tab) =>
       h("a", { href: `#/${tab}`, "aria-current": tab.startsWith(name) && "page" }, [
         TABS[tab],
         tab === "swarm" && unreachable,

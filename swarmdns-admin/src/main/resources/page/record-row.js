@@ -41,6 +41,14 @@ function managerOf({ owner, type, data, rrset }) {
   return DNSSEC_TYPES.includes(type) && "a DNSSEC signer";
 }
 
+/** Shows the records that the cluster derives from a POOL, STEER, LUA or ALIAS record. */
+function served({ type, disabled, rrset }) {
+  if (disabled || !["ALIAS", "LUA", "POOL", "STEER"].includes(type)) return false;
+  if (rrset.served.length === 0) return h("div.hint", "No addresses are served yet.");
+  const label = ["LUA", "STEER"].includes(type) ? "Default answer" : "Current addresses";
+  return h("div.comment", `${label}: ${rrset.served.join(", ")} `, h("span.tag", "managed by the cluster"));
+}
+
 /** @param actions the callbacks `edit` and `set`; undefined if the zone is read-only */
 export function recordRow(row, origin, hints, actions) {
   const { was, now } = row;
@@ -78,6 +86,7 @@ export function recordRow(row, origin, hints, actions) {
       now && now.data !== was?.data ? both(({ data }) => data) : folded(record.data),
       record.disabled && [" ", h("span.tag", "disabled")],
       manager && [" ", h("span.tag", `managed by ${manager}`)],
+      was === now && served(was),
       was?.comment && now && was.comment !== now.comment && h("del.comment", was.comment),
       remarks.length > 0 && h("div.comment", remarks.join(" · ")),
       manager && state(row) && h("div.hint", `This change may be overwritten by ${manager}.`),

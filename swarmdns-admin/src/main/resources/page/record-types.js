@@ -26,6 +26,10 @@ const SERVICE_BINDING = [
 export const TYPES = {
   A: { purpose: "Maps a name to an IPv4 address.", fields: [word("IPv4 address", "192.0.2.1")] },
   AAAA: { purpose: "Maps a name to an IPv6 address.", fields: [word("IPv6 address", "2001:db8::1")] },
+  ALIAS: {
+    purpose: "Serves the addresses of another name. Unlike a CNAME record, it is allowed at the zone's apex.",
+    fields: [name("Target", "lb.example.net")],
+  },
   CAA: {
     purpose: "Specifies which certificate authorities may issue certificates for a name.",
     fields: [
@@ -70,6 +74,11 @@ export const TYPES = {
     purpose: "Specifies a name server for the zone, or delegates a subdomain.",
     fields: [name("Name server", "ns1.example.net")],
   },
+  POOL: {
+    purpose: "Answers with the healthy targets of a pool from the Steering view. Use a short TTL, such as 30 s.",
+    fields: [word("Pool", "eu")],
+    owner: "www",
+  },
   PTR: { purpose: "Maps an address to a host name.", fields: [name("Host name", "host.example.org")] },
   SOA: {
     purpose: "Sets the zone's contact and timers, in seconds. The serial increases automatically.",
@@ -100,6 +109,11 @@ export const TYPES = {
       choice("Fingerprint type", "2", { 1: "SHA-1", 2: "SHA-256" }),
       rest("Fingerprint", "hexadecimal digits"),
     ],
+  },
+  STEER: {
+    purpose: "Selects a pool for each client by a policy from the Steering view. Use a short TTL, such as 30 s.",
+    fields: [word("Steering policy", "shop")],
+    owner: "www",
   },
   SVCB: { purpose: "Specifies how clients connect to a service.", fields: SERVICE_BINDING, owner: "_dns" },
   TLSA: {

@@ -16,6 +16,7 @@ import io.swarmdns.admin.http.own.OpenApi;
 import io.swarmdns.admin.http.own.OpenIdClient;
 import io.swarmdns.admin.http.own.ServerSentEvents;
 import io.swarmdns.admin.http.own.SessionRoutes;
+import io.swarmdns.admin.http.own.SteeringRoutes;
 import io.swarmdns.admin.http.own.WebUiFiles;
 import io.swarmdns.admin.http.pdns.PowerDnsRoutes;
 import io.swarmdns.cluster.node.ClusterContext;
@@ -130,6 +131,7 @@ final class WebServices implements AutoCloseable {
     routes.addAll(ChangeRoutes.routes());
     routes.addAll(BrowseRoutes.routes());
     routes.addAll(InputRoutes.routes());
+    routes.addAll(SteeringRoutes.routes());
     routes.addAll(AdminRoutes.routes(service));
     routes.addAll(new ServerSentEvents(context, authenticator.keys()).routes());
     routes.addAll(new SessionRoutes(authenticator, openId).routes());

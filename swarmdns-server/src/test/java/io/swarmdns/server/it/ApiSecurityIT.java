@@ -123,6 +123,28 @@ final class ApiSecurityIT {
   }
 
   @Test
+  void aKeyForOneZoneReachesOnlyThatZonesPools() throws Exception {
+    var limited = key("{'name':'pools','level':'EDITOR','zones':['own.test']}");
+    var pool = " {'pool':{'targets':[{'address':'192.0.2.1'}]}}";
+    owner.expect(200, "PUT pools/shared" + pool);
+    owner.expect(200, "PUT pools/foreign?zone=unknown.test" + pool);
+    limited.expect(200, "PUT pools/mine?zone=own.test" + pool);
+
+    var listed = limited.expect(200, "GET pools");
+    assertTrue(listed.contains("'mine'") && !listed.matches(".*(shared|foreign).*"), listed);
+    for (var other : List.of("shared", "foreign?zone=unknown.test")) {
+      limited.expect(403, "GET pools/" + other);
+      limited.expect(403, "PUT pools/" + other + pool);
+      limited.expect(403, "DELETE pools/" + other);
+    }
+    limited.expect(403, "GET explain?name=www.unknown.test");
+    limited.expect(422, "PUT pools/mine?zone=own.test {'pool':{'zone':'unknown.test'}}");
+    limited.expect(422, "DELETE pools/mine?zone=own.test&force");
+    limited.expect(200, "DELETE pools/mine?zone=own.test");
+    limited.expect(404, "GET pools/mine?zone=own.test");
+  }
+
+  @Test
   void readersAndKeysForOneRecordChangeNothingElse() throws Exception {
     var acme =
         key(

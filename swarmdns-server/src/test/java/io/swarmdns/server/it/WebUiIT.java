@@ -3,6 +3,7 @@ package io.swarmdns.server.it;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.testkit.geo.MmdbWriter;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.Program;
 import java.nio.file.Path;
@@ -21,8 +22,11 @@ final class WebUiIT {
     try (var cluster =
         new TestCluster(name -> name.equals("n3") ? "america" : "europe").inProcessExcept("n3")) {
       int provider = FreePort.choose();
+      var geo = new MmdbWriter().add("203.0.113.0/24", "EU", "DE", "").write(home.resolve("geo"));
       cluster.configure(
           ApiClient.CONFIGURATION
+              + "geo: {database: %s}\n".formatted(geo)
+              + "health: {allow-networks: [127.0.0.1/32]}\n"
               + "openid: {issuer: \"http://127.0.0.1:%d\", readers: [\"group:ops\"], owners: [boss@example.org]}\n"
                   .formatted(provider));
       var first = cluster.found("n1");

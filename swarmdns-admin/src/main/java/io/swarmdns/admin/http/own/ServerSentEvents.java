@@ -35,7 +35,8 @@ import java.util.stream.Stream;
 
 /// Streams server-sent events: a `zone` event when a zone on this node has changed, and every
 /// second an `obstacle` event that says whether changes are possible and a `swarm` event with the
-/// status of every node. The other nodes are polled only while a client is connected.
+/// status of every node. The other nodes are polled only while a client is connected. On request, a
+/// `steering` event carries all pools and steering policies, at first and after each change.
 public final class ServerSentEvents {
 
   private static final int LISTENERS_MAX = 100;
@@ -61,10 +62,11 @@ public final class ServerSentEvents {
   public List<Route> routes() {
     return List.of(
         Route.of(
-            "GET events",
+            "GET events?steering",
             ZONES,
             "Streams server-sent events for zone changes (zone), the cluster status (swarm),"
-                + " and the reason why changes are impossible, if any (obstacle)",
+                + " the reason why changes are impossible, if any (obstacle), and, with the parameter"
+                + " 'steering', the pools and steering policies when they change (steering)",
             this::send));
   }
 
@@ -76,6 +78,8 @@ public final class ServerSentEvents {
               + LISTENERS_MAX
               + " event streams; connect to another node");
     }
+    boolean wantsSteering = call.flag("steering", false);
+    Map<String, Object> sentSteering = Map.of();
     var waiting = new LinkedBlockingQueue<ZoneSerial>(QUEUED_MAX);
     listeners.add(waiting);
     try {
@@ -86,6 +90,11 @@ public final class ServerSentEvents {
           && call.exchange().method().equals("GET")) {
         subscribeToGroups();
         body.write(statusEvents(call));
+        var steering = wantsSteering ? SteeringRoutes.event(call) : sentSteering;
+        if (!steering.equals(sentSteering)) {
+          body.write(event("steering", steering));
+          sentSteering = steering;
+        }
         body.flush();
         sendZones(call, waiting, body);
       }

@@ -1,0 +1,163 @@
+// The steering view: pools with the live health of their targets, and steering policies. Loaded on demand.
+
+import { events, get, mayEdit, subscribe } from "./api.js";
+import { button, dot, h, heading, news, table, update } from "./dom.js";
+import { editPolicy, editPool, explain, MODES, remove, setState } from "./steering-forms.js";
+import { bare, count, ttl, when } from "./words.js";
+
+const POOLS_SHOWN = 50;
+
+const label = ({ name, zone }) => (zone ? `${name} of ${bare(zone)}` : name);
+const isDown = ({ up, pending }) => !up && !pending;
+
+function verdict(pools) {
+  const targets = pools.flatMap((pool) => pool.targets);
+  const down = targets.filter(isDown).length;
+  if (targets.length === 0) return "No pools yet";
+  if (down > 0) return `${down} of ${count(targets.length, "target")} ${down === 1 ? "is" : "are"} down`;
+  return targets.some(({ pending }) => pending) ? "Waiting for the first health checks" : "All targets are up";
+}
+
+function state(target, status) {
+  if (target.state !== "AUTO") return [dot("waits"), `forced ${target.state.toLowerCase()}`];
+  if (status.pending) return [dot("waits"), "no result yet"];
+  const since = status.since_millis > 0 && h("span.soft", ` (changed ${when(status.since_millis)})`);
+  return [dot(status.up ? "" : "wrong"), status.up ? "up" : "down", since];
+}
+
+function result({ node, region, up, pending, last_error }) {
+  const [colour, word] = pending ? ["waits", "no result"] : up ? ["", "up"] : ["wrong", "down"];
+  return h(
+    "div",
+    dot(colour),
+    `${region ? `${region} (${node})` : node}: ${word}`,
+    last_error && h("span.soft", up ? `; last error: ${last_error}` : `; ${last_error}`),
+  );
+}
+
+const summary = ({ mode, min_healthy }, check) => [
+  `Answers contain ${MODES[mode].toLowerCase()}.`,
+  min_healthy > 1 && ` At least ${min_healthy} targets must be up.`,
+  check ? ` Checked with ${check.url} every ${ttl(check.interval_millis / 1000)}.` : " No health check.",
+];
+
+class SteeringView {
+  #pools = [];
+  #policies = [];
+  #title = heading();
+  #poolPanels = h("div.panel");
+  #policyPanel = h("div.panel");
+  #filter = h("input.field", {
+    type: "search",
+    placeholder: "Filter",
+    "aria-label": "Filter pools and policies",
+    oninput: () => this.#draw(),
+  });
+
+  reload = async () => {
+    const [{ pools }, { policies }] = await Promise.all([get("pools"), get("steering-policies")]);
+    this.show({ pools, policies });
+  };
+
+  show({ pools, policies }) {
+    this.#pools = pools;
+    this.#policies = policies;
+    this.#draw();
+  }
+
+  #draw() {
+    const focused = document.activeElement.ariaLabel;
+    const text = this.#filter.value.trim().toLowerCase();
+    const matches = (...words) => words.join(" ").toLowerCase().includes(text);
+    const pools = this.#pools.filter(({ pool }) => matches(label(pool), ...pool.targets.map(({ address }) => address)));
+    // Pools keep their places when their health changes, unless a failed pool would not be shown.
+    if (pools.length > POOLS_SHOWN) pools.sort((a, b) => b.targets.some(isDown) - a.targets.some(isDown));
+    this.#filter.hidden = !text && this.#pools.length < 5;
+    update(this.#title, verdict(this.#pools));
+    update(
+      this.#poolPanels,
+      this.#pools.length === 0 &&
+        h("p.empty", "A pool is a set of servers with a health check. POOL and STEER records answer with its targets."),
+      pools.slice(0, POOLS_SHOWN).map((info) => this.#pool(info)),
+      pools.length > POOLS_SHOWN &&
+        h("p.soft", `Use the filter to see ${count(pools.length - POOLS_SHOWN, "more pool")}.`),
+    );
+    update(this.#policyPanel, this.#policyTable(this.#policies.filter((policy) => matches(label(policy)))));
+    if (focused && document.activeElement === document.body)
+      [...document.querySelectorAll("main button")].find(({ ariaLabel }) => ariaLabel === focused)?.focus();
+  }
+
+  /** A button can outlive the definition that it was drawn for, so it looks up the current one. */
+  #actions(kind, spec, edit, all) {
+    const current = () => all().find((each) => label(each) === label(spec));
+    return (
+      mayEdit() && [
+        button("Edit", () => edit(current(), this.reload), "bare", `Edit ${kind} ${label(spec)}`),
+        button("Delete", () => remove(kind, spec, this.reload), "bare.danger", `Delete ${kind} ${label(spec)}`),
+      ]
+    );
+  }
+
+  #pool({ pool, targets, effective_check }) {
+    const rows = pool.targets.map((target, i) => [
+      target.address,
+      target.weight ?? 1,
+      state(target, targets[i]),
+      targets[i].results.length > 0 ? targets[i].results.map(result) : targets[i].last_error,
+      mayEdit() &&
+        button(
+          "Set state",
+          () => setState(pool, target, this.reload),
+          "bare",
+          `Set the state of ${target.address} in ${label(pool)}`,
+        ),
+    ]);
+    const actions = this.#actions("pool", pool, editPool, () => this.#pools.map((info) => info.pool));
+    return h(
+      "section.panel.pool",
+      h("div.title", h("h2", `Pool ${label(pool)}`), h("div.push", actions)),
+      h("p.help", summary(pool, effective_check)),
+      targets.every(isDown) &&
+        news(
+          ["All targets are down. Clients get the next pool of their rule, or else these targets. Repair a target."],
+          "wrong",
+        ),
+      table(["Target.data", "Weight.num.wide", "State", "Health checks by region", ".actions"], rows, "stacked"),
+    );
+  }
+
+  #policyTable(policies) {
+    const rule = (match, pools) => h("div", h("code", match), ` → ${pools.join(", ")}`);
+    const rows = policies.map((policy) => [
+      label(policy),
+      [policy.rules.map(({ match, pools }) => rule(match, pools)), rule("default", policy.default_pools)],
+      this.#actions("policy", policy, editPolicy, () => this.#policies),
+    ]);
+    return h(
+      "section",
+      h(
+        "div.title",
+        h("h2", "Steering policies"),
+        mayEdit() && button("New policy", () => editPolicy(undefined, this.reload)),
+      ),
+      rows.length > 0 ? table(["Name.name", "Rules, in order", ".actions"], rows, "stacked") : h("p.soft", "None."),
+    );
+  }
+
+  content() {
+    const actions = h(
+      "div.push",
+      button("Explain an answer", explain),
+      mayEdit() && button("New pool", () => editPool(undefined, this.reload), "main"),
+    );
+    return [h("div.head", this.#title, actions), h("div.tools", this.#filter), this.#poolPanels, this.#policyPanel];
+  }
+}
+
+export async function steering({ signal }) {
+  const view = new SteeringView();
+  subscribe("steering", signal);
+  await view.reload();
+  events.addEventListener("steering", ({ detail }) => view.show(detail), { signal });
+  return view.content();
+}
