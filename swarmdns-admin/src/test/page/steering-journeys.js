@@ -8,7 +8,8 @@ import { api, click, commit, confirm, look, page, see, type, visit, ZONE } from 
 
 async function submit(verb) {
   await confirm(verb);
-  await page.getByRole("dialog").waitFor({ state: "detached" });
+  await page.locator("dialog form.pending").waitFor({ state: "detached" });
+  assert.deepEqual(await page.locator("dialog[open] .problem").allTextContents(), []);
 }
 
 test("a pool's health is shown live, and a steered record follows a forced state", async (t) => {
@@ -25,7 +26,7 @@ test("a pool's health is shown live, and a steered record follows a forced state
   await type(/^Health check/, `http://www.example.org:${target.address().port}/health`);
   await page.getByText("Options of the health check").click();
   await type("Interval", "1");
-  await type("Failures until down", "1");
+  await type("Successes until up", "1");
   await look("pool-form");
   await submit("Create");
   await api("PUT", "pools/us", { pool: { targets: [{ address: "198.51.100.1" }, { address: "198.51.100.2" }] } });
@@ -42,14 +43,15 @@ test("a pool's health is shown live, and a steered record follows a forced state
   await click("Edit pool us");
   await type("Targets", "198.51.100.1\n198.51.100.3 10");
   await submit("Save");
-  await click("Set the state of 198.51.100.1 in us");
+  await click("Set state of 198.51.100.1 in us");
   await page.getByRole("dialog").getByLabel("State").selectOption("DOWN");
   await submit("Save");
   await see("forced down");
   await look("steering");
-  await page.setViewportSize({ width: 375, height: 760 });
+  await page.emulateMedia({ colorScheme: "dark" });
+  await page.setViewportSize({ width: 390, height: 760 });
   await page.screenshot({ path: "target/page/steering-phone.png", fullPage: true });
-  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 375);
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
   await page.setViewportSize({ width: 1280, height: 900 });
 
   await visit("zone?name=steered.test");
@@ -59,6 +61,7 @@ test("a pool's health is shown live, and a steered record follows a forced state
   await type("Steering policy", "shop");
   await commit();
   await see("Default answer: 198.51.100.3 managed by the cluster");
+  await see("30 s", page.locator(".records"));
 
   await visit("steering");
   await click("Explain an answer");
@@ -67,7 +70,7 @@ test("a pool's health is shown live, and a steered record follows a forced state
   await confirm("Explain");
   await see("Rule 1 applies");
   await look("explain");
-  await confirm("Close");
+  await confirm("Cancel");
   await api("DELETE", "zones/steered.test.");
   await click("Delete policy shop");
   await submit("Delete");

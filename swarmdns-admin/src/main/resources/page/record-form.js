@@ -51,7 +51,7 @@ export class RecordForm {
         field("Name (@ for the zone itself)", "name", { value: record && relative(record.owner, origin) }),
         choice("Type", "type", TYPE_OPTIONS),
         field("Other type", "other", { placeholder: "LOC" }),
-        field("TTL", "ttl", { value: ttl(record?.ttl), placeholder: "default" }),
+        field("TTL", "ttl", { value: ttl(record?.ttl) }),
       ),
       this.#data,
       this.#purpose,
@@ -101,12 +101,13 @@ export class RecordForm {
   }
 
   #show(type, data) {
-    const { fields, purpose, owner = "@" } = definitionOf(type);
+    const { fields, purpose, owner = "@", defaultTtl = "default" } = definitionOf(type);
     const isListed = type in TYPES;
     this.#inputs.type.value = isListed ? type : "";
     Object.assign(this.#inputs.other, { value: isListed ? "" : type, required: !isListed });
     this.#inputs.other.closest("label").hidden = isListed;
     this.#inputs.name.placeholder = owner;
+    this.#inputs.ttl.placeholder = defaultTtl;
     put(this.#purpose, purpose);
     put(
       this.#data,
@@ -154,7 +155,7 @@ export class RecordForm {
       zone: this.#origin,
       owner,
       type,
-      ttl: values.ttl,
+      ttl: values.ttl || definitionOf(type).defaultTtl,
       data: isSameData ? undefined : typed,
     });
     return {

@@ -22,7 +22,7 @@ const SERVICE_BINDING = [
   rest("Parameters", "alpn=h2,h3", OPTIONAL),
 ];
 
-/** For each type: its purpose, its fields in the order of the record data, and an example of an owner name. */
+/** For each type: its purpose, its fields in the order of the record data, an example owner name and a default TTL. */
 export const TYPES = {
   A: { purpose: "Maps a name to an IPv4 address.", fields: [word("IPv4 address", "192.0.2.1")] },
   AAAA: { purpose: "Maps a name to an IPv6 address.", fields: [word("IPv6 address", "2001:db8::1")] },
@@ -75,7 +75,8 @@ export const TYPES = {
     fields: [name("Name server", "ns1.example.net")],
   },
   POOL: {
-    purpose: "Answers with the healthy targets of a pool from the Steering view. Use a short TTL, such as 30 s.",
+    purpose: "Answers with the healthy targets of a pool from the Steering view. A short TTL speeds up failover.",
+    defaultTtl: "30 s",
     fields: [word("Pool", "eu")],
     owner: "www",
   },
@@ -111,7 +112,8 @@ export const TYPES = {
     ],
   },
   STEER: {
-    purpose: "Selects a pool for each client by a policy from the Steering view. Use a short TTL, such as 30 s.",
+    purpose: "Selects a pool for each client by a policy from the Steering view. A short TTL speeds up failover.",
+    defaultTtl: "30 s",
     fields: [word("Steering policy", "shop")],
     owner: "www",
   },

@@ -90,7 +90,6 @@ function checkFields(check = {}) {
         numeric("Failures until down", "fall", check.fall),
         field("Expected status codes", "status", { value: check.expect_status?.join(" "), placeholder: "200 to 299" }),
         field("Expected text", "text", { value: check.expect_text }),
-        field("TLS server name", "sni", { value: check.sni, placeholder: "the URL's host" }),
         field("User-Agent", "agent", { value: check.user_agent, placeholder: "default" }),
       ),
       checkbox("Accept any certificate", "insecure", check.insecure),
@@ -106,7 +105,6 @@ const readCheck = (values) => ({
   fall: Number(values.fall),
   expect_status: items(values.status),
   expect_text: values.text,
-  sni: values.sni.trim(),
   user_agent: values.agent.trim(),
   insecure: Boolean(values.insecure),
 });

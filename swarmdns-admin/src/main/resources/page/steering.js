@@ -100,7 +100,7 @@ class SteeringView {
 
   #pool({ pool, targets, effective_check }) {
     const rows = pool.targets.map((target, i) => [
-      target.address,
+      h("code", target.address),
       target.weight ?? 1,
       state(target, targets[i]),
       targets[i].results.length > 0 ? targets[i].results.map(result) : targets[i].last_error,
@@ -109,7 +109,7 @@ class SteeringView {
           "Set state",
           () => setState(pool, target, this.reload),
           "bare",
-          `Set the state of ${target.address} in ${label(pool)}`,
+          `Set state of ${target.address} in ${label(pool)}`,
         ),
     ]);
     const actions = this.#actions("pool", pool, editPool, () => this.#pools.map((info) => info.pool));
@@ -118,11 +118,8 @@ class SteeringView {
       h("div.title", h("h2", `Pool ${label(pool)}`), h("div.push", actions)),
       h("p.help", summary(pool, effective_check)),
       targets.every(isDown) &&
-        news(
-          ["All targets are down. Clients get the next pool of their rule, or else these targets. Repair a target."],
-          "wrong",
-        ),
-      table(["Target.data", "Weight.num.wide", "State", "Health checks by region", ".actions"], rows, "stacked"),
+        news(["All targets are down. Until you repair one, clients get another pool if their rule has one."], "wrong"),
+      table(["Target", "Weight.num.wide", "State", "Health checks by region", ".actions"], rows, "stacked"),
     );
   }
 

@@ -103,8 +103,8 @@ public record MmdbFile(LocationTable table, Instant built, String description) {
       // Damaged data causes all kinds of exceptions in the library. A loop of pointers overflows
       // the
       // stack, and a mapped file that is truncated meanwhile causes an InternalError.
-      throw new IOException(
-          file + " is not a usable MMDB file: " + printable(ExceptionText.of(e)), e);
+      String reason = printable(ExceptionText.of(e));
+      throw new IOException(file + " is not a usable MMDB file (" + reason + ")", e);
     }
   }
 
