@@ -183,6 +183,9 @@ class ManualKeysTest {
     var answers = world.cluster.served(served, allKeys).answers().keySet();
     assertTrue(
         answers.stream().noneMatch(id -> id.toString().startsWith("www.")), answers::toString);
+    assertTrue(
+        answers.stream().noneMatch(id -> id.type() == RrType.DNSKEY),
+        "a version with unsigned records must publish no keys");
     pass(0);
     assertTrue(state().getDormant());
     assertEquals(Set.of(), publishedTags());

@@ -11,6 +11,16 @@ import org.jspecify.annotations.Nullable;
 /// Adds the DNSSEC records to a [ZoneDraft] before the draft becomes a zone version. Runs under the
 /// commit lock.
 final class DraftSigner {
+  /// The types at the apex that mark a zone as signed, or that an unsigned edit makes invalid.
+  private static final List<Integer> APEX_TYPES =
+      List.of(
+          RrType.DNSKEY,
+          RrType.CDS,
+          RrType.CDNSKEY,
+          RrType.NSEC3PARAM,
+          RrType.ZONEMD,
+          RrType.RRSIG);
+
   private final Workbench workbench;
   private final OwnerLookup lookup;
   private final IntUnaryOperator nextSerial;
@@ -36,9 +46,13 @@ final class DraftSigner {
         .toList();
   }
 
-  /// Removes the NSEC records at the names of deleted RRsets, in a zone that is being unsigned. A
-  /// name with only an NSEC record would still exist.
-  static void removeNsecOfDeletions(ZoneDraft draft) {
+  /// Completes an edit of a zone that is being unsigned. The edit itself is not signed, so the zone
+  /// must not publish keys any longer. The NSEC records of deleted RRsets are removed too, because
+  /// a name with only an NSEC record would still exist.
+  static void unsignEdit(ZoneVersion base, ZoneDraft draft) {
+    if (base.isSigned() && !draft.changes().isEmpty()) {
+      APEX_TYPES.forEach(type -> draft.put(base.origin(), type, null));
+    }
     EditResolver.set(
         draft,
         NoteKind.without(draft.changes()).stream()

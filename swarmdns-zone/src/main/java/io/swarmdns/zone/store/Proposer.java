@@ -241,7 +241,7 @@ final class Proposer {
       Placeholders.removeIfSuperseded(draft);
     }
     if (signer.get().isUnsigning(base.origin())) {
-      DraftSigner.removeNsecOfDeletions(draft);
+      DraftSigner.unsignEdit(base, draft);
     }
     signing.ifPresentOrElse(draft::leaveTo, steering::removeVariantSignatures);
     var changes = draft.changes();
