@@ -124,10 +124,12 @@
                runs one class at a time and would otherwise finish last. -->
           <includes>
             <include>**/*Test.java</include>
+            <include>**/BackupIT.java</include>
             <include>**/BootstrapIT.java</include>
             <include>**/CopiedDiskIT.java</include>
             <include>**/FullDiskIT.java</include>
             <include>**/GroupRecoveryIT.java</include>
+            <include>**/IssuerRotationIT.java</include>
           </includes>
         </configuration>
       </plugin>
@@ -140,10 +142,12 @@
           <tempDir>failsafe</tempDir>
           <excludedGroups>${long.tests}</excludedGroups>
           <excludes>
+            <exclude>**/BackupIT.java</exclude>
             <exclude>**/BootstrapIT.java</exclude>
             <exclude>**/CopiedDiskIT.java</exclude>
             <exclude>**/FullDiskIT.java</exclude>
             <exclude>**/GroupRecoveryIT.java</exclude>
+            <exclude>**/IssuerRotationIT.java</exclude>
           </excludes>
         </configuration>
         <executions>
