@@ -97,6 +97,14 @@ final class PoolOptions {
   private @Nullable String userAgent;
 
   @Option(
+      names = "--server-name",
+      paramLabel = "NAME",
+      description =
+          "TLS server name (SNI), for which the certificate must be valid. Default, or if empty:"
+              + " the URL's host.")
+  private @Nullable String serverName;
+
+  @Option(
       names = "--insecure",
       negatable = true,
       description = "Do not verify the targets' TLS certificates.")
@@ -137,6 +145,7 @@ final class PoolOptions {
     }
     Optional.ofNullable(text).ifPresent(check::setExpectText);
     Optional.ofNullable(userAgent).ifPresent(check::setUserAgent);
+    Optional.ofNullable(serverName).ifPresent(check::setServerName);
     Optional.ofNullable(insecure).ifPresent(check::setInsecure);
     return check.build();
   }

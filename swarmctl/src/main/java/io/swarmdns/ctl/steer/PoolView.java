@@ -39,6 +39,7 @@ final class PoolView {
           .with("EXPECTED STATUS", "expect_status", it -> List.copyOf(it.getExpectStatusList()))
           .with("EXPECTED TEXT", "expect_text", check -> Cells.orNull(check.getExpectText()))
           .with("USER-AGENT", "user_agent", check -> Cells.orNull(check.getUserAgent()))
+          .with("SERVER NAME", "server_name", check -> Cells.orNull(check.getServerName()))
           .with("SKIP VERIFICATION", "insecure", CheckSpec::getInsecure);
 
   private static final Columns<Row> TARGET = withTarget(Columns.none());

@@ -36,6 +36,7 @@ class SteeringYamlTest {
             expect-text: 'status: ok'
             user-agent: probe
             insecure: true
+            server-name: origin.example.org
         policies:
         - name: shop
           rules:

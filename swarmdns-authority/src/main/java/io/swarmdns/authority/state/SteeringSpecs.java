@@ -84,6 +84,7 @@ public final class SteeringSpecs {
         protocol,
         url.group("port") == null ? defaultPort(protocol) : Integer.parseInt(url.group("port")),
         host,
+        spec.getServerName(),
         path,
         spec.getExpectStatusList(),
         spec.getExpectText(),
@@ -110,9 +111,10 @@ public final class SteeringSpecs {
                 && spec.getExpectText().isEmpty()
                 && spec.getUserAgent().isEmpty()),
         "an expected status, an expected text and a User-Agent apply only to HTTP and HTTPS checks");
+    boolean isTls = protocol == Protocol.TLS || protocol == Protocol.HTTPS;
+    require(isTls || !spec.getInsecure(), "only TLS and HTTPS checks can be insecure");
     require(
-        !spec.getInsecure() || protocol == Protocol.TLS || protocol == Protocol.HTTPS,
-        "only TLS and HTTPS checks can be insecure");
+        isTls || spec.getServerName().isEmpty(), "only TLS and HTTPS checks have a server name");
   }
 
   private static int defaultPort(Protocol protocol) {

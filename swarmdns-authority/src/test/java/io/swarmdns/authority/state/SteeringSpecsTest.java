@@ -1,6 +1,7 @@
 package io.swarmdns.authority.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,7 +11,13 @@ import io.swarmdns.proto.SteeringPolicySpec;
 import io.swarmdns.proto.SteeringSetting;
 import io.swarmdns.zone.steer.ClientMatch;
 import io.swarmdns.zone.steer.HealthCheck;
+import io.swarmdns.zone.steer.PlanCodec;
+import io.swarmdns.zone.steer.Pool;
+import io.swarmdns.zone.steer.SteeringPlan;
+import io.swarmdns.zone.steer.Target;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +87,24 @@ class SteeringSpecsTest {
   void optionsThatTheProtocolWouldIgnoreAreRejected() {
     assertRejected("only to HTTP", () -> check(url("tcp://:80").setExpectText("ok")));
     assertRejected("only TLS and HTTPS", () -> check(url("http://").setInsecure(true)));
+    assertRejected("have a server name", () -> check(url("http://").setServerName("a.test")));
+  }
+
+  @Test
+  void theServerNameIsStoredAndBelongsToTheId() {
+    var check = check(url("https://a.test/").setServerName("b-1.test"));
+    var target = new Target("192.0.2.1");
+    var plan =
+        SteeringPlan.of(new Pool("eu", List.of(target), Optional.of(check), 1, Pool.Mode.ALL));
+    assertEquals("b-1.test", check.serverName());
+    assertEquals(plan, PlanCodec.decode(PlanCodec.encode(plan)));
+    assertNotEquals(check(url("https://a.test/")).id(target), check.id(target));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"192.0.2.1", "2001:db8::1", "a.test:443", "a.test.", "a..test", "-a.test", "a b"})
+  void theServerNameMustBeAHostName(String name) {
+    assertRejected("server name must be", () -> check(url("https://").setServerName(name)));
   }
 
   @Test

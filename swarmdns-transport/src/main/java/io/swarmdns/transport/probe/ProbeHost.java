@@ -5,7 +5,8 @@ import java.util.regex.Pattern;
 
 /// The host that a probe names in its request.
 ///
-/// @param name a host name without the final dot, or an IP address without brackets
+/// @param name the name for TLS: a host name without the final dot, or an IP address without
+///   brackets
 /// @param header the value of the Host header (RFC 9110 §7.2)
 record ProbeHost(String name, String header) {
   private static final Pattern WITH_PORT = Pattern.compile("(\\[.*]|[^:]*):(\\d+)");
@@ -25,6 +26,8 @@ record ProbeHost(String name, String header) {
     } else if (host.endsWith(".")) {
       host = host.substring(0, host.length() - 1);
     }
-    return new ProbeHost(host, (host.contains(":") ? "[" + host + "]" : host) + port);
+    return new ProbeHost(
+        check.serverName().isEmpty() ? host : check.serverName(),
+        (host.contains(":") ? "[" + host + "]" : host) + port);
   }
 }

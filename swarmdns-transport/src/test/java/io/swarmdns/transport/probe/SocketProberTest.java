@@ -81,12 +81,23 @@ class SocketProberTest {
 
   private static HealthCheck check(
       Protocol protocol, String host, String text, Certificate certificate, Integer... statuses) {
+    return check(protocol, host, "", text, certificate, List.of(statuses));
+  }
+
+  private static HealthCheck check(
+      Protocol protocol,
+      String host,
+      String serverName,
+      String text,
+      Certificate certificate,
+      List<Integer> statuses) {
     return new HealthCheck(
         protocol,
         8080,
         host,
+        serverName,
         "/health?full",
-        List.of(statuses),
+        statuses,
         text,
         "",
         RrType.A,
@@ -186,6 +197,18 @@ class SocketProberTest {
             "Accept: */*",
             "Connection: close"),
         received.get());
+  }
+
+  @Test
+  void theServerNameSelectsTheCertificateButNotTheHostHeader() throws Exception {
+    var check = check(Protocol.HTTPS, "app.test", HOST, "", Certificate.VERIFIED, List.of());
+    assertPassed(probe(check, secured(key), OK + "\r\n"));
+    assertEquals(
+        List.of(HOST, "GET /health?full HTTP/1.1", "Host: app.test:8080"),
+        received.get().subList(0, 3));
+    var other = check(Protocol.HTTPS, HOST, "app.test", "", Certificate.VERIFIED, List.of());
+    assertEquals(
+        "the certificate is not valid for app.test", probe(other, secured(key), OK + "\r\n"));
   }
 
   @Test

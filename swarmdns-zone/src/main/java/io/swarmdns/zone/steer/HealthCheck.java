@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 
 /// The test that decides whether the targets of a [Pool] are healthy.
 ///
-/// @param host the Host header and the TLS server name, or the name in a DNS query; may be empty
+/// @param host the Host header, or the name in a DNS query; may be empty
+/// @param serverName the TLS server name (SNI) and the name in the certificate; if empty, the host
 /// @param path the path and query of an HTTP request
 /// @param statuses the HTTP status codes that pass; if empty, 200 to 299 pass
 /// @param text the text that the response must contain; may be empty
@@ -17,6 +18,7 @@ public record HealthCheck(
     Protocol protocol,
     int port,
     String host,
+    String serverName,
     String path,
     List<Integer> statuses,
     String text,
@@ -27,6 +29,12 @@ public record HealthCheck(
     Reach reach) {
   private static final int TEXT_LENGTH_MAX = 1024;
   private static final Pattern HOST = Pattern.compile("[!-~]{0,255}");
+  private static final String LABEL = "\\p{Alnum}([\\p{Alnum}-]{0,61}\\p{Alnum})?";
+
+  /// Empty, or a host name that is not an IP address (RFC 6066 §3).
+  private static final Pattern SERVER_NAME =
+      Pattern.compile("|(?=.{1,253}$)(?![0-9.]+$)" + LABEL + "(\\." + LABEL + ")*");
+
   private static final Pattern PATH = Pattern.compile("/[!-~]{0,1023}");
   private static final Pattern USER_AGENT = Pattern.compile("[ -~]{0,255}");
 
@@ -81,6 +89,9 @@ public record HealthCheck(
     require(port >= 1 && port <= 65_535, "port must be between 1 and 65535");
     require(HOST.matcher(host).matches(), "host must be up to 255 ASCII characters without spaces");
     require(
+        SERVER_NAME.matcher(serverName).matches(),
+        "server name must be a host name without a final dot, such as www.example.org");
+    require(
         PATH.matcher(path).matches(),
         "path must start with / and be up to 1024 ASCII characters without spaces");
     require(
@@ -105,6 +116,7 @@ public record HealthCheck(
         protocol,
         port,
         "",
+        "",
         "/",
         List.of(),
         "",
@@ -120,6 +132,7 @@ public record HealthCheck(
         protocol,
         port,
         host,
+        serverName,
         path,
         statuses,
         text,
@@ -135,6 +148,7 @@ public record HealthCheck(
         protocol,
         port,
         host,
+        serverName,
         path,
         statuses,
         text,

@@ -63,6 +63,7 @@ record LuaHealthCheck(HealthCheck check, Pool.Mode mode) {
         isHttps ? Protocol.HTTPS : Protocol.HTTP,
         Integer.parseInt(Objects.requireNonNullElse(url.group(3), isHttps ? "443" : "80")),
         url.group(2),
+        "",
         Objects.requireNonNullElse(url.group(4), "/"),
         List.of(options.number("httpcode", 200)),
         options.text("stringmatch", ""),

@@ -138,6 +138,7 @@ public final class PlanCodec {
       constant(check.protocol());
       number(check.port());
       text(check.host());
+      text(check.serverName());
       text(check.path());
       list(check.statuses(), this::number);
       text(check.text());
@@ -183,9 +184,13 @@ public final class PlanCodec {
       throw new IllegalArgumentException("the stored steering plan has an oversized number");
     }
 
+    <T> T constant(T[] constants) {
+      return constants[number()];
+    }
+
     String text() {
       int length = number();
-      var text = new String(in.array(), in.position(), length, UTF_8);
+      var text = UTF_8.decode(in.slice(in.position(), length)).toString();
       in.position(in.position() + length);
       return text;
     }
@@ -222,26 +227,27 @@ public final class PlanCodec {
     Pool pool() {
       return new Pool(
           text(),
-          list(() -> new Target(text(), number(), Target.State.values()[number()])),
+          list(() -> new Target(text(), number(), constant(Target.State.values()))),
           list(this::check).stream().findFirst(),
           number(),
-          Pool.Mode.values()[number()]);
+          constant(Pool.Mode.values()));
     }
 
     HealthCheck check() {
       return new HealthCheck(
-          HealthCheck.Protocol.values()[number()],
+          constant(HealthCheck.Protocol.values()),
           number(),
+          text(),
           text(),
           text(),
           list(this::number),
           text(),
           text(),
           number(),
-          HealthCheck.Certificate.values()[number()],
+          constant(HealthCheck.Certificate.values()),
           new HealthCheck.Timing(
               Duration.ofMillis(number()), Duration.ofMillis(number()), number(), number()),
-          HealthCheck.Reach.values()[number()]);
+          constant(HealthCheck.Reach.values()));
     }
   }
 }

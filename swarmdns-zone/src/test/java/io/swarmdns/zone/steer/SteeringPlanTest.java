@@ -63,7 +63,7 @@ class SteeringPlanTest {
             + "0100010161"
             + "010161"
             + "01093139322e302e322e310100"
-            + "0103bb0300012f0000000600904eb817020300"
+            + "0103bb030000012f0000000600904eb817020300"
             + "0100",
         HexFormat.of().formatHex(PlanCodec.encode(SteeringPlan.of(pool("a", 1, "192.0.2.1")))));
   }
