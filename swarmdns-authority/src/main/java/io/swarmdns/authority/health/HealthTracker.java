@@ -118,9 +118,13 @@ public final class HealthTracker implements HealthView {
   }
 
   /// Replaces the checks that this node knows. Their initial states are ignored.
-  public void setChecks(Map<Long, Assignment> byId) {
+  ///
+  /// @param predecessors the former ID of each check that has been edited. The new check starts
+  ///   with the former verdict, so that an edit alone changes no answer
+  public void setChecks(Map<Long, Assignment> byId, Map<Long, Long> predecessors) {
     execute(() -> {
       if (!checks.keySet().equals(byId.keySet())) {
+        predecessors.forEach(this::inherit);
         checks.keySet().stream().filter(id -> !byId.containsKey(id)).toList().forEach(this::remove);
         byId.values().stream().filter(check -> !checks.containsKey(check.id())).forEach(this::add);
         isChoiceOutdated = true;
@@ -128,6 +132,14 @@ public final class HealthTracker implements HealthView {
         scheduleTick();
       }
     });
+  }
+
+  private void inherit(long id, long predecessor) {
+    var former = checks.get(predecessor);
+    if (former != null && former.verdict() != Verdict.PENDING && !checks.containsKey(id)) {
+      unclaimed.put(id, saved(former));
+      unpublished.add(id);
+    }
   }
 
   private void add(Assignment definition) {
@@ -317,10 +329,14 @@ public final class HealthTracker implements HealthView {
     var verdicts = new HashMap<>(unclaimed);
     for (var check : checks.values()) {
       if (check.verdict() != Verdict.PENDING) {
-        verdicts.put(check.id(), new SavedVerdict(check.verdict() == Verdict.UP, check.since()));
+        verdicts.put(check.id(), saved(check));
       }
     }
     return verdicts;
+  }
+
+  private static SavedVerdict saved(TrackedCheck check) {
+    return new SavedVerdict(check.verdict() == Verdict.UP, check.since());
   }
 
   @Override

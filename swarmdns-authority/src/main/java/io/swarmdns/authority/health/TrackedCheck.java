@@ -20,8 +20,8 @@ final class TrackedCheck {
   /// A result expires after this many intervals.
   static final int FRESH_INTERVALS = 3;
 
-  /// A restarted node reaches its peers one after another. For this long, a single vote therefore
-  /// cannot overturn a saved verdict if other nodes could vote too.
+  /// After a restart or an edit of the check, the votes arrive one after another. For this long, a
+  /// single vote therefore cannot overturn a saved verdict if other nodes could vote too.
   static final Duration RESTART_HOLD = Duration.ofSeconds(10);
 
   private final Assignment definition;

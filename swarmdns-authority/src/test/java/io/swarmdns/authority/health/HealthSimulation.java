@@ -154,9 +154,13 @@ final class HealthSimulation {
     }
 
     void know(Collection<Assignment> checks) {
+      know(checks, Map.of());
+    }
+
+    void know(Collection<Assignment> checks, Map<Long, Long> predecessors) {
       known = checks.stream().collect(Collectors.toMap(Assignment::id, check -> check));
       if (process != null) {
-        process.tracker.setChecks(known);
+        process.tracker.setChecks(known, predecessors);
       }
     }
 
@@ -166,7 +170,7 @@ final class HealthSimulation {
 
     void start() {
       process = new NodeProcess(this);
-      process.tracker.setChecks(known);
+      process.tracker.setChecks(known, Map.of());
       process.tracker.start(process);
     }
 

@@ -5,6 +5,7 @@ import static io.swarmdns.authority.health.HealthSimulation.check;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.authority.health.CheckStatus.NodeResult;
@@ -14,7 +15,9 @@ import io.swarmdns.zone.steer.CheckRunner.Assignment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -95,6 +98,39 @@ class HealthTrackerTest {
 
     sim.run(DETECTION);
     assertEverywhere(Verdict.DOWN);
+  }
+
+  /// Replaces [#WEB] with another check, and returns the verdicts that the new check ever has.
+  private Set<String> verdictsAfterAnEdit(Set<String> failingRegions) {
+    var edited = check(2);
+    start("eu", "us", "ap");
+    sim.failIn(WEB, failingRegions);
+    sim.failIn(edited, failingRegions);
+    sim.run(SETTLE);
+    for (var node : sim.nodes()) {
+      node.history.clear();
+      node.know(List.of(edited), Map.of(edited.id(), WEB.id()));
+    }
+    sim.run(HealthTracker.BATCH_DELAY);
+    sim.nodes().forEach(node -> assertNotEquals(Verdict.PENDING, node.verdict(edited)));
+    sim.run(SETTLE);
+    return sim.nodes().stream().flatMap(node -> node.history.stream()).collect(Collectors.toSet());
+  }
+
+  @Test
+  void anEditedCheckKeepsATargetDownThatOnlyOneRegionReaches() {
+    assertEquals(Set.of(check(2).id() + " down"), verdictsAfterAnEdit(Set.of("eu", "us")));
+    sim.repair(check(2));
+    sim.run(SETTLE);
+    sim.nodes().forEach(node -> assertEquals(Verdict.UP, node.verdict(check(2))));
+  }
+
+  @Test
+  void anEditedCheckKeepsATargetUpUntilItFails() {
+    assertEquals(Set.of(check(2).id() + " up"), verdictsAfterAnEdit(Set.of("eu")));
+    sim.fail(check(2));
+    sim.run(SETTLE);
+    sim.nodes().forEach(node -> assertEquals(Verdict.DOWN, node.verdict(check(2))));
   }
 
   @Test

@@ -117,8 +117,8 @@ public final class PoolHealth implements AutoCloseable {
         }
       }
     }
+    tracker.setChecks(checks, KnownPool.predecessors(pools, known));
     pools = known;
-    tracker.setChecks(checks);
   }
 
   public HealthView view() {

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The stored state of one steered RRset. Its variants, which are the possible answers, are
@@ -50,6 +51,25 @@ public record SteeredRRset(int type, int ttlSeconds, SteeringPlan plan, Set<Long
       }
     }
     return new SteeredRRset(type, ttlSeconds, own, ids);
+  }
+
+  /// Returns the IDs of the checks in `plans` that replace another check, or no check, of a target
+  /// that is up in the stored RRsets. These targets stay up until their new checks have a verdict.
+  public static Set<Long> inheritedHealth(List<SteeredRRset> stored, List<SteeringPlan> plans) {
+    var ids = new HashSet<Long>();
+    for (var pool : plans.stream().flatMap(plan -> plan.pools().stream()).toList()) {
+      for (var rrset : stored) {
+        pool.check()
+            .ifPresent(check -> rrset.upUnderOtherCheck(pool).map(check::id).forEach(ids::add));
+      }
+    }
+    return ids;
+  }
+
+  private Stream<Target> upUnderOtherCheck(Pool edited) {
+    return plan.pools().stream()
+        .filter(pool -> pool.name().equals(edited.name()) && !pool.check().equals(edited.check()))
+        .flatMap(pool -> pool.serving(healthy::contains).stream());
   }
 
   /// Decodes the RRset from the notes of its name. Returns null if the type is not steered.
