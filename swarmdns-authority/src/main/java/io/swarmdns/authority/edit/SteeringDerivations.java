@@ -7,6 +7,7 @@ import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.Derivation;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.SourceRecord;
+import io.swarmdns.zone.store.SteeredRRset;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -52,12 +53,14 @@ final class SteeringDerivations {
     if (wanted.isEmpty()) {
       return Optional.empty();
     }
+    var healthy = state.healthyChecks();
     try (var current = state.lease(zone.origin()).orElse(null)) {
       if (current != null) {
+        var stored = SteeredRRset.at(current.get(), source.owner());
+        healthy = healthy.or(SteeredRRset.inheritedHealth(stored, wanted)::contains);
         plans.chargeQuota(current.get(), source, wanted);
       }
     }
-    return Optional.of(
-        Derivation.steered(source, source.ttlSeconds(), wanted, state.healthyChecks()));
+    return Optional.of(Derivation.steered(source, source.ttlSeconds(), wanted, healthy));
   }
 }

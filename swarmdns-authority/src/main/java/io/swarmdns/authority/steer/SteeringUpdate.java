@@ -82,7 +82,7 @@ final class SteeringUpdate {
       return;
     }
     int ttl = isAlias ? stored.getFirst().ttlSeconds() : source.ttlSeconds();
-    var wasHealthy = new HashSet<Long>();
+    var wasHealthy = new HashSet<>(SteeredRRset.inheritedHealth(stored, wanted));
     stored.forEach(rrset -> wasHealthy.addAll(rrset.healthy()));
     var healthy = healthy(wanted, wasHealthy);
     var derivation = Derivation.steered(source, ttl, wanted, healthy::contains);

@@ -77,6 +77,51 @@ final class FailoverIT {
         });
   }
 
+  /// The new checks fail too rarely to have a result, so only the former states can decide.
+  @Test
+  void editingOrAddingACheckChangesNoAnswer() throws Exception {
+    try (var cluster = new TestCluster().inProcess()) {
+      cluster.configure(ALLOW_LOOPBACK);
+      var node = cluster.add("n1");
+      var targets = startServers(node, 2);
+      stop(targets.getFirst());
+      Files.createDirectory(node.data().resolveSibling("zones"));
+      node.start();
+      cluster.await("n1 is ready", node::isReady);
+      createPool(node, targets);
+      node.ctl("zone", "create", "example.org", "--ns", "ns1.example.net.").mustSucceed();
+      node.ctl("record", "set", "example.org", "www", "POOL", "eu").mustSucceed();
+      var live = List.copyOf(servers.keySet());
+      node.ctl("pool", "create", "unchecked", "--target", live.getFirst()).mustSucceed();
+      node.ctl("pool", "create", "spare", "--target", "192.0.2.1").mustSucceed();
+      node.ctl("steering", "create", "shop", "--default", "unchecked,spare").mustSucceed();
+      node.ctl("record", "set", "example.org", "shop", "STEER", "shop").mustSucceed();
+      awaitOneTargetDown(cluster, node);
+      awaitServed(cluster, node, "www.example.org.", live);
+
+      var url = "http://:" + PORT + "/missing";
+      for (var pool : List.of("eu", "unchecked")) {
+        long before = planUpdates(node);
+        node.ctl("pool", "set", pool, "--check", url + pool, "--interval", "60m", "--fall", "100")
+            .mustSucceed();
+        cluster.await("the zone has the new check", () -> planUpdates(node) > before);
+      }
+      awaitOneTargetDown(cluster, node);
+      awaitServed(cluster, node, "www.example.org.", live);
+      awaitServed(cluster, node, "shop.example.org.", live);
+    }
+  }
+
+  private static void awaitOneTargetDown(TestCluster cluster, TestNode node) throws Exception {
+    cluster.await(
+        "one target is down", () -> node.metric("swarmdns_pool_targets{state=\"down\"}") == 1);
+  }
+
+  private static long planUpdates(TestNode node) {
+    var history = node.ctl("zone", "history", "example.org").mustSucceed();
+    return history.lines().filter(line -> line.contains("steering")).count();
+  }
+
   @Test
   void aStandaloneNodeChecksPoolsAndLuaRecords() throws Exception {
     try (var cluster = new TestCluster().inProcess()) {
