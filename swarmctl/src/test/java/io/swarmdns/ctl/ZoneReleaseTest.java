@@ -9,9 +9,11 @@ import io.grpc.stub.StreamObserver;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.CompareZoneRequest;
 import io.swarmdns.proto.Done;
+import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.PrimaryStatus;
+import io.swarmdns.proto.TextPiece;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneRequest;
 import java.nio.file.Path;
@@ -90,6 +92,13 @@ class ZoneReleaseTest {
     }
 
     @Override
+    public void exportZone(ExportRequest request, StreamObserver<TextPiece> to) {
+      boolean hasAlias = request.getOrigin().equals("differs.");
+      var text = hasAlias ? "a.differs. 60 IN TYPE65401 \\# 3 016100\n" : "";
+      respond(to, TextPiece.newBuilder().setText(text).build());
+    }
+
+    @Override
     public void releaseZone(ZoneRequest request, StreamObserver<Done> to) {
       released.add(request.getOrigin());
       respond(to, Done.getDefaultInstance());
@@ -135,6 +144,16 @@ class ZoneReleaseTest {
         "swarmctl dnssec import signed.",
         "could not check whether group-down.");
     assertFalse(run.err().contains("self-signed."), run.err());
+  }
+
+  @Test
+  void theRecordsOfPowerDnsAreReportedWithTheCommandThatConvertsThem() {
+    var command = "swarmctl zone release --convert-powerdns differs.";
+    assertContains(cli.run("zone", "release", "--check", "differs").err(), command);
+    var run = cli.run("zone", "release", "differs", "same");
+    assertEquals(0, run.code());
+    assertContains(run.err(), "a.differs.", command);
+    assertFalse(run.err().contains("same."), run.err());
   }
 
   @Test

@@ -47,6 +47,14 @@ final class ZoneReleaseCommand extends SwarmCommand {
               + " server; the exit code is then 3.")
   private boolean check;
 
+  @Option(
+      names = "--convert-powerdns",
+      description =
+          "After the release, convert the ALIAS and LUA records that PowerDNS has transferred as"
+              + " TYPE65401 and TYPE65402, so that they take effect. Also works for a released zone."
+              + " If a record cannot be converted, the exit code is 3.")
+  private boolean convertsPowerDns;
+
   @Mixin private YesOption yes = new YesOption();
 
   private final List<String> dropped = new ArrayList<>();
@@ -61,6 +69,9 @@ final class ZoneReleaseCommand extends SwarmCommand {
           checkAndRelease(session, request);
         } else {
           inspectAndRelease(session, request);
+        }
+        if (convertsPowerDns && !dropped.contains(origin)) {
+          new PowerDnsRecords(session, origin).convert();
         }
       } catch (CommandFailure e) {
         failures.add(e);
@@ -119,13 +130,13 @@ final class ZoneReleaseCommand extends SwarmCommand {
     var comparison = ZoneComparison.fetch(session, request.build());
     comparison.print(session);
     if (!comparison.isSame()) {
-      throw new CommandFailure(
-          ExitCode.REFUSED,
-          List.of(
-              "it differs from primary server " + primary,
-              "if the zone changed there without a new serial, increase the serial or run: swarmctl"
-                  + " zone transfer "
-                  + origin));
+      var lines = new ArrayList<>(List.of("it differs from primary server " + primary));
+      lines.add(
+          "if the zone changed there without a new serial, increase the serial or run: swarmctl"
+              + " zone transfer "
+              + origin);
+      new PowerDnsRecords(session, origin).comparisonAdvice().ifPresent(lines::add);
+      throw new CommandFailure(ExitCode.REFUSED, lines);
     }
   }
 
@@ -171,6 +182,9 @@ final class ZoneReleaseCommand extends SwarmCommand {
           origin
               + " is released"
               + (needsKeys(zone) ? "" : " and can now be edited in the cluster"));
+      if (!convertsPowerDns && zone.getPrimariesCount() > 0) {
+        new PowerDnsRecords(session, origin).warn();
+      }
     }
   }
 

@@ -36,7 +36,7 @@ record PdnsSettings(ImportNotes remarks) {
           local-ipv6 local-ipv6-nonexist-fail log-* logging-* loglevel loglevel-show
           lua-consistent-hashes-* lua-global-include-dir lua-health-checks-* lua-records-* max-*
           member-catalog-group module-dir naptr-additional-processing no-shuffle non-local-bind
-          outgoing-axfr-expand-alias overload-queue-length prevent-self-notification
+          overload-queue-length prevent-self-notification
           protobuf-servers proxy-protocol-maximum-size query-local-address query-local-address6
           query-logging queue-limit receiver-threads resolve-across-zones resolver retrieval-threads
           reuseport rng rrsig-expiry-extend secondary-check-signature-freshness security-poll-suffix
@@ -63,12 +63,17 @@ record PdnsSettings(ImportNotes remarks) {
 
   /// The switches that make PowerDNS compute answers for each query.
   private static final KeywordSet DYNAMIC_ANSWERS =
-      new KeywordSet("enable-lua-records expand-alias svc-autohints views");
+      new KeywordSet(
+          "enable-lua-records expand-alias outgoing-axfr-expand-alias svc-autohints views");
 
   private static final String STEERING_NOTE =
       "ALIAS and LUA records have no effect in a secondary zone. Before you switch over a zone that"
-          + " has such records, release it, and import the output of pdnsutil list-zone with"
-          + " swarmctl zone import.";
+          + " has such records, run: swarmctl zone release --convert-powerdns ZONE";
+
+  private static final String EXPANSION_NOTE =
+      "Transfers contain the current addresses instead of ALIAS records, so the addresses would"
+          + " never change after the release. Set outgoing-axfr-expand-alias=no, and run swarmctl"
+          + " zone transfer for each zone that has ALIAS records.";
 
   /// The settings that are disabled by an empty value.
   private static final KeywordSet DISABLED_IF_EMPTY =
@@ -93,6 +98,10 @@ record PdnsSettings(ImportNotes remarks) {
                   line.place(), name, Effect.UPDATE_GRANTS, "replaces the ACLs for updates"));
       case "enable-lua-records", "expand-alias" -> {
         remarks.add(line.place(), STEERING_NOTE);
+        yield Stream.empty();
+      }
+      case "outgoing-axfr-expand-alias" -> {
+        remarks.add(line.place(), EXPANSION_NOTE);
         yield Stream.empty();
       }
       case "launch", "svc-autohints", "views" ->

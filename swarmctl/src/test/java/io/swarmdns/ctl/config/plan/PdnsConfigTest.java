@@ -178,16 +178,21 @@ class PdnsConfigTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"enable-lua-records=shared,", "expand-alias=yes,", "api,ENABLE-LUA-RECORDS=1"})
-  void aliasAndLuaSettingsGetANoteInsteadOfSkippingZones(String settings, String metadata)
-      throws IOException {
+  @CsvSource({
+    "enable-lua-records=shared,,--convert-powerdns",
+    "expand-alias=yes,,--convert-powerdns",
+    "api,ENABLE-LUA-RECORDS=1,--convert-powerdns",
+    "outgoing-axfr-expand-alias=ignore-errors,,outgoing-axfr-expand-alias=no"
+  })
+  void aliasAndLuaSettingsGetANoteInsteadOfSkippingZones(
+      String settings, String metadata, String advice) throws IOException {
     withZone(settings, metadata);
     var server = config.read("pdns.txt");
     assertEquals(List.of(), ConfigFixture.skipped(server, Effect.ZONE));
     assertEquals(
         1,
         server.remarks().messages().keySet().stream()
-            .filter(note -> note.contains("pdnsutil list-zone"))
+            .filter(note -> note.contains(advice))
             .count());
   }
 
