@@ -169,14 +169,79 @@ class DerivedRecordsTest {
 
   @Test
   void aScopedAuthorsRecordStaysRestrictedAfterARollback() {
-    var changeset = Changeset.newBuilder().setRequestId(node.requestId()).addZones(setAlias("a."));
-    var scoped = SubmitRequest.newBuilder().setChangeset(changeset).addZonesAllowed(name);
-    assertInstanceOf(EditOutcome.Committed.class, node.leader.submit(scoped.build()).join());
+    assertInstanceOf(EditOutcome.Committed.class, submitScoped(setAlias("a.")));
     assertEquals(Reach.PUBLIC_ONLY, source().reach());
     assertCommitted(edit(node, setAlias("b.")));
     assertEquals(Reach.ANY, source().reach());
     assertCommitted(edit(node, zone().setRollBackTo(5)));
     assertEquals(Reach.PUBLIC_ONLY, source().reach());
+  }
+
+  @Test
+  void aScopedAuthorsRecordStaysRestrictedAfterAnExportAndImport() throws Exception {
+    assertInstanceOf(EditOutcome.Committed.class, submitScoped(setAlias("a.")));
+    var saved = exportText(node, name);
+    for (var change : List.of(setAlias("b."), remove(name))) {
+      assertCommitted(edit(node, change));
+      assertCommitted(node.importText(node.header(name), saved).getLast());
+      assertEquals(Reach.PUBLIC_ONLY, source().reach());
+    }
+    assertCommitted(
+        node.importText(node.header(name), saved.replace("ALIAS a.", "ALIAS c.")).getLast());
+    assertEquals(Reach.PUBLIC_ONLY, source().reach());
+    assertCommitted(edit(node, remove(name)));
+    assertCommitted(edit(node, zone().setUndelete(true)));
+    assertEquals(Reach.PUBLIC_ONLY, source().reach());
+  }
+
+  @Test
+  void aScopedAuthorsRecordStaysRestrictedInAnEarlierVersionAndAfterAnUndo() {
+    assertInstanceOf(EditOutcome.Committed.class, submitScoped(setAlias("a.")));
+    assertInstanceOf(EditOutcome.Committed.class, submitScoped(setAlias("b.")));
+    assertCommitted(edit(node, setAlias("c.")));
+    assertCommitted(edit(node, setAlias("b.")));
+    assertFalse(exportText(node, name).contains("$PUBLIC-ONLY"));
+    var earlier = new StringBuilder();
+    node.admin()
+        .exportZone(ExportRequest.newBuilder().setOrigin(name).setSerial(5).build())
+        .forEachRemaining(piece -> earlier.append(piece.getText()));
+    assertTrue(earlier.toString().contains("$PUBLIC-ONLY " + www), earlier::toString);
+    assertCommitted(edit(node, zone().setUndo(6)));
+    assertEquals("a.", source().target().toString());
+    assertEquals(Reach.PUBLIC_ONLY, source().reach());
+  }
+
+  @Test
+  void aScopedAuthorHasAQuotaOfAliasTargets() {
+    var text = new StringBuilder(ZONE);
+    IntStream.range(0, 200).forEach(i -> text.append("a" + i + " 60 ALIAS t" + i + ".\n"));
+    assertCommitted(edit(node, remove(name)));
+    var full = zone().setCreate(ZoneText.newBuilder().setText(text.toString()));
+    var tooMany = zone().setCreate(ZoneText.newBuilder().setText(text + ALIAS));
+    assertTrue(submitScoped(tooMany).text().contains("quota of 200"));
+    assertInstanceOf(EditOutcome.Committed.class, submitScoped(full));
+    assertTrue(submitScoped(setAlias("new.")).text().contains("quota of 200"));
+    assertInstanceOf(EditOutcome.Committed.class, submitScoped(setAlias("t7.")));
+    assertCommitted(edit(node, setAlias("new.")));
+  }
+
+  @Test
+  void aLoopThroughOtherZonesIsRejected() {
+    var other = "other-" + name;
+    var text = ZONE + "c 60 CNAME x.w\n*.w 60 ALIAS " + www + "\n";
+    var create = createZone(other).setCreate(ZoneText.newBuilder().setText(text));
+    assertRefused(Refused.Kind.INVALID, edit(node, create, setAlias("c." + other)));
+    assertCommitted(edit(node, create));
+    var reply = edit(node, setAlias("c." + other));
+    assertTrue(reply.getRefused().toString().contains("forms a loop"), reply::toString);
+    assertCommitted(edit(node, remove(other), setAlias("c." + other)));
+    assertRefused(Refused.Kind.INVALID, edit(node, create));
+  }
+
+  private EditOutcome submitScoped(ZoneEdit.Builder edit) {
+    var changeset = Changeset.newBuilder().setRequestId(node.requestId()).addZones(edit);
+    var scoped = SubmitRequest.newBuilder().setChangeset(changeset).addZonesAllowed(name);
+    return node.leader.submit(scoped.build()).join();
   }
 
   @Test

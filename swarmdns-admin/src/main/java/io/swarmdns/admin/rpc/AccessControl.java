@@ -2,6 +2,7 @@ package io.swarmdns.admin.rpc;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.acl.ApiKeyScope;
 import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.state.Settings;
@@ -51,7 +52,7 @@ record AccessControl(Supplier<Settings> settings) {
   }
 
   /// Returns the actor for an API key. The HTTP layer, which verifies the key's secret, also checks
-  /// which zones and records the key may access; see [io.swarmdns.authority.acl.ApiKeyScope].
+  /// which zones and records the key may access; see [ApiKeyScope].
   private Actor apiKeyActor(String name) {
     var key =
         settings
@@ -59,7 +60,9 @@ record AccessControl(Supplier<Settings> settings) {
             .get(Kind.API_KEY, name)
             .orElseThrow(() -> Arguments.denied("API key " + name + " is unknown or was revoked"))
             .getApiKey();
-    return new Actor(ApiKeys.author(key), key.getLevel(), scope(key.getZonesList()), forwardedBy());
+    var zones = scope(key.getZonesList());
+    var scope = new ApiKeyScope(key).coversWholeZones() ? zones : zones.restricted();
+    return new Actor(ApiKeys.author(key), key.getLevel(), scope, forwardedBy());
   }
 
   Actor adminActor(CertifiedSubject subject) {

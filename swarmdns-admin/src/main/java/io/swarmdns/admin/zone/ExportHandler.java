@@ -17,6 +17,7 @@ import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.sign.SigningPlan;
+import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
@@ -155,8 +156,12 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
   private static void write(
       ZoneTextWriter writer, DomainName owner, Map<Integer, RRsetData> rrsets, RecordFilter wanted)
       throws IOException {
-    if (wanted.owner.isEmpty() && wanted.type == 0 && ZoneChecks.needsAllowErrors(rrsets)) {
+    boolean isWholeZone = wanted.owner.isEmpty() && wanted.type == 0;
+    if (isWholeZone && ZoneChecks.needsAllowErrors(rrsets)) {
       writer.allowErrors(owner);
+    }
+    if (rrsets.keySet().removeIf(NoteKind.RESTRICTED::has) && isWholeZone) {
+      writer.publicOnly(owner);
     }
     // A zone file starts with the SOA record (RFC 1035 §5.2).
     var soa = rrsets.get(RrType.SOA);

@@ -29,7 +29,8 @@ public record ZoneContent(
     NavigableMap<DomainName, Map<Integer, Optional<RRsetData>>> overrides,
     Optional<MovedApex> moved) {
 
-  /// Returns the content of a zone file: source records take the place of derived records.
+  /// Returns the content of a zone file: source records take the place of derived records, and keep
+  /// their [NoteKind#RESTRICTED] marks.
   ///
   /// @param changes the changes to apply to the version, in order
   public static ZoneContent of(ZoneVersion version, List<RRsetChange> changes) {
@@ -40,15 +41,18 @@ public record ZoneContent(
           .filter(source::covers)
           .forEach(type -> rrsets.put(type, Optional.empty()));
       rrsets.put(source.type(), Optional.of(source.data()));
+      int mark = NoteKind.RESTRICTED.on(source.type());
+      rrsets.put(mark, Optional.ofNullable(version.notes().at(source.owner()).get(mark)));
       instead.put(source.owner(), rrsets);
     }
     for (var change : changes) {
-      if (NoteKind.isNote(change.type()) && !RrType.isPseudo(change.type())) {
+      int type = change.type();
+      if (NoteKind.isNote(type) && !RrType.isPseudo(type) && !NoteKind.RESTRICTED.has(type)) {
         continue;
       }
       instead
           .computeIfAbsent(change.owner(), _ -> new HashMap<>())
-          .put(change.type(), Optional.ofNullable(change.after()));
+          .put(type, Optional.ofNullable(change.after()));
     }
     return new ZoneContent(version, instead, Optional.empty());
   }

@@ -1,6 +1,7 @@
 package io.swarmdns.authority.alias;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.state.AliasStep;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.steer.AddressGuard;
@@ -30,7 +31,7 @@ record AliasChain(
   private static final int LENGTH_MAX = 16;
 
   private static final String NOT_PUBLIC =
-      "the target has addresses that are not public, which an ALIAS record of a zone-scoped key"
+      "the target has addresses that are not public, which an ALIAS record of a restricted key"
           + " does not yield";
 
   /// What the owner serves: either addresses or plans. If both are empty, the owner keeps its

@@ -6,6 +6,8 @@ import io.swarmdns.authority.client.StubResolver;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
+import io.swarmdns.authority.state.AliasStep;
+import io.swarmdns.authority.state.ZoneTargetLookup;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.ServedZones;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.alias;
 
+import io.swarmdns.authority.state.AliasStep;
 import io.swarmdns.zone.name.DomainName;
 import java.util.HashMap;
 import java.util.HashSet;

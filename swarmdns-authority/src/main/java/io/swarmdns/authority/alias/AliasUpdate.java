@@ -1,5 +1,7 @@
 package io.swarmdns.authority.alias;
 
+import io.swarmdns.authority.state.AliasStep;
+import io.swarmdns.authority.state.ZoneTargetLookup;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /// Computes the inverse of one change in a zone's history, so that the change can be undone while
 /// later changes are kept.
@@ -29,9 +30,13 @@ record ChangeUndo(GroupView state, DomainName origin) {
   ///   also revert part of a later change
   List<RRsetChange> inverseOf(int serial) throws ChangesetRefused {
     var later = new HashMap<UpdatedRRsets.Key, HistoryRecord>();
+    var marksThen = new HashMap<UpdatedRRsets.Key, RRsetChange>();
     var steps = state.history(origin).orElse(List.of());
     for (var step : steps.stream().takeWhile(HistoryRecord::hasChanges).toList()) {
       var changes = data(step);
+      changes.stream()
+          .filter(change -> NoteKind.RESTRICTED.has(change.type()))
+          .forEach(change -> marksThen.put(key(change), change));
       if (step.getAfter().getSerial() == serial) {
         if (step.getAutomatic()) {
           throw new ChangesetRefused(
@@ -44,7 +49,14 @@ record ChangeUndo(GroupView state, DomainName origin) {
         }
         requireUntouched(changes, later);
         int next = SerialArithmetic.next(steps.getFirst().getAfter().getSerial());
-        return changes.stream()
+        // A restored source record needs its former mark, even if a later change removed the mark.
+        var marks =
+            changes.stream()
+                .filter(change -> RrType.isPseudo(change.type()))
+                .map(it -> new UpdatedRRsets.Key(it.owner(), NoteKind.RESTRICTED.on(it.type())))
+                .flatMap(mark -> Stream.ofNullable(marksThen.get(mark)));
+        return Stream.concat(changes.stream(), marks)
+            .distinct()
             .map(RRsetChange::inverted)
             .map(change -> change.type() == RrType.SOA ? Soa.withSerial(change, next) : change)
             .toList();

@@ -43,8 +43,11 @@ public record EditPreview(ChangesetParser parser, GroupState state, ZoneStore st
             switch (proposed) {
               case Refusal refusal -> Optional.of(ZoneMessages.refused(refusal));
               case Proposal proposal -> {
-                reader.accept(proposal);
-                yield Optional.empty();
+                var refused = new AliasChecks(state, request, proposal).rejection();
+                if (refused.isEmpty()) {
+                  reader.accept(proposal);
+                }
+                yield refused;
               }
             });
   }

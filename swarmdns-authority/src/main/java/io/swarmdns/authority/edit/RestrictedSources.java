@@ -7,17 +7,18 @@ import io.swarmdns.zone.store.SourceRecord;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Records whether the author of a source record was limited to certain zones. Such a record may
-/// check and yield only public addresses.
+/// Records whether the author of a source record was limited to certain zones, names or types. Such
+/// a record may check and yield only public addresses.
 final class RestrictedSources {
   private RestrictedSources() {}
 
-  /// Returns the operations, followed by those that set or clear the marks. A rollback or undo by
-  /// an unlimited author restores the earlier marks with its own operations.
+  /// Returns the operations, together with those that set or clear the marks. A rollback, undo or
+  /// import by an unlimited author restores earlier marks with its own operations.
   static List<EditOperation> mark(
       ZoneScope scope, ZoneEditRequest zone, List<EditOperation> operations) {
     boolean restores =
         zone instanceof ZoneEditRequest.RollBack || zone instanceof ZoneEditRequest.Undo;
+    var cleared = new ArrayList<EditOperation>();
     var all = new ArrayList<>(operations);
     for (var operation : operations) {
       int type = writtenType(operation);
@@ -29,9 +30,10 @@ final class RestrictedSources {
       } else if (RrType.isPseudo(type)
           && !restores
           && operation instanceof EditOperation.SetRRset) {
-        all.add(new EditOperation.DeleteRRset(operation.owner(), mark));
+        cleared.add(new EditOperation.DeleteRRset(operation.owner(), mark));
       }
     }
+    all.addAll(0, cleared);
     return all;
   }
 

@@ -7,7 +7,7 @@ import java.util.List;
 
 /// The zones that an author is allowed to edit: the listed zones and all zones below them.
 ///
-/// @param all whether the author is allowed to edit every zone
+/// @param all whether the author is allowed to edit every record of every zone
 public record ZoneScope(boolean all, List<DomainName> zones) {
   /// The scope that permits edits of every zone.
   public static final ZoneScope ALL = new ZoneScope(true, List.of());
@@ -33,6 +33,12 @@ public record ZoneScope(boolean all, List<DomainName> zones) {
       }
     }
     return new ZoneScope(false, zones);
+  }
+
+  /// Returns the scope of an author who may edit only some names or types in these zones. The
+  /// limits for restricted authors apply even if the scope includes every zone.
+  public ZoneScope restricted() {
+    return all ? new ZoneScope(false, List.of(DomainName.ROOT)) : this;
   }
 
   public boolean allows(DomainName origin) {

@@ -7,6 +7,7 @@ import io.swarmdns.proto.RRsetChange;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.SerialArithmetic;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -37,6 +39,7 @@ public abstract sealed class GroupView permits GroupState {
   private volatile Supplier<ZoneFileInventory> inventory = () -> ZoneFileInventory.NONE;
   private volatile Supplier<Settings> cluster = this::settings;
   private volatile Function<DomainName, IntStream> deletedElsewhere = _ -> IntStream.empty();
+  private volatile IntFunction<Optional<GroupView>> heldGroups = _ -> Optional.empty();
   private volatile LongPredicate healthyChecks = _ -> false;
 
   /// The zones that a standalone node loads from zone files. These zones are in the zone store, but
@@ -96,6 +99,21 @@ public abstract sealed class GroupView permits GroupState {
   /// See [ZoneStore#lease].
   public Optional<Lease<ZoneVersion>> lease(DomainName origin) {
     return store.lease(origin);
+  }
+
+  /// Sets the source of the placement groups that this node holds, by number.
+  public void setHeldGroups(IntFunction<Optional<GroupView>> groups) {
+    heldGroups = groups;
+  }
+
+  /// Leases a zone of any placement group; empty if this node does not hold the zone.
+  public Optional<Lease<ZoneVersion>> leaseInAnyGroup(DomainName origin) {
+    int group = cluster.get().placedZone(origin).getGroup();
+    return lease(origin).or(() -> heldGroups.apply(group).flatMap(held -> held.lease(origin)));
+  }
+
+  public NameHash hasher() {
+    return store.hasher();
   }
 
   /// The cluster's [FeatureLevel].

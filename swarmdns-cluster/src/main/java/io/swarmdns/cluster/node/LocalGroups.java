@@ -104,6 +104,7 @@ final class LocalGroups implements LocalCopies, AutoCloseable {
   private void connect(LocalGroup group) {
     var state = group.group().state();
     state.setHistoryReceiver(this::transferHistory);
+    state.setHeldGroups(number -> get(number).map(held -> held.group().state()));
     state.setDeletedElsewhere(origin -> {
       var others =
           groups.values().stream()

@@ -10,6 +10,8 @@ import io.swarmdns.testkit.peer.ScriptedResolver;
 import java.net.InetSocketAddress;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -169,6 +171,40 @@ final class AliasIT {
             + "[{'name':'new.a.test.','type':'ALIAS','ttl':60,'records':[{'content':'mixed.b.test.'}]}]}");
     awaitAnswer("new.a.test.", Type.A, "192.0.2.5");
     scoped.expect(204, "DELETE zones/new.a.test.");
+  }
+
+  @Test
+  void anAliasOfAKeyThatIsLimitedByNameYieldsOnlyPublicAddresses() throws Exception {
+    var limited = ApiClient.of(cluster, node, "named", "--name", "named.a.test.");
+    set("both.b.test.", "A", "10.0.0.1", "192.0.2.5");
+    var response = patch(limited, "a.test.", rrset("named.a.test.", "ALIAS", "both.b.test."));
+    assertEquals(204, response.statusCode(), response.body());
+    awaitAnswer("named.a.test.", Type.A, "192.0.2.5");
+    set("named.a.test.", "ALIAS");
+  }
+
+  @Test
+  void aReleaseConvertsThePrivateTypesOfPowerDnsAndNamesTheRest() throws Exception {
+    api.expect(201, ApiClient.create("c.test."));
+    set("lb.c.test.", "A", "192.0.2.20");
+    set("c.test.", "TYPE65401", generic("\2lb\1c\4test\0"));
+    set("lua.c.test.", "TYPE65402", generic("\0\1\14'192.0.2.21'"));
+    set("bad.c.test.", "TYPE65402", generic("\0\1\7all({})"));
+    var run = node.ctl("zone", "release", "--convert-powerdns", "c.test");
+    assertEquals(3, run.code(), run.text());
+    assertTrue(run.text().contains("LUA record of bad.c.test. was not converted"), run.text());
+    assertTrue(run.text().contains("all() is not supported"), run.text());
+    awaitAnswer("c.test.", Type.A, "192.0.2.20");
+    awaitAnswer("lua.c.test.", Type.A, "192.0.2.21");
+    set("bad.c.test.", "TYPE65402");
+    assertFalse(api.expect(200, "GET zones/c.test./export").contains("TYPE6540"));
+  }
+
+  private static String generic(String rdata) {
+    return "\\# "
+        + rdata.length()
+        + " "
+        + HexFormat.of().formatHex(rdata.getBytes(StandardCharsets.US_ASCII));
   }
 
   @Test

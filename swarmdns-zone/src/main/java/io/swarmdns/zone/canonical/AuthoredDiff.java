@@ -2,7 +2,9 @@ package io.swarmdns.zone.canonical;
 
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.DerivedData;
+import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SourceRecord;
@@ -65,9 +67,17 @@ public final class AuthoredDiff {
         var old = from.get(type);
         var data = to.get(type);
         if (wanted && (old == null || data == null || !old.isSame(type, data))) {
-          wanted = visitor.test(new RRsetChange(owner, type, old, data));
+          wanted = visitor.test(new RRsetChange(owner, type, old, data)) && visitMark(owner, type);
         }
       }
     }
+  }
+
+  /// Writing a source record clears its mark, so the mark is reported even if it is unchanged.
+  private boolean visitMark(DomainName owner, int type) {
+    int mark = NoteKind.RESTRICTED.on(type);
+    var data = RrType.isPseudo(type) ? after.notes().at(owner).get(mark) : null;
+    return data == null
+        || visitor.test(new RRsetChange(owner, mark, before.notes().at(owner).get(mark), data));
   }
 }

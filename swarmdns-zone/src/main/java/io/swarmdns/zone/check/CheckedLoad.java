@@ -3,8 +3,11 @@ package io.swarmdns.zone.check;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.store.DuplicateRecord;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.Workbench;
 import io.swarmdns.zone.store.ZoneBuilder;
+import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.Problem.Severity;
 import io.swarmdns.zone.text.Problems;
 import io.swarmdns.zone.text.RdataText;
@@ -53,6 +56,7 @@ final class CheckedLoad {
       }
       var version = builder.build();
       sink.reportBuilt(reading.name());
+      markPublicOnly(version, reading.name(), problems);
       var findings =
           Stream.concat(
                   builder.someDuplicates().stream().map(CheckedLoad::twice),
@@ -66,6 +70,25 @@ final class CheckedLoad {
         return new LoadedZone(Optional.empty(), reading.files(), problems);
       }
       return new LoadedZone(Optional.of(version), reading.files(), problems);
+    }
+  }
+
+  /// Applies the `$PUBLIC-ONLY` directives.
+  private static void markPublicOnly(ZoneVersion version, String file, Problems problems) {
+    for (var name : problems.publicOnlyNames()) {
+      var source = SourceRecord.at(version, name);
+      if (source.isPresent()) {
+        int mark = NoteKind.RESTRICTED.on(source.get().type());
+        version.rememberNotes(version.notes().with(name, mark, SourceRecord.RESTRICTED));
+      } else {
+        problems.warning(
+            file,
+            0,
+            "$PUBLIC-ONLY has no effect, because "
+                + name
+                + " has no POOL, STEER, ALIAS or LUA record",
+            "remove the directive, or correct its name");
+      }
     }
   }
 

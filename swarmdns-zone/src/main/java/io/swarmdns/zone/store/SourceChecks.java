@@ -79,8 +79,8 @@ public final class SourceChecks {
         : Optional.empty();
   }
 
-  /// Follows the ALIAS and CNAME records within the zone. Other loops are found when the ALIAS is
-  /// resolved.
+  /// Follows the ALIAS and CNAME records within the zone. The leader also checks for loops through
+  /// other zones.
   private static boolean isLoop(
       SourceRecord alias,
       DomainName origin,

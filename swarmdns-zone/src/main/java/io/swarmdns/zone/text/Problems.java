@@ -18,6 +18,7 @@ public final class Problems {
   private final int eachMax;
   private final List<Problem> list = new ArrayList<>();
   private final Set<DomainName> namesWithAllowedErrors = new HashSet<>();
+  private final Set<DomainName> publicOnlyNames = new HashSet<>();
   private int errors;
   private int warnings;
 
@@ -80,5 +81,14 @@ public final class Problems {
   /// Returns the names in `$ALLOW-ERRORS` directives ([ZoneTextWriter#allowErrors]).
   public Set<DomainName> namesWithAllowedErrors() {
     return Set.copyOf(namesWithAllowedErrors);
+  }
+
+  void addPublicOnly(DomainName name) {
+    publicOnlyNames.add(name);
+  }
+
+  /// Returns the names in `$PUBLIC-ONLY` directives ([ZoneTextWriter#publicOnly]).
+  public Set<DomainName> publicOnlyNames() {
+    return Set.copyOf(publicOnlyNames);
   }
 }

@@ -228,6 +228,10 @@ final class ZoneLoad {
       requireCount(tokens, 2, 2, "$ALLOW-ERRORS name");
       byte[] name = name(tokens, 1);
       problems.allowErrorsAt(DomainName.ofWire(name, 0, name.length));
+    } else if (tokens.isWord(0, "$PUBLIC-ONLY")) {
+      requireCount(tokens, 2, 2, "$PUBLIC-ONLY name");
+      byte[] name = name(tokens, 1);
+      problems.addPublicOnly(DomainName.ofWire(name, 0, name.length));
     } else if (!tokens.isWord(0, "$DATE")) {
       // $DATE is accepted and ignored, because BIND writes it into zone files.
       throw new SyntaxException(

@@ -44,6 +44,13 @@ public final class ZoneTextWriter implements Flushable {
     endLine();
   }
 
+  /// Writes a `$PUBLIC-ONLY` directive, which limits the POOL, STEER, ALIAS or LUA record at this
+  /// name to public addresses.
+  public void publicOnly(DomainName name) throws IOException {
+    lines.append("$PUBLIC-ONLY ").append(text(name));
+    endLine();
+  }
+
   /// Writes a comment, replacing each character that is not printable ASCII with a question mark.
   public void comment(String text) throws IOException {
     lines.append("; ");

@@ -1,4 +1,4 @@
-package io.swarmdns.authority.alias;
+package io.swarmdns.authority.state;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.zone.name.DomainName;
@@ -20,15 +20,15 @@ import java.util.Optional;
 
 /// Looks up an ALIAS target in one zone, following RFC 1034 §4.3.2. The caller must hold a lease on
 /// the zone version. Not thread-safe.
-final class ZoneTargetLookup {
-  static final List<Integer> ADDRESS_TYPES = List.of(RrType.A, RrType.AAAA);
+public final class ZoneTargetLookup {
+  public static final List<Integer> ADDRESS_TYPES = List.of(RrType.A, RrType.AAAA);
 
   private static final DomainName ASTERISK = DomainName.parse("*.");
 
   private final ZoneVersion zone;
   private final OwnerLookup nodes;
 
-  ZoneTargetLookup(ZoneVersion zone, NameHash hasher) {
+  public ZoneTargetLookup(ZoneVersion zone, NameHash hasher) {
     this.zone = zone;
     nodes = new OwnerLookup(hasher);
   }
@@ -36,7 +36,7 @@ final class ZoneTargetLookup {
   /// Returns empty if the zone delegates the name to other servers.
   ///
   /// @param name a name at or below the zone's apex
-  Optional<AliasStep> find(DomainName name) {
+  public Optional<AliasStep> find(DomainName name) {
     var encloser = zone.origin();
     var path = name.upwards().takeWhile(each -> each.isAtOrBelow(zone.origin())).toList();
     for (var each : path.reversed().stream().filter(this::exists).toList()) {
@@ -62,11 +62,13 @@ final class ZoneTargetLookup {
     return new AliasStep.Failed(name + " does not exist in zone " + zone.origin());
   }
 
-  /// A name with an unresolved ALIAS record has no node yet.
+  /// A name with an unresolved ALIAS record has no node yet, and its parents may have none.
   private boolean exists(DomainName name) {
     long node = nodes.find(zone, name);
     return (node != 0 && !OwnerNode.has(node, OwnerNode.NSEC3_ONLY))
-        || SourceRecord.at(zone, name).isPresent();
+        || zone.notes().byOwner().tailMap(name, true).keySet().stream()
+            .takeWhile(owner -> owner.isAtOrBelow(name))
+            .anyMatch(owner -> SourceRecord.at(zone, owner).isPresent());
   }
 
   /// Replaces the suffix of a name (RFC 6672 §2.2). Returns empty if the result is too long.
@@ -111,7 +113,7 @@ final class ZoneTargetLookup {
   }
 
   /// Returns the RDATA of an RRset; empty if the RRset does not exist.
-  List<byte[]> records(DomainName owner, int type) {
+  public List<byte[]> records(DomainName owner, int type) {
     long node = nodes.find(zone, owner);
     if (node == 0 || OwnerNode.rrset(node, type) == 0) {
       return List.of();

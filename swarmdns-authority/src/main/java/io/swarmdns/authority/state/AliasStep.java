@@ -1,4 +1,4 @@
-package io.swarmdns.authority.alias;
+package io.swarmdns.authority.state;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.zone.name.DomainName;
@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// The result of looking up one name in the chain that starts at the target of an ALIAS record.
-sealed interface AliasStep {
+public sealed interface AliasStep {
   /// A CNAME, DNAME or ALIAS record in the cluster leads to another name.
   record Redirect(DomainName target, Reach reach) implements AliasStep {}
 
@@ -26,7 +26,7 @@ sealed interface AliasStep {
       Set<DomainName> cnames)
       implements AliasStep {
 
-    Found(Set<ByteString> addresses, List<SteeringPlan> plans) {
+    public Found(Set<ByteString> addresses, List<SteeringPlan> plans) {
       this(addresses, plans, Map.of(), Set.of());
     }
   }

@@ -1,0 +1,132 @@
+package io.swarmdns.authority.edit;
+
+import io.swarmdns.authority.state.AliasStep;
+import io.swarmdns.authority.state.GroupView;
+import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.authority.state.ZoneTargetLookup;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.steer.HealthCheck.Reach;
+import io.swarmdns.zone.store.Proposal;
+import io.swarmdns.zone.store.SourceRecord;
+import io.swarmdns.zone.store.ZoneResult;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Rejects an edit that writes an ALIAS record that is part of a loop, or that exceeds the quota of
+/// restricted authors. The check sees the edit's result and the committed zones on this node. Other
+/// loops are detected when the ALIAS is resolved.
+record AliasChecks(GroupView state, EditRequest request, Proposal proposal) {
+  /// The limit for the distinct targets that restricted authors can have in one zone. The leader
+  /// queries each target periodically.
+  private static final int RESTRICTED_TARGETS_MAX = 200;
+
+  /// Longer chains fail when they are resolved.
+  private static final int HOPS_MAX = 16;
+
+  Optional<Refused> rejection() {
+    if (!(request.source() instanceof EditSource.User
+        || request.source() instanceof EditSource.File)) {
+      return Optional.empty();
+    }
+    return proposal.results().stream()
+        .filter(AliasChecks::mayWriteAlias)
+        .flatMap(result -> rejection(result.origin()).stream())
+        .findFirst();
+  }
+
+  private static boolean mayWriteAlias(ZoneResult result) {
+    return switch (result) {
+      case ZoneResult.Edited edited ->
+          edited.changes().stream().anyMatch(it -> it.type() == RrType.ALIAS && it.after() != null);
+      case ZoneResult.Replaced replaced -> SourceRecord.anyIn(replaced.version());
+      case ZoneResult.Removed _ -> false;
+    };
+  }
+
+  private Optional<Refused> rejection(DomainName origin) {
+    var after = aliases(proposal.version(origin));
+    Set<SourceRecord> before;
+    try (var zone = state.lease(origin).orElse(null)) {
+      before = Set.copyOf(aliases(zone == null ? null : zone.get()));
+    }
+    long allowed = Math.max(RESTRICTED_TARGETS_MAX, restrictedTargets(before));
+    if (!request.scope().all() && restrictedTargets(after) > allowed) {
+      return refusal(
+          origin,
+          "the change would exceed the zone's quota of %d ALIAS targets for restricted credentials"
+              .formatted(RESTRICTED_TARGETS_MAX),
+          "delete unused ALIAS records, or use CNAME records");
+    }
+    return after.stream()
+        .filter(alias -> !before.contains(alias) && isLoop(alias.target()))
+        .findFirst()
+        .flatMap(alias ->
+            refusal(
+                origin,
+                "%s: the ALIAS record forms a loop, because its target %s leads back to itself"
+                    .formatted(alias.owner(), alias.target()),
+                "choose another target, or first change the target's ALIAS or CNAME record"));
+  }
+
+  private static Optional<Refused> refusal(DomainName origin, String problem, String advice) {
+    return Optional.of(
+        ZoneMessages.refused(Refused.Kind.INVALID, origin.toString(), problem, advice));
+  }
+
+  private static List<SourceRecord> aliases(@Nullable ZoneVersion zone) {
+    return zone == null
+        ? List.of()
+        : SourceRecord.in(zone).stream().filter(source -> source.type() == RrType.ALIAS).toList();
+  }
+
+  private static long restrictedTargets(Collection<SourceRecord> aliases) {
+    return aliases.stream()
+        .filter(alias -> alias.reach() == Reach.PUBLIC_ONLY)
+        .map(SourceRecord::target)
+        .distinct()
+        .count();
+  }
+
+  /// Compares with the target instead of the owner, because the owner can be a wildcard.
+  private boolean isLoop(DomainName target) {
+    var name = target;
+    for (int hops = 0; hops < HOPS_MAX; hops++) {
+      if (!(lookUp(name).orElse(null) instanceof AliasStep.Redirect next)) {
+        return false;
+      }
+      name = next.target();
+      if (name.equals(target)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /// Returns empty if this node does not hold the zone that is authoritative for the name.
+  private Optional<AliasStep> lookUp(DomainName name) {
+    for (var origin : name.upwards().toList()) {
+      var proposed = proposal.version(origin);
+      if (proposed != null) {
+        return new ZoneTargetLookup(proposed, state.hasher()).find(name);
+      }
+      if (proposal.results().stream().anyMatch(result -> result.origin().equals(origin))) {
+        continue; // The edit deletes this zone.
+      }
+      try (var zone = state.leaseInAnyGroup(origin).orElse(null)) {
+        if (zone != null) {
+          return new ZoneTargetLookup(zone.get(), state.hasher()).find(name);
+        }
+      }
+      if (state.clusterSettings().placedZone(origin).getGroup() != 0) {
+        break;
+      }
+    }
+    return Optional.empty();
+  }
+}
