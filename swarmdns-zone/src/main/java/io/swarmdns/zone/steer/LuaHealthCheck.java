@@ -12,8 +12,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/// The health check and the selector of a call of `ifportup` or `ifurlup`, with PowerDNS' defaults.
-record LuaHealthCheck(HealthCheck check, Pool.Mode mode) {
+/// The health check and the selectors of a call of `ifportup` or `ifurlup`, with PowerDNS'
+/// defaults.
+///
+/// @param backupMode the selector that applies when all addresses are down
+record LuaHealthCheck(HealthCheck check, Pool.Mode mode, Pool.Mode backupMode) {
   private static final Pattern URL =
       Pattern.compile("http(s)?://([\\w.-]+|\\[[\\p{XDigit}:.]+])(?::(\\d{1,5}))?(/[^#]*)?");
 
@@ -43,7 +46,11 @@ record LuaHealthCheck(HealthCheck check, Pool.Mode mode) {
         call.function().equals("ifportup")
             ? HealthCheck.of(Protocol.TCP, arguments.getFirst().number("the port"))
             : http(arguments.getFirst().text("the URL"), options);
-    var result = new LuaHealthCheck(check.withTiming(timing(options)), mode(options));
+    var result =
+        new LuaHealthCheck(
+            check.withTiming(timing(options)),
+            mode(options, "selector"),
+            mode(options, "backupSelector"));
     if (!options.unused().isEmpty()) {
       throw new IllegalArgumentException(
           "%s() does not support these options: %s"
@@ -78,27 +85,21 @@ record LuaHealthCheck(HealthCheck check, Pool.Mode mode) {
   /// interval.
   private static Timing timing(Options options) {
     int timeout = options.number("timeout", 2);
-    int interval = Math.max(timeout, options.number("interval", 5));
+    int given = options.number("interval", 0);
+    int interval = Math.max(timeout, given == 0 ? 5 : given);
     int fall = Math.max(1, options.number("minimumFailures", 1));
     return new Timing(Duration.ofSeconds(interval), Duration.ofSeconds(timeout), 1, fall);
   }
 
-  private static Pool.Mode mode(Options options) {
-    var selector = options.text("selector", "random");
-    var backup = options.text("backupSelector", selector);
-    if (!backup.equals(selector)) {
-      throw new IllegalArgumentException(
-          ("backupSelector='%s' is not supported with selector='%s', because the selector also"
-                  + " applies when all addresses are down; remove backupSelector")
-              .formatted(backup, selector));
-    }
+  private static Pool.Mode mode(Options options, String option) {
+    var selector = options.text(option, "random");
     return switch (selector) {
       case "all" -> Pool.Mode.ALL;
       case "random" -> Pool.Mode.WEIGHTED;
       case "hashed" -> Pool.Mode.HASHED;
       default ->
           throw new IllegalArgumentException(
-              "selector='" + selector + "' is not supported; use all, random or hashed");
+              option + "='" + selector + "' is not supported; use all, random or hashed");
     };
   }
 }

@@ -7,6 +7,7 @@ import io.swarmdns.zone.text.Prefix;
 import io.swarmdns.zone.text.RecordTypes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -146,10 +147,18 @@ public final class LuaScript {
     var addresses = call.arguments().get(1);
     var items = addresses.list("the addresses");
     var groups = items.getFirst() instanceof LuaExpression.Table ? items : List.of(addresses);
-    return groups.stream()
-        .map(group -> pool(targets(group), Optional.of(check.check()), check.mode()))
-        .distinct()
-        .toList();
+    var names = new LinkedHashSet<String>();
+    for (var group : groups) {
+      names.add(pool(targets(group), Optional.of(check.check()), check.mode()));
+    }
+    // If all addresses are down, PowerDNS applies backupSelector to the first group. A plan uses
+    // its
+    // first pool in that case, so only a different selector needs a pool without a check.
+    var first = targets(groups.getFirst());
+    if (check.backupMode() != check.mode() && first.size() > 1) {
+      names.add(pool(first, Optional.empty(), check.backupMode()));
+    }
+    return List.copyOf(names);
   }
 
   private static List<Target> targets(LuaExpression list) {

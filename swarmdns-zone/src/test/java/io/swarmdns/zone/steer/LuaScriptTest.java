@@ -5,10 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.steer.HealthCheck.Timing;
+import io.swarmdns.zone.store.Derivation;
+import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.SourceRecord;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,6 +61,8 @@ final class LuaScriptTest {
           ifportup(443, {'::1', '::2'})                 | default: WEIGHTED ::1 ::2
           ifportup(1, {{'::1'}, {'::2'}}, {selector='all'}) | default: ALL ::1, ALL ::2
           ifurlup('http://a', {'::1'}, {selector='hashed', backupSelector='hashed'}) | default: HASHED ::1
+          ifurlup('http://a', {{'::1', '::2'}, {'::3'}}, {selector='all'}) | default: ALL ::1 ::2, ALL ::3, WEIGHTED ::1 ::2
+          ifportup(1, {'::1', '::2'}, {backupSelector='all'}) | default: WEIGHTED ::1 ::2, ALL ::1 ::2
           view({{{'10.1.2.3/8'}, {'::1'}}, {{'0.0.0.0/0'}, {'::2'}}}) | network=10.0.0.0/8: WEIGHTED ::1; default: WEIGHTED ::2
           view({{{'::/0'}, {'::1'}}, {{'10.0.0.1'}, {'::2'}}}) | network=::/0: WEIGHTED ::1; network=10.0.0.1/32: WEIGHTED ::2; default: WEIGHTED ::1
           ;if(continent('eu')) then return '::1' else return '::2' end | continent=EU: ALL ::1; default: ALL ::2
@@ -88,6 +96,7 @@ final class LuaScriptTest {
           ifurlup('http://a', {'::1'}, {headers={host='b'}})  | options: headers
           ifportup(1, {'::1'}, {selector='pickclosest'})      | selector='pickclosest'
           ifportup(1, {'::1'}, {backupSelector='empty'})      | backupSelector='empty'
+          ifurlup('http://a', {'::1'}, {byteslimit=9, failOnIncompleteCheck='true'}) | options: byteslimit, failOnIncompleteCheck
           ifportup(1, {'::1'}, {timeout=1, timeout=2})        | 'timeout' is set twice
           ifportup(1, {'::1'}, {timeout=0.5})                 | '0.5' is not supported
           ifportup(0, {'::1'})                                | port
@@ -123,6 +132,28 @@ final class LuaScriptTest {
             HealthCheck.Protocol.HTTPS, 443, "/", List.of(200), HealthCheck.Certificate.UNVERIFIED),
         List.of(
             check.protocol(), check.port(), check.path(), check.statuses(), check.certificate()));
+  }
+
+  @Test
+  void anIntervalOfZeroSelectsTheDefault() {
+    var check = check("ifportup(1, {'192.0.2.1'}, {interval=0})");
+    assertEquals(Duration.ofSeconds(5), check.timing().interval());
+  }
+
+  @Test
+  void theBackupSelectorAppliesOnlyIfAllAddressesAreDown() {
+    var script = "ifportup(1, {{'192.0.2.1', '192.0.2.2'}, {'192.0.2.3'}}, {backupSelector='all'})";
+    var plan = LuaScript.translate(RrType.A, script);
+    var second = check(script).id(new Target("192.0.2.3"));
+    assertEquals(2, defaultRecords(plan, _ -> false));
+    assertEquals(1, defaultRecords(plan, id -> id == second));
+  }
+
+  private static int defaultRecords(SteeringPlan plan, LongPredicate healthy) {
+    var data = new RRsetData(60, List.of(new byte[] {0, RrType.A, 0}));
+    var source = new SourceRecord(DomainName.ROOT, RrType.LUA, data, HealthCheck.Reach.ANY);
+    var rrsets = Derivation.steered(source, 60, List.of(plan), healthy).rrsets();
+    return Objects.requireNonNull(rrsets.get(RrType.A)).records().size();
   }
 
   @Test
