@@ -32,9 +32,10 @@ test("a pool's health is shown live, and a steered record follows a forced state
   await api("PUT", "pools/us", { pool: { targets: [{ address: "198.51.100.1" }, { address: "198.51.100.2" }] } });
   await click("New policy");
   await type(/^Name/, "shop");
-  await type(/^Rules/, "continent=EU eu,us");
+  await type(/^Rules/, "continent=EU eu,us\nregion=<b>fra</b> us");
   await type("Default pools", "us");
   await submit("Create");
+  await see("region=<b>fra</b> → us");
   await see("All targets are up");
 
   status = 500;
@@ -51,6 +52,7 @@ test("a pool's health is shown live, and a steered record follows a forced state
   await page.emulateMedia({ colorScheme: "dark" });
   await page.setViewportSize({ width: 390, height: 760 });
   await page.screenshot({ path: "target/page/steering-phone.png", fullPage: true });
+  await see("weight 10");
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
   await page.setViewportSize({ width: 1280, height: 900 });
 
@@ -63,7 +65,11 @@ test("a pool's health is shown live, and a steered record follows a forced state
   await see("Default answer: 198.51.100.3 managed by the cluster");
   await see("30 s", page.locator(".records"));
 
+  await page.route(/events\?steering/, (route) => route.abort());
   await visit("steering");
+  await see("The state of the targets is unknown");
+  await page.unrouteAll();
+  await see("2 of 3 targets are down");
   await click("Explain an answer");
   await type(/^Name/, "shop.steered.test");
   await type("Client address", "203.0.113.9");

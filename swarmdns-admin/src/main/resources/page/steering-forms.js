@@ -1,7 +1,7 @@
 // The dialogs of the steering view.
 
 import { convert, get, me, query, seesAll, send } from "./api.js";
-import { choice, dialog, dot, field, h, news, put, STAY_OPEN } from "./dom.js";
+import { choice, dialog, field, h, news, put, STAY_OPEN } from "./dom.js";
 import { bare, items } from "./words.js";
 
 export const MODES = {
@@ -176,8 +176,8 @@ const explanation = ({ owner, record, location, rule, match, scope, pools, warni
   news(warnings),
   pools.map(({ name, reason, targets }) => [
     h("p", h("b", `Pool ${name}`), `: ${reason}`),
-    targets.map((target) =>
-      h("div", dot(target.chosen ? "" : "waits"), h("code", target.address), `: ${target.reason}`),
+    targets.map(({ address, chosen, reason }) =>
+      h(chosen ? "div" : "div.soft", h("code", address), `: ${chosen ? "chosen" : "not chosen"}; ${reason}`),
     ),
   ]),
 ];

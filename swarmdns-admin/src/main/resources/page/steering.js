@@ -1,11 +1,15 @@
 // The steering view: pools with the live health of their targets, and steering policies. Loaded on demand.
 
 import { events, get, mayEdit, subscribe } from "./api.js";
+import { obstacle } from "./banner.js";
 import { button, dot, h, heading, news, table, update } from "./dom.js";
 import { editPolicy, editPool, explain, MODES, remove, setState } from "./steering-forms.js";
 import { bare, count, ttl, when } from "./words.js";
 
 const POOLS_SHOWN = 50;
+
+/** How often relative times, such as "just now", are updated. */
+const REDRAW_MILLIS = 15_000;
 
 const label = ({ name, zone }) => (zone ? `${name} of ${bare(zone)}` : name);
 const isDown = ({ up, pending }) => !up && !pending;
@@ -44,6 +48,7 @@ const summary = ({ mode, min_healthy }, check) => [
 class SteeringView {
   #pools = [];
   #policies = [];
+  #eventCount = 0;
   #title = heading();
   #poolPanels = h("div.panel");
   #policyPanel = h("div.panel");
@@ -51,21 +56,28 @@ class SteeringView {
     type: "search",
     placeholder: "Filter",
     "aria-label": "Filter pools and policies",
-    oninput: () => this.#draw(),
+    oninput: () => this.draw(),
   });
 
+  /** Discards the responses if an event overtakes them. Any later change causes another event. */
   reload = async () => {
+    const eventCount = this.#eventCount;
     const [{ pools }, { policies }] = await Promise.all([get("pools"), get("steering-policies")]);
-    this.show({ pools, policies });
+    if (eventCount === this.#eventCount) this.#show({ pools, policies });
   };
 
-  show({ pools, policies }) {
+  onEvent = ({ detail }) => {
+    this.#eventCount++;
+    this.#show(detail);
+  };
+
+  #show({ pools, policies }) {
     this.#pools = pools;
     this.#policies = policies;
-    this.#draw();
+    this.draw();
   }
 
-  #draw() {
+  draw() {
     const focused = document.activeElement.ariaLabel;
     const text = this.#filter.value.trim().toLowerCase();
     const matches = (...words) => words.join(" ").toLowerCase().includes(text);
@@ -73,7 +85,8 @@ class SteeringView {
     // Pools keep their places when their health changes, unless a failed pool would not be shown.
     if (pools.length > POOLS_SHOWN) pools.sort((a, b) => b.targets.some(isDown) - a.targets.some(isDown));
     this.#filter.hidden = !text && this.#pools.length < 5;
-    update(this.#title, verdict(this.#pools));
+    update(this.#title, obstacle.isUnknown ? "The state of the targets is unknown" : verdict(this.#pools));
+    this.#poolPanels.classList.toggle("outdated", Boolean(obstacle.isUnknown));
     update(
       this.#poolPanels,
       this.#pools.length === 0 &&
@@ -100,7 +113,7 @@ class SteeringView {
 
   #pool({ pool, targets, effective_check }) {
     const rows = pool.targets.map((target, i) => [
-      h("code", target.address),
+      [h("code", target.address), (target.weight ?? 1) !== 1 && h("span.soft.weight", ` weight ${target.weight}`)],
       target.weight ?? 1,
       state(target, targets[i]),
       targets[i].results.length > 0 ? targets[i].results.map(result) : targets[i].last_error,
@@ -118,7 +131,7 @@ class SteeringView {
       h("div.title", h("h2", `Pool ${label(pool)}`), h("div.push", actions)),
       h("p.help", summary(pool, effective_check)),
       targets.every(isDown) &&
-        news(["All targets are down. Until you repair one, clients get another pool if their rule has one."], "wrong"),
+        news(["All targets are down. They are served anyway, unless a policy provides another pool."], "wrong"),
       table(["Target", "Weight.num.wide", "State", "Health checks by region", ".actions"], rows, "stacked"),
     );
   }
@@ -154,7 +167,9 @@ class SteeringView {
 export async function steering({ signal }) {
   const view = new SteeringView();
   subscribe("steering", signal);
+  events.addEventListener("steering", view.onEvent, { signal });
+  events.addEventListener("availability", () => view.draw(), { signal });
+  const timer = setInterval(() => (signal.aborted ? clearInterval(timer) : view.draw()), REDRAW_MILLIS);
   await view.reload();
-  events.addEventListener("steering", ({ detail }) => view.show(detail), { signal });
   return view.content();
 }

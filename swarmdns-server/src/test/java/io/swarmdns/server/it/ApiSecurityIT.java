@@ -137,6 +137,13 @@ final class ApiSecurityIT {
       limited.expect(403, "PUT pools/" + other + pool);
       limited.expect(403, "DELETE pools/" + other);
     }
+    var forced = " {'target':'192.0.2.1','state':'DOWN'}";
+    limited.expect(403, "POST pools/shared/state" + forced);
+    limited.expect(200, "POST pools/mine/state?zone=own.test" + forced);
+    limited.expect(422, "POST pools/mine/state?zone=own.test {'target':'192.0.2.1'}");
+    assertEquals(
+        limited.expect(404, "GET pools/absent?zone=own.test").replace("absent", "foreign"),
+        limited.expect(404, "GET pools/foreign?zone=own.test"));
     limited.expect(403, "GET explain?name=www.unknown.test");
     limited.expect(422, "PUT pools/mine?zone=own.test {'pool':{'zone':'unknown.test'}}");
     limited.expect(422, "DELETE pools/mine?zone=own.test&force");

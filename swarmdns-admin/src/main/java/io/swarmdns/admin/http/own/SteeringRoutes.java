@@ -3,6 +3,8 @@ package io.swarmdns.admin.http.own;
 import static io.swarmdns.admin.http.Route.RequiredScope.ZONES;
 
 import com.google.protobuf.Message;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
@@ -92,8 +94,17 @@ public final class SteeringRoutes {
         summary,
         call -> {
           call.requireKnownParameters();
-          call.reply(handler.handle(call));
+          try {
+            call.reply(handler.handle(call));
+          } catch (StatusRuntimeException e) {
+            throw e.getStatus().getCode() == Status.Code.NOT_FOUND ? notFound(e.getStatus()) : e;
+          }
         });
+  }
+
+  /// Omits the advice for swarmctl, which can name a zone that the API key must not learn about.
+  private static ApiException notFound(Status status) {
+    return new ApiException(404, String.valueOf(status.getDescription()).split("; ", 2)[0]);
   }
 
   /// Returns the data of a `steering` event. It omits the ages of check results, so that it changes
@@ -151,7 +162,13 @@ public final class SteeringRoutes {
   }
 
   private static PoolInfo setTargetState(ApiCall call) throws IOException, InterruptedException {
-    var request = read(call, SetTargetStateRequest.newBuilder());
+    var body = call.readJson().object();
+    var request = SetTargetStateRequest.newBuilder();
+    AdminRoutes.read(body, request);
+    // A missing state would be read as AUTO, which returns a target to service.
+    if (!body.has("state") || body.get("state").isJsonNull()) {
+      throw ApiException.invalid("field 'state' is required; set it to UP, DOWN or AUTO");
+    }
     var name = sameName(call, request.getName(), request.getZone());
     return call.admin()
         .setTargetState(request.setName(name.getName()).setZone(name.getZone()).build());
