@@ -33,7 +33,7 @@ record ApiClient(String url, String key) {
                 Stream.concat(Stream.of("api-key", "create"), Stream.of(arguments))
                     .toArray(String[]::new))
             .mustSucceed();
-    return new ApiClient("", made.replaceFirst("(?s).*(swk\\w+).*", "$1")).at(node);
+    return new ApiClient("", made.replaceFirst("(?s).*\\b(swk\\w+).*", "$1")).at(node);
   }
 
   ApiClient at(TestNode node) {

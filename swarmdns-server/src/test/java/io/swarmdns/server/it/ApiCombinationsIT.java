@@ -372,7 +372,7 @@ final class ApiCombinationsIT {
   }
 
   private static String secret(String reply) {
-    return reply.replaceFirst("(?s).*(swk\\w+).*", "$1");
+    return reply.replaceFirst("(?s).*\\b(swk\\w+).*", "$1");
   }
 
   private static String metadata(String zone, String kind, String value) {

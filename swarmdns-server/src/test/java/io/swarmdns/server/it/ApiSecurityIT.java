@@ -64,7 +64,7 @@ final class ApiSecurityIT {
   }
 
   private static String secret(String text) {
-    return text.replaceFirst("(?s).*(swk\\w+).*", "$1");
+    return text.replaceFirst("(?s).*\\b(swk\\w+).*", "$1");
   }
 
   /// Returns a request line for each operation in the OpenAPI document, using the given zone.
