@@ -93,12 +93,23 @@ final class SteeringSoak extends ClusterBenchCommand {
       description = "queries per second and node in that phase; default: ${DEFAULT-VALUE}")
   int rate = 2_000;
 
+  @Option(
+      names = "--scale",
+      description = "measure 10,000 names and 5,000 checks on one node instead")
+  boolean isScale;
+
   private final Map<Integer, HttpTarget> targets = new HashMap<>();
   private final List<NodeObserver> observers = new ArrayList<>();
   private boolean passed = true;
 
   @Override
   public Integer call() throws Exception {
+    if (isScale) {
+      if (!isSkipped(SteeringScale.missingPrerequisite())) {
+        new SteeringScale(this).run();
+      }
+      return 0;
+    }
     if (isSkipped(NetworkNamespaces.missingPrerequisite())) {
       return 0;
     }
@@ -125,6 +136,13 @@ final class SteeringSoak extends ClusterBenchCommand {
             BenchNodeConfig.of("n" + node, network.address(node), ports(), home.resolve("n" + node))
                 .withExtraConfig("  region: r" + region(node) + "\n"))
         .toList();
+  }
+
+  void swarmctl(BenchNode node, String... arguments) throws IOException, InterruptedException {
+    var command = new ArrayList<>(List.of("env", "SWARMCTL_SOCKET=" + node.home().adminSocket()));
+    command.add(bench.home().install().resolve("bin/swarmctl").toString());
+    command.addAll(List.of(arguments));
+    ExternalCommand.run(command.toArray(String[]::new));
   }
 
   private static int region(int node) {
@@ -192,11 +210,7 @@ final class SteeringSoak extends ClusterBenchCommand {
     }
 
     private void swarmctl(String arguments) throws IOException, InterruptedException {
-      var command = new ArrayList<>(List.of("env"));
-      command.add("SWARMCTL_SOCKET=" + cluster.node(0).home().adminSocket());
-      command.add(bench.home().install().resolve("bin/swarmctl").toString());
-      command.addAll(List.of(arguments.split(" ", -1)));
-      ExternalCommand.run(command.toArray(String[]::new));
+      SteeringSoak.this.swarmctl(cluster.node(0), arguments.split(" ", -1));
     }
 
     private void startTarget(int target) throws IOException {

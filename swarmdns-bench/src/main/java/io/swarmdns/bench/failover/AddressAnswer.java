@@ -19,7 +19,7 @@ import org.xbill.DNS.Type;
 /// The response to an A query with the DO bit.
 ///
 /// @param isValidated whether the response has the AD flag
-record AddressAnswer(Set<String> addresses, boolean isValidated) {
+record AddressAnswer(Set<String> addresses, boolean isSigned, boolean isValidated) {
   /// Returns empty if no response arrives.
   static Optional<AddressAnswer> query(UdpClient client, String name) throws IOException {
     return send(client, name, Type.A).map(AddressAnswer::of);
@@ -43,6 +43,7 @@ record AddressAnswer(Set<String> addresses, boolean isValidated) {
             .filter(ARecord.class::isInstance)
             .map(record -> record.rdataToString())
             .collect(Collectors.toSet()),
+        response.getSection(Section.ANSWER).stream().anyMatch(it -> it.getType() == Type.RRSIG),
         response.getHeader().getFlag(Flags.AD));
   }
 }
