@@ -11,6 +11,7 @@ import io.swarmdns.zone.steer.CheckRunner.Report;
 import io.swarmdns.zone.steer.HealthCheck;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -32,6 +33,10 @@ import org.jspecify.annotations.Nullable;
 /// target may have given up waiting for the request.
 final class RunningCheck {
   private static final int TIMEOUT_STEPS = 8;
+
+  /// Phases are multiples of this time, so that one wake-up of the event loop starts many probes.
+  /// In batches of 50, an HTTP probe took a third of the CPU time, and an HTTPS probe 55 %.
+  private static final long PHASE_STEP_NANOS = Duration.ofMillis(100).toNanos();
 
   /// Resolvers shuffle their answers, but a check keeps to an address for as long as it works.
   private static final Comparator<InetAddress> ORDER =
@@ -162,7 +167,8 @@ final class RunningCheck {
   private void finish(ProbeResult result) {
     failures += result instanceof ProbeResult.Failed ? 1 : 0;
     long intervalNanos = check.timing().interval().toNanos();
-    long phaseNanos = Math.floorMod(assignment.id(), intervalNanos);
+    long phaseNanos =
+        Math.floorMod(assignment.id(), intervalNanos) / PHASE_STEP_NANOS * PHASE_STEP_NANOS;
     long nextNanos =
         startNanos + intervalNanos - Math.floorMod(startNanos - phaseNanos, intervalNanos);
     schedule(this::resolve, Math.max(0, nextNanos - now()));

@@ -14,6 +14,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.OpenSslContext;
+import io.netty.handler.ssl.OpenSslContextOption;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
@@ -27,6 +28,7 @@ import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.PortUnreachableException;
 import java.security.GeneralSecurityException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,9 @@ final class SocketProber implements Prober {
   private static final ProbeResult REFUSED = new ProbeResult.Failed("connection refused");
   private static final ProbeResult CLOSED =
       new ProbeResult.Failed("connection closed before the response was complete");
+
+  /// BoringSSL's default list adds a post-quantum key share, which costs a tenth of a probe.
+  private static final List<String> GROUPS = List.of("X25519", "P-256", "P-384", "P-521");
 
   private final EventLoop loop;
   private final CertificateVerifier certificates;
@@ -178,7 +183,8 @@ final class SocketProber implements Prober {
   }
 
   /// The handshake accepts any certificate, because [#verify] examines it before a request is sent.
-  /// Sessions are not resumed, which would hide a changed certificate.
+  /// Sessions are not resumed, which would hide a changed certificate and save little: TLS 1.3
+  /// repeats the key exchange anyway.
   private SslContext tls() throws SSLException {
     if (tls == null) {
       tls =
@@ -186,6 +192,7 @@ final class SocketProber implements Prober {
               .trustManager(InsecureTrustManagerFactory.INSTANCE)
               .endpointIdentificationAlgorithm(null)
               .protocols("TLSv1.3", "TLSv1.2")
+              .option(OpenSslContextOption.GROUPS, GROUPS.toArray(String[]::new))
               .sessionCacheSize(1)
               .sessionTimeout(1)
               .build();

@@ -184,6 +184,23 @@ class CheckSetTest {
   }
 
   @Test
+  void probesStartInTenBatchesPerSecond() {
+    checks.assign(
+        new SplittableRandom(1)
+            .longs(500)
+            .mapToObj(id -> new Assignment(id, CHECK, "192.0.2.1", State.UNKNOWN))
+            .toList());
+    run(Duration.ofSeconds(11));
+    int batches = 0;
+    for (int millis = 0; millis < 1_000; millis++) {
+      probed.clear();
+      jump(1);
+      batches += probed.isEmpty() ? 0 : 1;
+    }
+    assertEquals(10, batches);
+  }
+
+  @Test
   void aRemovedCheckEndsItsProbeAndReportsNothing() {
     target = _ -> new CompletableFuture<>();
     assign(CHECK, "192.0.2.1", State.UNKNOWN);
