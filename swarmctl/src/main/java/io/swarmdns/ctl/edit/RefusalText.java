@@ -5,10 +5,17 @@ import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /// Formats the rejection of an edit: one line per problem, followed by a summary line. A problem
 /// line begins with the file name and line number, if they are known.
 final class RefusalText {
+  /// The messages of released versions, which do not know the record types of traffic steering.
+  private static final Pattern UNKNOWN_STEERING_TYPE =
+      Pattern.compile(
+          "'(POOL|STEER|ALIAS|LUA)' is no type .*|unknown record type '(POOL|STEER|ALIAS|LUA)'",
+          Pattern.CASE_INSENSITIVE);
+
   private RefusalText() {}
 
   /// Returns the lines to print.
@@ -33,6 +40,9 @@ final class RefusalText {
   }
 
   private static String advice(TextProblem problem) {
+    if (UNKNOWN_STEERING_TYPE.matcher(problem.getMessage()).matches()) {
+      return " (a node runs an older version without this record type: upgrade all nodes first)";
+    }
     return problem.getAdvice().isEmpty() ? "" : " (" + Printable.of(problem.getAdvice()) + ")";
   }
 
