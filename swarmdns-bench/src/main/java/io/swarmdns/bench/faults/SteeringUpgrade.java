@@ -1,0 +1,149 @@
+package io.swarmdns.bench.faults;
+
+import io.grpc.StatusException;
+import io.swarmdns.bench.cluster.Await;
+import io.swarmdns.bench.cluster.BenchCluster;
+import io.swarmdns.bench.cluster.BenchNode;
+import io.swarmdns.bench.cluster.BenchNodeConfig;
+import io.swarmdns.bench.cluster.ExternalCommand;
+import io.swarmdns.bench.cluster.NodeLauncher;
+import io.swarmdns.bench.cluster.PlacedZones;
+import io.swarmdns.testkit.wire.UdpClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.xbill.DNS.ClientSubnetOption;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.EDNSOption;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.OPTRecord;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
+
+/// Tests traffic steering during and after an upgrade. Each of two nodes holds some of the zones,
+/// so the nodes relay queries and changes to each other.
+///
+/// @param upgrade provides the builds and the network
+/// @param swarmctl the command-line client of the new build
+public record SteeringUpgrade(UpgradeRun upgrade, Path swarmctl) {
+  private static final int GROUPS = 4;
+  private static final int ZONES = 4;
+  private static final int PAYLOAD_BYTES = 1232;
+  private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);
+
+  /// @throws IOException if a check fails
+  public void run() throws IOException, InterruptedException, StatusException {
+    var homes = List.of(home(1), home(2));
+    try (var cluster = upgrade.network().createCluster(upgrade.before(), homes)) {
+      var zones = PlacedZones.create(cluster, GROUPS, 1, ZONES, upgrade.directory());
+      var first = cluster.node(0);
+      if (zones.at(first, true).isEmpty() || zones.at(first, false).isEmpty()) {
+        throw new IOException("one node holds all zones, so no query is relayed");
+      }
+      install(cluster, 0, upgrade.after());
+      awaitAnswers(cluster, zones, "www", "192.0.2.2");
+      requireRefusals(cluster, zones);
+      install(cluster, 1, upgrade.after());
+      Await.until(
+          "the pool is created",
+          BenchCluster.TIMEOUT,
+          () -> error(first, "pool create web --target 192.0.2.7").isEmpty());
+      for (var origin : zones.origins()) {
+        var _ = swarmctl(first, "record set " + origin + " pool POOL web");
+        var _ = swarmctl(first, "record set " + origin + " alias ALIAS www.z0.placed.test.");
+      }
+      awaitAnswers(cluster, zones, "pool", "192.0.2.7");
+      awaitAnswers(cluster, zones, "alias", "192.0.2.2");
+      System.out.println("RESULT upgrade case=steering passed=1");
+    }
+  }
+
+  private BenchNodeConfig home(int number) {
+    var directory = upgrade.directory().resolve("steering" + number);
+    return BenchNodeConfig.of(
+        "n" + number, upgrade.network().address(number), upgrade.ports(), directory);
+  }
+
+  private void install(BenchCluster cluster, int index, NodeLauncher program)
+      throws IOException, InterruptedException {
+    var node = cluster.node(index);
+    var _ = node.stop();
+    node.install(program.wrappedIn(upgrade.network().execPrefix(index + 1)));
+    node.start();
+    cluster.awaitHealthy();
+  }
+
+  private void requireRefusals(BenchCluster cluster, PlacedZones zones)
+      throws IOException, InterruptedException {
+    for (var node : cluster.nodes()) {
+      requireRefusal(node, "pool create web --target 192.0.2.7");
+      for (var holder : cluster.nodes()) {
+        var origin = zones.at(holder, true).getFirst();
+        for (var record : List.of("POOL web", "ALIAS www", "LUA A \"pickrandom({'192.0.2.7'})\"")) {
+          requireRefusal(node, "record set " + origin + " new " + record);
+        }
+      }
+    }
+  }
+
+  private void requireRefusal(BenchNode node, String command)
+      throws IOException, InterruptedException {
+    var error = error(node, command);
+    System.out.println(node.name() + ": " + command + ": " + error);
+    if (!error.contains("upgrade") && !error.contains("older version")) {
+      throw new IOException(
+          "%s did not refuse '%s' because of the older node".formatted(node.name(), command));
+    }
+  }
+
+  /// Returns the output of a command that fails, or an empty string if the command succeeds.
+  private String error(BenchNode node, String command) throws InterruptedException {
+    try {
+      var _ = swarmctl(node, command);
+      return "";
+    } catch (IOException e) {
+      return String.valueOf(e.getMessage()).replaceFirst(".*? failed: ", "").strip();
+    }
+  }
+
+  private String swarmctl(BenchNode node, String arguments)
+      throws IOException, InterruptedException {
+    var command = new ArrayList<>(List.of("env", "SWARMCTL_SOCKET=" + node.home().adminSocket()));
+    command.add(swarmctl.toString());
+    command.addAll(List.of(arguments.split(" ", 6))); // the sixth word is the record's data
+    return ExternalCommand.run(command.toArray(String[]::new));
+  }
+
+  private static void awaitAnswers(
+      BenchCluster cluster, PlacedZones zones, String label, String address)
+      throws IOException, InterruptedException {
+    for (var node : cluster.nodes()) {
+      for (var origin : zones.origins()) {
+        var name = label + "." + origin;
+        Await.until(
+            node.name() + " answers a query with ECS for " + name + " with " + address,
+            BenchCluster.TIMEOUT,
+            () -> queryWithSubnet(node, name).equals(List.of(address)));
+      }
+    }
+  }
+
+  private static List<String> queryWithSubnet(BenchNode node, String name) throws IOException {
+    var query = Message.newQuery(Record.newRecord(Name.fromString(name), Type.A, DClass.IN));
+    List<EDNSOption> subnet =
+        List.of(new ClientSubnetOption(24, InetAddress.ofLiteral("203.0.113.0")));
+    query.addRecord(new OPTRecord(PAYLOAD_BYTES, 0, 0, 0, subnet), Section.ADDITIONAL);
+    try (var client = new UdpClient(node.home().dns(), QUERY_TIMEOUT, 1)) {
+      var response = client.query(query.toWire());
+      return response.isEmpty()
+          ? List.of()
+          : new Message(response.get())
+              .getSection(Section.ANSWER).stream().map(Record::rdataToString).toList();
+    }
+  }
+}
