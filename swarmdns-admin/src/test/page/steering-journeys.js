@@ -83,4 +83,12 @@ test("a pool's health is shown live, and a steered record follows a forced state
   await click("Delete pool eu");
   await submit("Delete");
   await see("1 of 2 targets is down");
+
+  const url = `https://www.example.org:${target.address().port}/`;
+  const check = { url, server_name: "lb.example.org", expect_status: [204], expect_text: "ok", insecure: true };
+  const { pool } = await api("PUT", "pools/tls", { pool: { targets: [{ address: "127.0.0.1" }], check } });
+  await click("Edit pool tls");
+  await submit("Save");
+  assert.deepEqual((await api("GET", "pools/tls")).pool, pool, "the form preserves the options of a check");
+  await api("DELETE", "pools/tls");
 });

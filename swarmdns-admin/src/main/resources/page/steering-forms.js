@@ -91,6 +91,7 @@ function checkFields(check = {}) {
         field("Expected status codes", "status", { value: check.expect_status?.join(" "), placeholder: "200 to 299" }),
         field("Expected text", "text", { value: check.expect_text }),
         field("User-Agent", "agent", { value: check.user_agent, placeholder: "default" }),
+        field("TLS server name (SNI)", "sni", { value: check.server_name, placeholder: "the URL's host" }),
       ),
       checkbox("Accept any certificate", "insecure", check.insecure),
     ),
@@ -106,6 +107,7 @@ const readCheck = (values) => ({
   expect_status: items(values.status),
   expect_text: values.text,
   user_agent: values.agent.trim(),
+  server_name: values.sni.trim(),
   insecure: Boolean(values.insecure),
 });
 
