@@ -32,6 +32,7 @@ public final class EditRunner implements EditSubmitter.Listener {
   private int retries;
   private boolean warned;
   private boolean changedNothing;
+  private List<TextProblem> problems = List.of();
   private String bulkZone = "";
 
   /// @param file the source file of the edit, for error locations; empty if there is none
@@ -81,6 +82,7 @@ public final class EditRunner implements EditSubmitter.Listener {
   private ExitCode plan(EditCall call) throws InterruptedException {
     var plan = call.plan(session);
     changedNothing = plan.changesNothing();
+    Optional.ofNullable(plan.refused()).ifPresent(refused -> problems = refused.getProblemsList());
     session.printJson(plan::fields);
     plan.printRefusal(session, file);
     options.enforceStrict(session);
@@ -159,6 +161,11 @@ public final class EditRunner implements EditSubmitter.Listener {
     return changedNothing;
   }
 
+  /// The reasons why the edit was rejected; empty if it was not.
+  public List<TextProblem> problems() {
+    return problems;
+  }
+
   @Override
   public void nodeStatus(NodeLive node) {
     if (!reportedNodes.add(node.getNode() + node.getLive())) {
@@ -214,6 +221,7 @@ public final class EditRunner implements EditSubmitter.Listener {
         yield ExitCode.NOT_LIVE;
       }
       case SubmissionResult.Rejected(Refused refused) -> {
+        problems = refused.getProblemsList();
         printErrors(RefusalText.lines(refused, file));
         yield isNoLeader(refused) ? ExitCode.UNREACHABLE : ExitCode.REFUSED;
       }

@@ -87,7 +87,7 @@ final class RecordBatchCommand extends SwarmCommand {
       }
       var words = ShellWords.of(lines.get(i));
       if (!words.isEmpty()) {
-        operations.add(operation(session, i + 1, words, changeset));
+        operations.addAll(operations(session, i + 1, words, changeset));
       }
     }
     if (operations.isEmpty()) {
@@ -131,7 +131,7 @@ final class RecordBatchCommand extends SwarmCommand {
     return new CommandLine(command).setExpandAtFiles(false);
   }
 
-  private Operation operation(
+  private List<Operation> operations(
       CommandSession session, int line, List<String> words, Changeset.Builder changeset)
       throws InterruptedException {
     var arguments = new ArrayList<>(words);
@@ -151,7 +151,7 @@ final class RecordBatchCommand extends SwarmCommand {
         throw CommandFailure.usage(
             "--zones cannot be used in a batch, which changes a single zone");
       }
-      return command.operation(command.ownerState(session, changeset));
+      return command.operations(command.ownerState(session, changeset));
     } catch (ParameterException | CommandFailure | InvalidInputException e) {
       throw CommandFailure.usage("line " + line + ": " + e.getMessage());
     }

@@ -13,6 +13,7 @@ import io.swarmdns.ctl.edit.ExportedRecord;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Printable;
+import io.swarmdns.ctl.typed.ShellWords;
 import io.swarmdns.ctl.typed.TtlConverter;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.Operation;
@@ -24,13 +25,16 @@ import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.zone.input.NameInput;
 import io.swarmdns.zone.input.RdataInput;
 import java.lang.reflect.AnnotatedElement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /// `swarmctl record`: lists and changes individual records.
 @Command(
@@ -147,10 +151,63 @@ public final class RecordCommand extends CommandGroup {
         "Examples:",
         "  swarmctl record set example.org www A 192.0.2.1 192.0.2.2 --ttl 300",
         "  swarmctl record set example.org www --ttl 5m",
+        "  swarmctl record set example.org www POOL eu --ttl 30 --replace",
         "  swarmctl record set --zones '*' @ MX 10 mail.example.net.",
         "  swarmctl record set example.org @ TXT \"v=spf1 mx -all\" --wait live"
       })
   static final class SetRecords extends RRsetEditCommand {
+    private static final String REPLACE = "--replace";
+
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Option(
+        names = REPLACE,
+        description =
+            "In the same change, delete the name's A, AAAA, CNAME, POOL, STEER, ALIAS and LUA"
+                + " records that cannot coexist with the new records.")
+    private boolean replaces;
+
+    private RRsetText wanted = RRsetText.getDefaultInstance();
+
+    @Override
+    List<Operation> operations(OwnerState existing) throws InterruptedException {
+      var set = super.operations(existing).getFirst();
+      wanted = set.getSet();
+      var operations = new ArrayList<Operation>();
+      if (replaces) {
+        for (var old : AnswerConflicts.of(wanted, existing.rrsets(""))) {
+          var key = RRsetKey.newBuilder().setOwner(old.getOwner()).setType(old.getType());
+          operations.add(Operation.newBuilder().setRemoveRrset(key).build());
+        }
+      }
+      operations.add(set);
+      return operations;
+    }
+
+    /// Prints the command that resolves a conflict, if `--replace` can resolve it.
+    @Override
+    ExitCode afterEdit(OwnerState existing, EditRunner report, ExitCode code)
+        throws InterruptedException {
+      if (replaces
+          || report.problems().stream().noneMatch(it -> it.getMessage().contains("coexist"))) {
+        return code;
+      }
+      var types =
+          AnswerConflicts.of(wanted, existing.rrsets("")).stream().map(RRsetText::getType).toList();
+      if (!types.isEmpty()) {
+        var words = new ArrayList<>(spec.root().commandLine().getParseResult().originalArgs());
+        words.add(words.contains("--") ? words.indexOf("--") : words.size(), REPLACE);
+        existing
+            .session()
+            .terminal()
+            .err()
+            .println(
+                "swarmctl: to replace the %s records in one change, run: swarmctl %s"
+                    .formatted(String.join(" and ", types), Printable.of(ShellWords.join(words))));
+      }
+      return code;
+    }
+
     @Override
     boolean allowsTtlOnly() {
       return true;
@@ -263,9 +320,9 @@ public final class RecordCommand extends CommandGroup {
     }
 
     @Override
-    ExitCode afterEdit(OwnerState existing, boolean changedNothing, ExitCode code)
+    ExitCode afterEdit(OwnerState existing, EditRunner report, ExitCode code)
         throws InterruptedException {
-      if (!changedNothing || code != ExitCode.DONE) {
+      if (!report.changedNothing() || code != ExitCode.DONE) {
         return code;
       }
       var err = existing.session().terminal().err();

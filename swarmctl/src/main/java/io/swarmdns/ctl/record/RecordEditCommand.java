@@ -142,8 +142,8 @@ abstract class RecordEditCommand extends SwarmCommand {
 
   /// Runs after the edit, whatever its outcome, and returns the final exit code.
   ///
-  /// @param changedNothing whether the zone was already in the requested state
-  ExitCode afterEdit(OwnerState existing, boolean changedNothing, ExitCode code)
+  /// @param report the outcome of the edit
+  ExitCode afterEdit(OwnerState existing, EditRunner report, ExitCode code)
       throws InterruptedException {
     return code;
   }
@@ -182,9 +182,9 @@ abstract class RecordEditCommand extends SwarmCommand {
     return new OwnerState(session, names, names.owner(owner), changeset);
   }
 
-  /// Returns the command's operation, for inclusion in a changeset.
-  final Operation operation(OwnerState existing) throws InterruptedException {
-    return operation(new RdataInput(existing.names, existing.owner, type()), existing);
+  /// Returns the command's operations, for inclusion in a changeset.
+  List<Operation> operations(OwnerState existing) throws InterruptedException {
+    return List.of(operation(new RdataInput(existing.names, existing.owner, type()), existing));
   }
 
   @Override
@@ -195,11 +195,11 @@ abstract class RecordEditCommand extends SwarmCommand {
     var existing = ownerState(session, edit.changeset(zone.origin()));
     var report = new EditRunner(session, edit, "");
     var code = report.run(new ChangesetCall(changeset(existing), edit.level()));
-    return afterEdit(existing, report.changedNothing(), code);
+    return afterEdit(existing, report, code);
   }
 
   private Changeset changeset(OwnerState existing) throws InterruptedException {
-    var operations = Operations.newBuilder().addOperations(operation(existing));
+    var operations = Operations.newBuilder().addAllOperations(operations(existing));
     return existing
         .changeset
         .addZones(ZoneEdit.newBuilder().setOrigin(existing.origin()).setOperations(operations))
