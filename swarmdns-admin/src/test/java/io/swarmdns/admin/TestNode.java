@@ -67,6 +67,7 @@ import io.swarmdns.system.SharedTimer;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.steer.AddressGuard;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
 import java.io.IOException;
@@ -263,6 +264,7 @@ public final class TestNode implements AutoCloseable {
             () -> new ReachableVaults(vault, () -> Map.of(name, vault), (_, _) -> true),
             secondaries(),
             new NoChecks(),
+            new AddressGuard(List.of(), _ -> false),
             new ServedZones(store),
             workers,
             timer,

@@ -6,6 +6,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.ListSteeringRequest;
+import io.swarmdns.proto.PoolInfo;
 import io.swarmdns.proto.PoolSpec;
 import io.swarmdns.proto.PutMode;
 import io.swarmdns.proto.PutPoolRequest;
@@ -65,7 +66,7 @@ public final class PoolCommand extends CommandGroup {
         throw CommandFailure.usage("a pool needs at least one target: add --target ADDRESS");
       }
       var request = PutPoolRequest.newBuilder().setPool(pool).setMode(PutMode.CREATE_ONLY).build();
-      PoolView.show(session, session.cluster().callOnce(admin -> admin.putPool(request)));
+      print(session, session.cluster().callOnce(admin -> admin.putPool(request)));
       return ExitCode.DONE;
     }
   }
@@ -92,7 +93,7 @@ public final class PoolCommand extends CommandGroup {
       description = "Shows a pool, and each target's state per region with the last error.",
       footer = {"", "Example:", "  swarmctl pool show eu"})
   void show(@Mixin NameArgument name) throws InterruptedException {
-    PoolView.show(session, session.cluster().call(admin -> admin.getPool(name.get())));
+    print(session, session.cluster().call(admin -> admin.getPool(name.get())));
   }
 
   @Command(
@@ -148,7 +149,7 @@ public final class PoolCommand extends CommandGroup {
               .setExpected(before)
               .setChangeTypes(changeTypes.given())
               .build();
-      PoolView.show(session, session.cluster().call(admin -> admin.putPool(request)));
+      print(session, session.cluster().call(admin -> admin.putPool(request)));
       return ExitCode.DONE;
     }
 
@@ -209,7 +210,7 @@ public final class PoolCommand extends CommandGroup {
               .setTarget(target)
               .setState(TargetSpec.State.valueOf(state.name().toUpperCase(Locale.ROOT)))
               .build();
-      PoolView.show(session, session.cluster().call(admin -> admin.setTargetState(request)));
+      print(session, session.cluster().call(admin -> admin.setTargetState(request)));
       return ExitCode.DONE;
     }
   }
@@ -222,5 +223,10 @@ public final class PoolCommand extends CommandGroup {
   void delete(@Mixin NameArgument name) throws InterruptedException {
     session.cluster().callOnce(admin -> admin.deletePool(name.get()));
     session.done("pool " + name.get().getName() + " deleted");
+  }
+
+  private static void print(CommandSession session, PoolInfo info) {
+    PoolView.show(session, info);
+    info.getWarningsList().forEach(session::warn);
   }
 }

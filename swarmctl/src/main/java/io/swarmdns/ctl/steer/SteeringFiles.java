@@ -46,8 +46,15 @@ public record SteeringFiles(ApplySteeringRequest request, List<Change> changes) 
       var definitions = new SteeringYaml(file.toString()).read(Files.readString(file));
       request.addAllPools(definitions.getPoolsList()).addAllPolicies(definitions.getPoliciesList());
     }
-    var dryRun = request.clone().setDryRun(true).build();
-    var changes = session.cluster().call(admin -> admin.applySteering(dryRun)).getChangesList();
+    return plan(session, request.build());
+  }
+
+  /// Validates the definitions, and prints the changes that they would make.
+  public static SteeringFiles plan(CommandSession session, ApplySteeringRequest request)
+      throws InterruptedException {
+    var dryRun = request.toBuilder().setDryRun(true).build();
+    var reply = session.cluster().call(admin -> admin.applySteering(dryRun));
+    var changes = reply.getChangesList();
     for (var change : changes) {
       session.print(Printable.of(title(change) + ":"));
       diff(change).forEach(line -> session.print(session.colours().ofDiff(line)));
@@ -55,7 +62,8 @@ public record SteeringFiles(ApplySteeringRequest request, List<Change> changes) 
     if (changes.isEmpty()) {
       session.print("pools and steering policies: no changes");
     }
-    return new SteeringFiles(request.build(), changes);
+    reply.getWarningsList().forEach(session::warn);
+    return new SteeringFiles(request, changes);
   }
 
   /// Returns the records, such as `POOL eu`, that become valid in a zone through these changes.

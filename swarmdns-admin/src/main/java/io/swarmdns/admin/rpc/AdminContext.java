@@ -24,6 +24,7 @@ import io.swarmdns.proto.Done;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.system.SharedTimer;
 import io.swarmdns.zone.check.ZoneTextLoader;
+import io.swarmdns.zone.steer.AddressGuard;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
 import java.io.IOException;
@@ -65,6 +66,7 @@ import java.util.function.Supplier;
 ///   operation
 /// @param secondaries sends NOTIFY to secondary servers when zones change
 /// @param health the verdicts of health checks
+/// @param checkGuard decides which addresses this node's health checks may connect to
 /// @param served the zones from which this node answers queries
 /// @param workers runs blocking work; concurrency is limited before work is submitted
 /// @param timer runs delayed tasks, which must not block
@@ -90,6 +92,7 @@ public record AdminContext(
     Supplier<ReachableVaults> vaults,
     NotifyService secondaries,
     HealthView health,
+    AddressGuard checkGuard,
     ServedZones served,
     Executor workers,
     SharedTimer timer,

@@ -79,7 +79,20 @@ final class SteeringChange {
     if (value.getRestricted() && spec.hasCheck()) {
       requirePublic(key, pool);
     }
+    reply.addAllWarnings(refusals(pool, uses.context().checkGuard()));
     add(key, value.build());
+  }
+
+  /// Returns a warning for each address that the guard would not let the pool's check connect to.
+  /// Host names are resolved only when they are checked.
+  static List<String> refusals(Pool pool, AddressGuard guard) {
+    return pool.check().stream()
+        .flatMap(check ->
+            pool.targets().stream()
+                .flatMap(target -> target.address().stream())
+                .flatMap(address -> guard.refusal(address, check.port(), check.reach()).stream()))
+        .map(reason -> "pool " + pool.name() + " has a target that cannot be checked: " + reason)
+        .toList();
   }
 
   private void add(SteeringPolicySpec spec) {

@@ -73,7 +73,9 @@ public record SteeringHandler(AdminContext context, SteeringUsesHandler uses) {
 
   private PoolInfo info(SettingKey key) {
     var now = settings();
-    return info(now, existing(now, key));
+    var setting = existing(now, key);
+    var warnings = SteeringChange.refusals(now.pool(setting), context.checkGuard());
+    return info(now, setting).toBuilder().addAllWarnings(warnings).build();
   }
 
   private PoolInfo info(SteeringSettings now, Setting setting) {

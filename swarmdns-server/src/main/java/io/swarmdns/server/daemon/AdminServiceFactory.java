@@ -16,6 +16,7 @@ import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.cluster.node.ControlServices;
 import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.zone.check.ZoneTextLoader;
+import io.swarmdns.zone.steer.AddressGuard;
 import io.swarmdns.zone.store.ServedZones;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -33,6 +34,7 @@ record AdminServiceFactory(
     ClusterVaults backups,
     NotifyService secondaries,
     HealthView health,
+    AddressGuard checkGuard,
     ServedZones served,
     DnskeyCheck nameServers,
     ParentZones parents,
@@ -82,6 +84,7 @@ record AdminServiceFactory(
             backups::reachable,
             secondaries,
             health,
+            checkGuard,
             served,
             context.workers(),
             context.timer(),

@@ -40,14 +40,19 @@ final class CheckRunners {
         throw new IOException("cannot use health.ca-file: " + ExceptionText.of(e), e);
       }
     }
-    var controlPorts =
-        new ControlPorts(
-            configuration, () -> cluster.get().map(CheckRunners::nodes).orElse(List.of()));
     return new NettyCheckRunner(
-        new AddressGuard(configuration.health().allowNetworks(), controlPorts),
+        guard(configuration, cluster),
         TrustStore.of(caFile),
         host -> resolver(configuration).addresses(host),
         reports);
+  }
+
+  static AddressGuard guard(
+      Configuration configuration, Supplier<Optional<ClusterContext>> cluster) {
+    var controlPorts =
+        new ControlPorts(
+            configuration, () -> cluster.get().map(CheckRunners::nodes).orElse(List.of()));
+    return new AddressGuard(configuration.health().allowNetworks(), controlPorts);
   }
 
   private static List<NodeMetadata> nodes(ClusterContext context) {

@@ -139,6 +139,7 @@ final class ClusterTasks {
                       new ClusterVaults(context, vault, holders),
                       secondaries,
                       pools.view(),
+                      CheckRunners.guard(configuration, () -> Optional.of(context)),
                       servers.served(),
                       servers.nameServerKeys(context),
                       servers.parentZones(context),
