@@ -1,7 +1,5 @@
 package io.swarmdns.authority.state;
 
-import com.google.protobuf.Message;
-import com.google.protobuf.TextFormat;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.AuditEntry;
@@ -187,14 +185,7 @@ final class AuditEntries {
     if (!SteeringSettings.isLive(setting)) {
       return steeringSubject(setting) + " disabled, because the zone is deleted";
     }
-    var value = setting.getSteering();
-    Message definition =
-        value.hasPool()
-            ? value.getPool().toBuilder().clearName().clearZone().build()
-            : value.getPolicy().toBuilder().clearName().clearZone().build();
-    return steeringSubject(setting)
-        + " set: "
-        + TextFormat.printer().emittingSingleLine(true).printToString(definition).strip();
+    return steeringSubject(setting) + " set: " + SteeringText.of(setting.getSteering());
   }
 
   private static String removedApiKey(ApiKey key) {
