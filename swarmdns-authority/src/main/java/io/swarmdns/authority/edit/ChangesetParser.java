@@ -18,6 +18,7 @@ import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.Derivation;
 import io.swarmdns.zone.store.Precondition;
+import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.Problem;
 import io.swarmdns.zone.text.Problems;
@@ -311,7 +312,12 @@ public final class ChangesetParser {
     if (loaded.version().isEmpty()) {
       throw new ChangesetRefused(refusedText(origin, loaded.problems()));
     }
-    return loaded.version().get();
+    var version = loaded.version().get();
+    if (version.isSigned() && SourceRecord.anyIn(version)) {
+      version.release();
+      throw new ChangesetRefused(Refused.Kind.INVALID, origin, SourceRecord.SIGNED_EXTERNALLY);
+    }
+    return version;
   }
 
   /// Builds the rejection for an invalid zone file text, listing each error with its line number.

@@ -66,11 +66,7 @@ public final class LoadedZoneText implements AutoCloseable {
     if (!base.isSignedHere()
         && !(source instanceof DeletedZoneSource)
         && loaded.version().filter(it -> it.isSigned() && SourceRecord.anyIn(it)).isPresent()) {
-      var problem =
-          "a zone that is signed externally cannot have POOL, STEER, ALIAS or LUA records, because"
-              + " the cluster could not sign their answers";
-      var advice = "import the zone without signatures, and sign it with swarmctl zone sign";
-      var refused = Refusals.of(Refused.Kind.INVALID, origin, problem, advice);
+      var refused = Refusals.of(Refused.Kind.INVALID, origin, SourceRecord.SIGNED_EXTERNALLY, "");
       return new LoadedZoneText(loaded.version(), Optional.of(refused), false);
     }
     var merged = loaded.version().map(base::mergeWithUpdates);

@@ -242,6 +242,8 @@ final class Proposer {
     }
     if (signer.get().isUnsigning(base.origin())) {
       DraftSigner.unsignEdit(base, draft);
+    } else if (edit instanceof ZoneChange.Authored && base.isSigned() && signing.isEmpty()) {
+      steering.rejectInExternallySignedZone();
     }
     signing.ifPresentOrElse(draft::leaveTo, steering::removeVariantSignatures);
     var changes = draft.changes();

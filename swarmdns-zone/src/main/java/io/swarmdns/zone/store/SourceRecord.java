@@ -27,6 +27,12 @@ public record SourceRecord(DomainName owner, int type, RRsetData data, Reach rea
   /// The content of a [NoteKind#RESTRICTED] note.
   public static final RRsetData RESTRICTED = new RRsetData(0, List.of(new byte[] {1}));
 
+  /// The reason why a zone that is signed by another server cannot have source records.
+  public static final String SIGNED_EXTERNALLY =
+      "a zone that is signed externally cannot have POOL, STEER, ALIAS or LUA records, because the"
+          + " cluster could not sign their answers (import the zone without signatures, and sign it"
+          + " with swarmctl zone sign)";
+
   /// Finds the source record among the notes of a name.
   static Optional<SourceRecord> of(DomainName owner, Map<Integer, RRsetData> notes) {
     for (int type : TYPES) {

@@ -55,6 +55,15 @@ record SteeringEdit(ZoneVersion base, ZoneDraft draft, ZoneChange edit) {
     }
   }
 
+  /// Rejects new source records in a zone whose keys the cluster does not have.
+  void rejectInExternallySignedZone() {
+    for (var owner : owners()) {
+      if (source(owner).isPresent() && !source(owner).equals(formerSource(owner))) {
+        throw new EditRefused(owner + ": " + SourceRecord.SIGNED_EXTERNALLY);
+      }
+    }
+  }
+
   private boolean hasSteeringData(DomainName owner) {
     return formerSource(owner).isPresent()
         || draft.after(owner).keySet().stream().anyMatch(NoteKind::isSteering);
@@ -175,6 +184,10 @@ record SteeringEdit(ZoneVersion base, ZoneDraft draft, ZoneChange edit) {
       }
       if (isDerived != former.filter(it -> it.covers(type)).isPresent()) {
         draft.report(owner, type);
+      }
+      if (!source.equals(former)) {
+        // The history keeps the former plan, even if a job replaces the plan only later.
+        draft.report(owner, NoteKind.PLAN.on(type));
       }
     }
     for (int type : SourceRecord.TYPES) {
