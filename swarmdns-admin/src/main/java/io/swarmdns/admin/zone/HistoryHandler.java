@@ -98,11 +98,16 @@ public record HistoryHandler(ZoneStore store, GroupState state, ZoneLocator loca
         .setTimeMillis(record.getTimeMillis())
         .setAuthor(record.getAuthor())
         .setComment(record.getComment())
-        .setRrsetsChanged(record.getChanges().getChangesCount())
+        .setRrsetsChanged(rrsetsChanged(record))
         .setWholeZone(!record.hasChanges())
         .setRequestId(record.getRequestId())
         .setDeleted(record.getDeleted())
         .setAutomatic(record.getAutomatic());
+  }
+
+  private static int rrsetsChanged(HistoryRecord record) {
+    var changes = record.getChanges().getChangesList();
+    return (int) changes.stream().filter(change -> !NoteKind.isDerived(change.getType())).count();
   }
 
   /// Sends the differences between two serials. Either serial may be the older one.

@@ -152,8 +152,16 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster) {
     return new SourcePlans(cluster.get(), version.origin())
         .unknownNames(version).entrySet().stream()
             .filter(error -> !isRestore && !isPlanned(header, error.getKey()))
+            .filter(error -> base.version().filter(it -> hasPlan(it, error.getKey())).isEmpty())
             .map(error -> Refusals.of(Refused.Kind.INVALID, version.origin(), error.getValue(), ""))
             .findFirst();
+  }
+
+  /// Whether the name already has this record, and so can keep its copy of a deleted pool.
+  private static boolean hasPlan(ZoneVersion current, SourceRecord source) {
+    return SourceRecord.at(current, source.owner())
+        .filter(old -> old.type() == source.type() && old.name().equals(source.name()))
+        .isPresent();
   }
 
   private static boolean isPlanned(ImportHeader header, SourceRecord source) {

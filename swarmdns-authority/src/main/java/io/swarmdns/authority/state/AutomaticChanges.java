@@ -7,13 +7,18 @@ import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
+import io.swarmdns.zone.steer.SteeringPlan;
+import io.swarmdns.zone.store.Derivation;
+import io.swarmdns.zone.store.Derivations;
 import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.SourceRecord;
+import io.swarmdns.zone.store.SteeredRRset;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// Handles derived data in history records. An automatic record changes only derived data, for
 /// example because a health check failed.
@@ -26,15 +31,46 @@ public final class AutomaticChanges {
     return state.isSignedHere(origin) || zone != null && SourceRecord.anyIn(zone.current());
   }
 
-  /// Copies the derived data of the current zone into the content that is about to replace it.
+  /// Copies the derived data of the current zone into the content that is about to replace it, and
+  /// derives the answers of its POOL, STEER and LUA records.
   ///
   /// @param text the new content; the caller's reference is exchanged for one to the result
   /// @param reach the reach of the source records that are new or changed
   public static ZoneVersion carryOver(GroupView state, ZoneVersion text, Reach reach) {
     try (var zone = state.store.lease(text.origin()).orElse(null)) {
       var current = Optional.ofNullable(zone).map(Lease::get);
-      return DerivedData.carryOver(text, current, reach, state.store.hasher());
+      var next = DerivedData.carryOver(text, current, reach, state.store.hasher());
+      if (next.isSigned() && !state.isSignedHere(next.origin())) {
+        return next; // The cluster could not sign the derived records.
+      }
+      return Derivations.apply(next, derive(state, next, current), state.store.hasher());
     }
+  }
+
+  /// Skips the records that cannot be resolved. Either the edit is rejected because of them, or
+  /// they keep their stored plans and the leader's job reports them.
+  private static List<Derivation> derive(
+      GroupView state, ZoneVersion next, Optional<ZoneVersion> current) {
+    var plans = new SourcePlans(state.clusterSettings(), next.origin());
+    var derivations = new ArrayList<Derivation>();
+    for (var source : SourceRecord.in(next)) {
+      List<SteeringPlan> wanted;
+      try {
+        wanted = plans.of(source);
+        plans.chargeQuota(current.orElse(next), source, wanted);
+      } catch (IllegalArgumentException _) {
+        continue;
+      }
+      // A new leader may have no verdicts yet, so a healthy target stays healthy.
+      var healthy = state.healthyChecks();
+      for (var stored : SteeredRRset.at(next, source.owner())) {
+        healthy = healthy.or(stored.healthy()::contains);
+      }
+      if (!wanted.isEmpty()) {
+        derivations.add(Derivation.steered(source, source.ttlSeconds(), wanted, healthy));
+      }
+    }
+    return derivations;
   }
 
   /// Returns the changes that a rollback must consider: the serial, and whatever a person changed.
@@ -48,14 +84,30 @@ public final class AutomaticChanges {
         : changes;
   }
 
-  /// Omits plans, health and variant signatures, which neither IXFR nor a rollback needs.
+  /// Omits plans, health and variant signatures, which IXFR does not need. Keeps only the former
+  /// plans of POOL and STEER records, so that a rollback succeeds even if their pools are deleted.
   static RRsetChanges withoutDerivedNotes(RRsetChanges changes) {
     var all = changes.getChangesList();
-    return all.stream().noneMatch(change -> NoteKind.isDerived(change.getType()))
-        ? changes
-        : RRsetChanges.newBuilder()
-            .addAllChanges(all.stream().filter(it -> !NoteKind.isDerived(it.getType())).toList())
-            .build();
+    if (all.stream().noneMatch(change -> NoteKind.isDerived(change.getType()))) {
+      return changes;
+    }
+    var steered =
+        all.stream()
+            .filter(change -> change.getType() == RrType.POOL || change.getType() == RrType.STEER)
+            .filter(RRsetChange::hasBefore)
+            .map(RRsetChange::getOwner)
+            .collect(Collectors.toSet());
+    var kept = RRsetChanges.newBuilder();
+    for (var change : all) {
+      if (!NoteKind.isDerived(change.getType())) {
+        kept.addChanges(change);
+      } else if (NoteKind.PLAN.has(change.getType())
+          && change.hasBefore()
+          && steered.contains(change.getOwner())) {
+        kept.addChanges(change.toBuilder().clearAfter());
+      }
+    }
+    return kept.build();
   }
 
   /// Returns a history in which each run of automatic records is replaced by its summary.
