@@ -22,11 +22,14 @@ import io.swarmdns.proto.SteeringName;
 import io.swarmdns.proto.SteeringPolicySpec;
 import io.swarmdns.proto.SteeringSetting;
 import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.SteeredRRset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -123,6 +126,63 @@ class SteeringAdminTest {
     assertCommitted(set(node, "same-checks", "LUA", script.formatted(2)));
     var refused = set(node, "c", "LUA", script.formatted(3)).getRefused();
     assertTrue(refused.toString().contains("quota of 200"), refused::toString);
+  }
+
+  @Test
+  void aZoneThatIsSignedElsewhereCannotGetSteeringRecords() {
+    var text =
+        """
+        $TTL 60
+        @ SOA ns.example.net. hostmaster 1 3600 600 86400 60
+        @ NS ns.example.net.
+        @ DNSKEY 257 3 15 l02Woi0iS8Aa25FQkUd9RMzZHJpBoRQwAQEX1SxZJA4=
+        @ NSEC @ NS SOA RRSIG NSEC DNSKEY
+        """
+            + Stream.of("SOA", "NS", "DNSKEY", "NSEC")
+                .map("@ RRSIG %s 15 1 60 20600101000000 20200101000000 3613 @ AAAA\n"::formatted)
+                .collect(Collectors.joining());
+    var zone = ZoneEdit.newBuilder().setOrigin("example.");
+    zone.getCreateBuilder().setText(text + "@ ALIAS lb.example.net.\n");
+    var reason = "signed externally cannot have POOL";
+    var whole = edit(node, zone);
+    assertTrue(whole.getRefused().toString().contains(reason), whole::toString);
+    zone.getCreateBuilder().setText(text);
+    assertCommitted(edit(node, zone));
+    var single = set(node, "www", "ALIAS", "lb.example.net.");
+    assertTrue(single.getRefused().toString().contains(reason), single::toString);
+  }
+
+  @Test
+  void aRollbackFindsThePlanOfADeletedPoolBehindAnAlias() {
+    assertCommitted(edit(node, createZone("example.")));
+    put(pool("", "eu", 2));
+    int serial = set(node, "www", "POOL", "eu").getCommitted().getZones(0).getSerial();
+    var zone = ZoneEdit.newBuilder().setOrigin("example.");
+    var operations = zone.getOperationsBuilder();
+    operations.addOperationsBuilder().setRemoveName("www");
+    var alias = operations.addOperationsBuilder().getSetBuilder();
+    alias.setOwner("www").setType("ALIAS").addRecords("lb.example.net.");
+    assertCommitted(edit(node, zone));
+    var _ = node.admin().deletePool(SteeringName.newBuilder().setName("eu").build());
+    assertCommitted(edit(node, zone.setRollBackTo(serial)));
+    assertEquals(2, checksOfWww());
+  }
+
+  /// These nodes have no steering job, so only the edit itself can derive the data.
+  @Test
+  void aWholeZoneIsSteeredFromItsFirstVersion() {
+    put(pool("", "eu", 2));
+    var zone = createZone("example.");
+    zone.getCreateBuilder().setText(zone.getCreate().getText() + "\nwww 30 POOL eu\n");
+    assertCommitted(edit(node, zone));
+    assertEquals(2, checksOfWww());
+  }
+
+  private int checksOfWww() {
+    try (var zone = node.context.store().lease(DomainName.parse("example.")).orElseThrow()) {
+      var stored = SteeredRRset.at(zone.get(), DomainName.parse("www.example."));
+      return stored.getFirst().plan().checks().size();
+    }
   }
 
   @Test

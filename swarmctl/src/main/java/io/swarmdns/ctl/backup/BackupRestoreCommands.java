@@ -16,6 +16,7 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
+import io.swarmdns.ctl.steer.SteeringFiles;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.ctl.zone.DeletedZoneLookup;
 import io.swarmdns.proto.ArchivedStream;
@@ -163,9 +164,10 @@ final class BackupRestoreCommands {
       Path text = Files.createTempFile("swarmctl", ".zone"); // readable only by its owner
       try {
         var origin = ZoneOrigins.absolute(zone);
-        new BackupZoneDownloader(session, key, origin, until)
-            .download(origin, restoredName(), text);
-        return restore(session, ZoneFileUpload.of(text, "the backup"));
+        var downloader = new BackupZoneDownloader(session, key, origin, until);
+        downloader.download(origin, restoredName(), text);
+        var steering = downloader.planDeletedSteering();
+        return restore(session, ZoneFileUpload.of(text, "the backup"), steering);
       } finally {
         Files.deleteIfExists(text);
       }
@@ -181,7 +183,7 @@ final class BackupRestoreCommands {
       return OpenedKey.newBuilder().setEpoch(epoch).setKey(keys.open(epoch).key()).build();
     }
 
-    private ExitCode restore(CommandSession session, ZoneFileUpload text)
+    private ExitCode restore(CommandSession session, ZoneFileUpload text, SteeringFiles steering)
         throws InterruptedException {
       var header = edit.header(restoredName(), text.name());
       header.setRestoreKeys(restoredName().equals(ZoneOrigins.absolute(zone)));
@@ -190,6 +192,7 @@ final class BackupRestoreCommands {
       DeletedZoneLookup.find(session, restoredName())
           .ifPresent(left -> header.setGroup(left.getGroup()));
       placement.applyTo(header);
+      header.addAllPlannedSteering(steering.plannedRecords(restoredName()));
       if (header.getComment().isEmpty()) {
         header.setComment(
             "out of a backup"
@@ -201,13 +204,18 @@ final class BackupRestoreCommands {
       if (plan.plan().refused() != null) {
         throw new CommandFailure(ExitCode.REFUSED, "nothing was changed");
       }
-      if (edit.dryRun() || plan.plan().changesNothing()) {
-        session.printJson(plan.plan()::fields);
+      if (edit.dryRun() || (plan.plan().changesNothing() && steering.changes().isEmpty())) {
+        session.printJson(json -> {
+          plan.plan().fields(json);
+          steering.fields(json);
+        });
         return ExitCode.DONE;
       }
-      return session.confirmed("Restore?", yes)
-          ? new EditRunner(session, edit, text.name()).run(plan.toImport())
-          : ExitCode.FAILED;
+      if (!session.confirmed("Restore?", yes)) {
+        return ExitCode.FAILED;
+      }
+      steering.commit(session);
+      return new EditRunner(session, edit, text.name()).run(plan.toImport());
     }
   }
 

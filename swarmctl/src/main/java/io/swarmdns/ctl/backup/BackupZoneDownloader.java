@@ -3,7 +3,10 @@ package io.swarmdns.ctl.backup;
 import io.swarmdns.backup.archive.EpochKeys;
 import io.swarmdns.backup.archive.PointInTime;
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.steer.SteeringFiles;
+import io.swarmdns.proto.ApplySteeringRequest;
 import io.swarmdns.proto.SavedZoneRequest;
+import io.swarmdns.proto.SteeringDefinitions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +24,7 @@ public final class BackupZoneDownloader {
 
   private final CommandSession session;
   private final SavedZoneRequest request;
+  private SteeringDefinitions deletedSteering = SteeringDefinitions.getDefaultInstance();
 
   /// @param until the point in time to restore; null for the latest state
   BackupZoneDownloader(
@@ -59,6 +63,20 @@ public final class BackupZoneDownloader {
     download(request.toBuilder().setOrigin(zone).setLost(true).build(), file);
   }
 
+  /// Previews the creation of the deleted pools and policies that the downloaded zone names.
+  SteeringFiles planDeletedSteering() throws InterruptedException {
+    if (deletedSteering.equals(SteeringDefinitions.getDefaultInstance())) {
+      return SteeringFiles.NONE;
+    }
+    session.print("the zone uses deleted pools or steering policies, which are restored too");
+    return SteeringFiles.plan(
+        session,
+        ApplySteeringRequest.newBuilder()
+            .addAllPools(deletedSteering.getPoolsList())
+            .addAllPolicies(deletedSteering.getPoliciesList())
+            .build());
+  }
+
   private void download(SavedZoneRequest wanted, Path file)
       throws InterruptedException, IOException {
     try (var out = Files.newBufferedWriter(file);
@@ -66,6 +84,9 @@ public final class BackupZoneDownloader {
             session.cluster().stream(admin -> admin.exportSavedZone(wanted), IDLE_TIMEOUT)) {
       for (var piece = pieces.next(); piece != null; piece = pieces.next()) {
         out.write(piece.getText());
+        if (piece.hasDeletedSteering()) {
+          deletedSteering = piece.getDeletedSteering();
+        }
       }
     }
   }

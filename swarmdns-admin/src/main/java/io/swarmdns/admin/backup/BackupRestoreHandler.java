@@ -177,7 +177,14 @@ public final class BackupRestoreHandler {
                       origin,
                       untilMillis(request),
                       keys,
-                      (zone, serial) -> ExportHandler.write(content(zone, serial, as), responses));
+                      (zone, serial, saved) -> {
+                        var deleted = new DeletedSteering(saved, context.clusterSettings());
+                        responses.sendBlocking(
+                            TextPiece.newBuilder()
+                                .setDeletedSteering(deleted.neededBy(zone, as))
+                                .build());
+                        ExportHandler.write(content(zone, serial, as), responses);
+                      });
       if (!found) {
         throw Arguments.notFound(
             "the backups contain no zone " + origin + " for the requested time");
@@ -198,7 +205,7 @@ public final class BackupRestoreHandler {
             origin,
             serials,
             keys,
-            (zone, serial) -> {
+            (zone, serial, _) -> {
               var change = Soa.change(zone, serial).filter(_ -> serials.controlsSerial(zone));
               ExportHandler.write(ZoneContent.of(zone, change.stream().toList()), responses);
             });

@@ -19,14 +19,16 @@ final class SteeringDerivations {
   private final GroupView state;
   private final ZoneEditRequest zone;
   private final SourcePlans plans;
+  private final StoredPlans stored;
 
   SteeringDerivations(GroupView state, ZoneEditRequest zone) {
     this.state = state;
     this.zone = zone;
     plans = new SourcePlans(state.clusterSettings(), zone.origin());
+    stored = new StoredPlans(state, zone);
   }
 
-  /// Checks the records of a whole zone. The leader's job derives their data after the commit.
+  /// Checks the records of a whole zone, which already has its derived data.
   void checkWholeZone(EditSource source) throws ChangesetRefused {
     if (zone instanceof ZoneEditRequest.FullZone whole
         && (source instanceof EditSource.User || source instanceof EditSource.File)) {
@@ -49,7 +51,7 @@ final class SteeringDerivations {
   }
 
   private Optional<Derivation> derive(SourceRecord source) {
-    var wanted = plans.of(source);
+    var wanted = stored.resolve(plans, source);
     if (wanted.isEmpty()) {
       return Optional.empty();
     }

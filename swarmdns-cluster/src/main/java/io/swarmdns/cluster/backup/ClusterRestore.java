@@ -236,6 +236,11 @@ public final class ClusterRestore implements LogSnapshot {
     }
   }
 
+  /// The cluster's settings at the restored point in time.
+  Settings restoredSettings() {
+    return inherited;
+  }
+
   /// The result of a search for a single zone: the zone's group and highest known serial.
   record Found(RestoredGroup group, int serial) {}
 

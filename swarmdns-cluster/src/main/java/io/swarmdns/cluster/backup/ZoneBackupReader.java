@@ -2,6 +2,7 @@ package io.swarmdns.cluster.backup;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.RecoverySerials;
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.backup.archive.EpochKeys;
 import io.swarmdns.backup.archive.Journal;
 import io.swarmdns.backup.vault.Vault;
@@ -27,7 +28,9 @@ public record ZoneBackupReader(Vault vault, SignerKeys signer) {
   public interface Reader {
     /// @param zone the restored zone, valid only during this call
     /// @param serial the highest serial that the zone is known to have had
-    void read(ZoneVersion zone, int serial) throws IOException, InterruptedException;
+    /// @param settings the cluster's settings at the same point in time
+    void read(ZoneVersion zone, int serial, Settings settings)
+        throws IOException, InterruptedException;
   }
 
   /// Returns the IDs of the encryption keys (epochs) that are needed to read a zone as of
@@ -94,7 +97,7 @@ public record ZoneBackupReader(Vault vault, SignerKeys signer) {
         return false;
       }
       try (var held = found.get().group().lease(zone).orElseThrow()) {
-        reader.read(held.get(), serial.applyAsInt(found.get()));
+        reader.read(held.get(), serial.applyAsInt(found.get()), state.restoredSettings());
         return true;
       }
     }

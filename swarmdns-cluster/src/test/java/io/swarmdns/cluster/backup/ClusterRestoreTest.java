@@ -465,7 +465,8 @@ class ClusterRestoreTest {
     assertEquals(Set.of(epoch.id()), saved.epochs(thenMillis));
     var keys = Map.of(epoch.id(), epoch.key());
     var read = new ArrayList<Zone>();
-    ZoneBackupReader.Reader reader = (zone, serial) -> read.add(new Zone(address(zone), serial, 0));
+    ZoneBackupReader.Reader reader =
+        (zone, serial, _) -> read.add(new Zone(address(zone), serial, 0));
     assertTrue(saved.read(DomainName.parse("busy."), END, keys, reader));
     assertTrue(saved.read(DomainName.parse("busy."), thenMillis, keys, reader));
     assertTrue(saved.read(DomainName.parse("going."), thenMillis - 1_000, keys, reader));

@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
@@ -137,7 +138,12 @@ class SteeringIT {
     run("pool force eu 192.0.2.1 auto");
     awaitDefault(zone, www, "192.0.2.1", "192.0.2.2");
     assertEquals(ZoneVerifier.Signing.SIGNED, new ZoneVerifier(directory).verify(node, zone));
-    assertContains(run("audit"), "pool eu set: ", "steering policy shop set: ");
+    assertContains(
+        run("audit"),
+        "pool eu set: targets 192.0.2.1 (forced down), 192.0.2.2; no check",
+        "pool us set: targets 198.51.100.1=90, 198.51.100.2=10; mode weighted; no check",
+        "steering policy shop set: rule continent=EU eu,us; rule network=203.0.113.0/24 us;"
+            + " default us,eu");
   }
 
   @Test
@@ -185,7 +191,13 @@ class SteeringIT {
     long serial = serial("used.example.");
     run("record set used.example www POOL two");
     run("pool delete one");
-    assertRefused("zone rollback used.example " + serial + " --yes", "pool one does not exist");
+    assertRefused("record set used.example www POOL one", "pool one does not exist");
+    run("zone rollback used.example " + serial + " --yes --wait live");
+    assertEquals(Set.of("192.0.2.1"), answer("www.used.example.", Type.A));
+    assertEquals(1, answer("www.used.example.", Type.AAAA).size());
+    run("record set used.example www POOL --ttl 77");
+    assertContains(run("explain www.used.example"), "pool one does not exist");
+    run("record set used.example www POOL two");
 
     run("zone delete used.example --yes");
     run("steering delete second");
@@ -195,6 +207,47 @@ class SteeringIT {
     assertContains(run("explain www.used.example"), "pool two does not exist");
     cluster.await(
         "status warns", () -> node.ctl("status").text().contains("pool two does not exist"));
+  }
+
+  @Test
+  void aConflictPrintsTheCommandThatConvertsTheName() throws Exception {
+    var www = "www.convert.example.";
+    run("zone create convert.example --ns ns.example.net --group 0");
+    run("pool create new --target 192.0.2.2");
+    run("record set convert.example www A 192.0.2.1");
+    run("record set convert.example www AAAA 2001:db8::1");
+    run("record set convert.example www TXT kept");
+    var refused = node.ctl("record set convert.example www POOL new --wait live".split(" ", -1));
+    assertRefused(refused, "to replace the A and AAAA records in one change, run: swarmctl ");
+    var command = refused.text().split("run: swarmctl ", -1)[1].strip();
+    Swarmctl.run(List.of(command.split(" ", -1))).mustSucceed();
+    assertEquals(Set.of("192.0.2.2"), answer(www, Type.A));
+    assertEquals(Set.of(), answer(www, Type.AAAA));
+    assertRefused("record set convert.example www A 192.0.2.3", "to replace the POOL records");
+    run("record set convert.example www A 192.0.2.3 --replace --wait live");
+    assertEquals(Set.of("192.0.2.3"), answer(www, Type.A));
+    assertEquals(1, answer(www, Type.TXT).size());
+  }
+
+  @Test
+  void aRestoreCreatesDeletedPoolsAndPoliciesAgain(@TempDir Path directory) throws Exception {
+    var key = directory.resolve("alice");
+    run("zone create saved.example --ns ns.example.net --group 0");
+    run("pool create saved --target 192.0.2.4");
+    run("steering create saved --zone saved.example --default saved");
+    run("record set saved.example www STEER saved");
+    run("backup keygen " + key);
+    run("backup recipients add alice " + key + ".pub");
+    run("backup now --wait 60s");
+    var restore = "backup restore --zone saved.example --yes --wait live --key " + key + ".key";
+    restore += " --until " + Instant.now();
+    run("record delete saved.example www");
+    run("steering delete saved --zone saved.example");
+    run("pool delete saved");
+    assertContains(run(restore), "new pool saved", "new steering policy saved of zone saved.");
+    assertEquals(Set.of("192.0.2.4"), answer("www.saved.example.", Type.A));
+    run(restore + " --as copy.example --group 0");
+    assertEquals(Set.of("192.0.2.4"), answer("www.copy.example.", Type.A));
   }
 
   @Test
@@ -253,8 +306,9 @@ class SteeringIT {
         """);
     assertContains(run("apply --dry-run " + source), "new pool site", "+ - address: 192.0.2.5");
     assertRefused("pool show site --zone applied.example", "not found");
-    run("apply --yes " + source);
-    awaitAnswer("www.applied.example.", "192.0.2.5");
+    run("apply --yes --wait live " + source);
+    assertEquals(Set.of("192.0.2.5"), answer("www.applied.example.", Type.A));
+    assertFalse(run("zone history applied.example").contains(" steering "));
 
     var export = directory.resolve("export");
     run("zone export --zones applied.* --all " + export);

@@ -1,0 +1,74 @@
+package io.swarmdns.admin.backup;
+
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.state.SourcePlans;
+import io.swarmdns.authority.state.SteeringSettings;
+import io.swarmdns.authority.state.SteeringSpecs;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SteeringDefinitions;
+import io.swarmdns.proto.SteeringSetting;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.SourceRecord;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/// Finds the pools and steering policies that must be created again to restore a zone.
+///
+/// @param saved the settings in the backup
+/// @param now the current settings
+record DeletedSteering(Settings saved, Settings now) {
+  /// @param as the name of the restored zone, which gets its own copies of the zone's definitions
+  SteeringDefinitions neededBy(ZoneVersion zone, DomainName as) {
+    var then = new SteeringSettings(saved);
+    var missing = new LinkedHashSet<Setting>();
+    for (var source : SourceRecord.in(zone)) {
+      SourcePlans.kind(source)
+          .flatMap(kind -> then.resolve(kind, zone.origin().toString(), source.name()))
+          .ifPresent(setting -> addIfMissing(setting, as, missing));
+    }
+    var definitions = SteeringDefinitions.newBuilder();
+    for (var setting : missing) {
+      var value = setting.getSteering();
+      if (value.hasPolicy()) {
+        definitions.addPolicies(value.getPolicy().toBuilder().setZone(owner(setting, as)));
+      } else if (!needsRestriction(value)) {
+        definitions.addPools(value.getPool().toBuilder().setZone(owner(setting, as)));
+      }
+    }
+    return definitions.build();
+  }
+
+  private void addIfMissing(Setting setting, DomainName as, Set<Setting> missing) {
+    var kind = setting.getKey().getKind();
+    var key =
+        SteeringSettings.key(kind, owner(setting, as), SteeringSettings.name(setting.getKey()));
+    var current = now.get(kind, key.getName());
+    if (current.filter(SteeringSettings::isLive).isPresent()) {
+      return;
+    }
+    // The disabled settings of a deleted zone return with that zone, but may name deleted pools.
+    if (current.isEmpty() || !key.equals(setting.getKey())) {
+      missing.add(setting);
+    }
+    var policy = setting.getSteering().getPolicy();
+    for (var name : SteeringSettings.poolNames(policy)) {
+      new SteeringSettings(saved)
+          .resolve(Kind.POOL, policy.getZone(), name)
+          .ifPresent(pool -> addIfMissing(pool, as, missing));
+    }
+  }
+
+  private static String owner(Setting setting, DomainName as) {
+    return SteeringSettings.zone(setting.getKey()).isEmpty() ? "" : as.toString();
+  }
+
+  /// A pool that an administrator creates may check private addresses. A host name that a
+  /// zone-scoped credential chose could resolve to one, so such a pool is not created again.
+  private static boolean needsRestriction(SteeringSetting value) {
+    return value.getRestricted()
+        && value.getPool().hasCheck()
+        && SteeringSpecs.pool(value).targets().stream().anyMatch(it -> it.address().isEmpty());
+  }
+}
