@@ -2,6 +2,7 @@ package io.swarmdns.ctl.steer;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
@@ -12,6 +13,7 @@ import io.swarmdns.proto.ExplainRequest;
 import io.swarmdns.proto.SteeringExplanation;
 import io.swarmdns.proto.SteeringExplanation.Pool;
 import io.swarmdns.proto.SteeringExplanation.Target;
+import io.swarmdns.zone.text.RecordTypes;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -68,6 +70,15 @@ public final class ExplainCommand extends SwarmCommand {
       paramLabel = "REGION",
       description = "Region of the answering node. Default: the contacted node's region.")
   private String region = "";
+
+  @Override
+  protected void checkArguments() {
+    if (RecordTypes.parse(type).isEmpty()) {
+      throw CommandFailure.usage(
+          "'%s' is not a record type; give the full name, as in: swarmctl explain www.example.org A"
+              .formatted(Printable.of(type)));
+    }
+  }
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {

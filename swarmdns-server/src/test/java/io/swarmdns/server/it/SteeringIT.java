@@ -119,6 +119,9 @@ class SteeringIT {
         "network=203.0.113.0/24",
         "Pool us, chosen");
 
+    assertContains(node.ctl("explain", "example.org", "www").text(), "give the full name");
+    assertContains(run("explain www.example.org a"), "POOL eu");
+
     long serial = serial(zone);
     run("pool force eu 192.0.2.1 down");
     awaitDefault(zone, www, "192.0.2.2");
