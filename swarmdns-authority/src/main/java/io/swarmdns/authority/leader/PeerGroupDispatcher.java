@@ -9,6 +9,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.gossip.channel.GrpcError;
@@ -65,10 +66,16 @@ public final class PeerGroupDispatcher extends PeerGrpc.PeerImplBase {
     public <Q, R> ServerCall.Listener<Q> interceptCall(
         ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
       var text = headers.get(HEADER);
-      return text == null
-          ? next.startCall(call, headers)
-          : Contexts.interceptCall(
-              Context.current().withValue(GROUP, number(text)), call, headers, next);
+      try {
+        return text == null
+            ? next.startCall(call, headers)
+            : Contexts.interceptCall(
+                Context.current().withValue(GROUP, number(text)), call, headers, next);
+      } catch (StatusRuntimeException e) {
+        // A streaming call looks up its group here. gRPC would log the exception as an error.
+        call.close(e.getStatus(), new Metadata());
+        return new ServerCall.Listener<>() {};
+      }
     }
 
     private static int number(String text) {
