@@ -117,6 +117,7 @@ public final class Responder implements AutoCloseable {
         int count = Math.min(WINDOW, batch.size() - from);
         locate(batch, from, count, zones);
         readAhead.touch(window, count);
+        steered.prefetch(window, from, count);
         for (int i = 0; i < count; i++) {
           respond(batch, from + i, window[i], rules);
         }

@@ -16,6 +16,9 @@ final class SteeredAnswer {
   private int scopeBits;
   private boolean isWritten;
 
+  @SuppressWarnings("UnusedVariable") // prevents the JIT compiler from eliminating the prefetching
+  private long read;
+
   @SuppressWarnings("NullAway.Init") // beginBatch() sets batch, and beginQuery() sets subnet
   SteeredAnswer(Steering steering, MessageWriter out) {
     this.out = out;
@@ -25,6 +28,25 @@ final class SteeredAnswer {
   void beginBatch(Batch next) {
     batch = next;
     selector.begin(next.region());
+  }
+
+  /// Prefetches the steering tables for a window of queries, in the manner of [MemoryPrefetcher].
+  ///
+  /// @param from the batch slot of the window's first query
+  void prefetch(QueryState[] window, int from, int count) {
+    for (int i = 0; i < count; i++) {
+      var zone = window[i].zone;
+      var index = zone == null ? null : zone.steered();
+      var query = window[i].query;
+      var variants = index == null ? null : index.get(query.name().hash(0), query.type());
+      if (variants != null) {
+        var network = query.subnet();
+        read ^=
+            network.hasNetwork()
+                ? variants.touch(network.high(), network.low())
+                : variants.touch(batch.clientHigh(from + i), batch.clientLow(from + i));
+      }
+    }
   }
 
   void beginQuery(int querySlot, ClientSubnet querySubnet) {

@@ -47,6 +47,12 @@ public final class Variants {
     return signatures[variant];
   }
 
+  /// Prefetches the memory that the selection for a client will read, and returns a meaningless
+  /// value. An IPv4 address must be IPv4-mapped.
+  public long touch(long high, long low) {
+    return plan.table.touch(high, low) ^ signatures[0].length;
+  }
+
   /// Returns whether every variant has a signature.
   public boolean isSigned() {
     return isSigned;

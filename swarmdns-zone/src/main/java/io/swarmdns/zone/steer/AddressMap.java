@@ -6,8 +6,16 @@ import java.util.function.IntBinaryOperator;
 record AddressMap(RangeMap ipv4, RangeMap ipv6) {
   /// Like [RangeMap#lookup], but an IPv4 address is IPv4-mapped, as everywhere on the query path.
   int lookup(long high, long low) {
-    boolean isIpv4 = high == 0 && low >>> Integer.SIZE == 0xffff;
-    return isIpv4 ? ipv4.lookup(low << Integer.SIZE, 0) : ipv6.lookup(high, low);
+    return isIpv4(high, low) ? ipv4.lookup(low << Integer.SIZE, 0) : ipv6.lookup(high, low);
+  }
+
+  /// See [RangeMap#touch].
+  long touch(long high, long low) {
+    return isIpv4(high, low) ? ipv4.touch(low << Integer.SIZE) : ipv6.touch(high);
+  }
+
+  private static boolean isIpv4(long high, long low) {
+    return high == 0 && low >>> Integer.SIZE == 0xffff;
   }
 
   /// See [RangeMap#combine].

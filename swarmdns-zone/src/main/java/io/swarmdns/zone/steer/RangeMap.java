@@ -56,6 +56,16 @@ final class RangeMap {
     return pack(values[range], scope);
   }
 
+  /// Reads the memory that a lookup of the address needs, and returns a meaningless value. No
+  /// branch depends on that memory, so the processor can overlap the cache misses of successive
+  /// calls.
+  long touch(long high) {
+    int bucket = (int) (high >>> bucketShift);
+    int first = buckets[bucket];
+    int last = buckets[bucket + 1];
+    return highs[first] ^ highs[(first + last) >>> 1] ^ highs[last] ^ values[first] ^ values[last];
+  }
+
   static int pack(int value, int scope) {
     return value << Byte.SIZE | scope;
   }

@@ -51,6 +51,13 @@ public final class RuleTable {
         Math.max(scopeMin, Math.max(scope(segment), scope(place))));
   }
 
+  /// Prefetches the memory that [#lookup] will read for a client, and returns a meaningless value.
+  public long touch(long high, long low) {
+    var now = state;
+    var merged = now.merged();
+    return (merged == null ? now.locations().numbers() : merged).touch(high, low);
+  }
+
   /// Returns the index of the rule in a result of [#lookup].
   public static int rule(int result) {
     return RangeMap.value(result);
