@@ -35,12 +35,16 @@ import java.util.concurrent.TimeUnit;
 /// a wildcard.
 public final class NettyUdpHandler extends ChannelInboundHandlerAdapter {
   private static final int SLOTS = DatagramRing.SLOTS;
-  private static final long STOP_AFTER_MILLIS = 20;
+  private static final long STOP_POLL_MILLIS = 20;
+  private static final int STOP_POLLS_MAX = 10;
 
   private final FrontendCounters counters;
   private final QueryDispatcher dispatcher;
   private final StagedBatch staged;
   private final InetSocketAddress[] clients = new InetSocketAddress[SLOTS];
+
+  /// Whether a datagram has been read since a stopping listener last cleared this flag.
+  private boolean hasRead;
 
   @SuppressWarnings("NullAway.Init") // handlerAdded() sets it before the first read
   private ChannelHandlerContext context;
@@ -75,18 +79,16 @@ public final class NettyUdpHandler extends ChannelInboundHandlerAdapter {
   public static Listener open(
       DnsEventLoop loop, NettyChannels channels, InetSocketAddress address, UdpOptions options)
       throws IOException {
+    var handler = new NettyUdpHandler(loop);
     Bootstrap bootstrap =
-        new Bootstrap()
-            .group(loop.eventLoop())
-            .handler(new NettyUdpHandler(loop))
-            .localAddress(address);
+        new Bootstrap().group(loop.eventLoop()).handler(handler).localAddress(address);
     channels.configureDatagram(bootstrap, address, options);
     ChannelFuture bound = bootstrap.bind().awaitUninterruptibly();
     if (!bound.isSuccess()) {
       throw cannotListen(address, bound.cause());
     }
     channels.forceBuffers(bound.channel(), options);
-    return new UdpListener(bound.channel());
+    return new UdpListener(bound.channel(), handler);
   }
 
   private static IOException cannotListen(InetSocketAddress address, Throwable cause) {
@@ -130,6 +132,7 @@ public final class NettyUdpHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelReadComplete(ChannelHandlerContext ctx) {
+    hasRead = true;
     answer();
     context.flush();
   }
@@ -183,21 +186,31 @@ public final class NettyUdpHandler extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private record UdpListener(Channel channel) implements Listener {
+  private record UdpListener(Channel channel, NettyUdpHandler handler) implements Listener {
     @Override
     public InetSocketAddress address() {
       return (InetSocketAddress) channel.localAddress();
     }
 
-    /// Closes the socket after a short delay, which lets the event loop read the queries that have
-    /// already arrived.
+    /// Closes the socket once the event loop has read the queries that have already arrived, or
+    /// after [#STOP_POLLS_MAX] polls if queries keep arriving.
     @Override
     public Future<?> stop() {
-      return channel.eventLoop().schedule(this::close, STOP_AFTER_MILLIS, TimeUnit.MILLISECONDS);
+      closeWhenIdle(STOP_POLLS_MAX);
+      return channel.closeFuture();
     }
 
-    private void close() {
-      var _ = channel.close();
+    private void closeWhenIdle(int pollsLeft) {
+      Runnable poll =
+          () -> {
+            if (handler.hasRead && pollsLeft > 1) {
+              handler.hasRead = false;
+              closeWhenIdle(pollsLeft - 1);
+            } else {
+              var _ = channel.close();
+            }
+          };
+      var _ = channel.eventLoop().schedule(poll, STOP_POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 }
