@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -177,7 +176,8 @@ final class SteeringScale {
     var pools = ZONES.stream().map(SteeredNames::pool).toList();
     applyPools(node, pools, 2, "http", httpPort, "interval: 1s, rise: 1, fall: 1");
     for (var zone : ZONES) {
-      cluster.edit(RecordEdits.create(Map.of(zone.origin(), zone.zoneText())));
+      var file = Files.writeString(node.home().directory().resolve("zone"), zone.zoneText());
+      command.swarmctl(node, "zone", "import", zone.origin(), file.toString(), "--yes");
       command.swarmctl(node, "zone", "sign", zone.origin());
       command.swarmctl(
           node, "grant", "transfer", zone.origin(), "--from", secondary.getHostString());

@@ -167,7 +167,7 @@ public final class Uploader {
   /// entry.
   CompletableFuture<EditOutcome> submitInline(SubmitRequest request) {
     if (isSigned(request)) {
-      return uploadSigned(request);
+      return uploadInParts(request);
     }
     Executor executor = request.getBulk() ? Runnable::run : workers;
     return CompletableFuture.completedFuture(request)
@@ -176,13 +176,21 @@ public final class Uploader {
 
   private CompletableFuture<EditOutcome> readAndSubmit(SubmitRequest request) {
     try {
-      return editor.submit(
-          read(request, () -> zone(request.getStream().newInput()), ByteString.EMPTY));
+      var edit = read(request, () -> zone(request.getStream().newInput()), ByteString.EMPTY);
+      if (needsNoSigning(request) || !SourceRecord.anyIn(version(edit))) {
+        return editor.submit(edit);
+      }
+      edit.release();
+      return uploadInParts(request);
     } catch (ChangesetRefused e) {
       return CompletableFuture.completedFuture(new EditOutcome.Rejected(e.refused()));
     } catch (IOException e) {
       return CompletableFuture.completedFuture(unreadable(e));
     }
+  }
+
+  private static ZoneVersion version(EditRequest upload) {
+    return ((ZoneEditRequest.FullZone) upload.zones().getFirst()).version();
   }
 
   private boolean isSigned(SubmitRequest request) {
@@ -195,10 +203,10 @@ public final class Uploader {
     }
   }
 
-  /// Submits a zone that arrived in a single request as a multi-part upload, because the cluster
-  /// signs the zone. Signatures are several times as large as the signed data, so the signed zone
-  /// might not fit into one log entry.
-  private CompletableFuture<EditOutcome> uploadSigned(SubmitRequest request) {
+  /// Submits a zone that arrived in a single request as a multi-part upload, because the leader
+  /// adds signatures or derived data. These are several times as large as the zone's own records,
+  /// so the result might not fit into one log entry.
+  private CompletableFuture<EditOutcome> uploadInParts(SubmitRequest request) {
     try {
       var file = newFile();
       file.append(request.getStream());
@@ -338,7 +346,7 @@ public final class Uploader {
   private Optional<EditOutcome> sendParts(
       SubmitRequest header, SpoolFile stream, EditRequest edit) {
     var upload = header.getChangeset().getRequestId();
-    var zone = ((ZoneEditRequest.FullZone) edit.zones().getFirst()).version();
+    var zone = version(edit);
     boolean isCompleted = state.isSignedHere(zone.origin()) || SourceRecord.anyIn(zone);
     if (!isCompleted || needsNoSigning(header)) {
       return sendParts(upload, stream.open());

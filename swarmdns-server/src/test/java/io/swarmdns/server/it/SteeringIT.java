@@ -95,6 +95,28 @@ class SteeringIT {
         () -> addresses(axfr(zone), name).equals(List.of(addresses)));
   }
 
+  /// The records fit into one log entry, but their derived data does not.
+  @Test
+  void aZoneWithManySteeredNamesIsImportedAndChanged(@TempDir Path directory) throws Exception {
+    run("pool create many1 --target 192.0.2.1 --target 192.0.2.2");
+    run("pool create many2 --target 192.0.2.3 --target 192.0.2.4");
+    importSteeredNames(directory, "many1", 2_500);
+    assertEquals(Set.of("192.0.2.1", "192.0.2.2"), answer("h2499.many.test.", Type.A));
+    importSteeredNames(directory, "many2", 1_500);
+    assertEquals(Set.of("192.0.2.3", "192.0.2.4"), answer("h1499.many.test.", Type.A));
+    assertEquals(Set.of("192.0.2.1", "192.0.2.2"), answer("h2499.many.test.", Type.A));
+  }
+
+  private void importSteeredNames(Path directory, String pool, int count) throws Exception {
+    var text = new StringBuilder("@ 60 SOA ns.example.net. admin 1 3600 600 86400 60\n");
+    text.append("@ 60 NS ns.example.net.\n");
+    for (int i = 0; i < 2_500; i++) {
+      text.append("h" + i + " 30 POOL " + (i < count ? pool : "many1") + "\n");
+    }
+    var file = Files.writeString(directory.resolve("many.zone"), text);
+    run("zone import many.test " + file + " --yes --wait live");
+  }
+
   @Test
   void aSignedZoneIsSteeredTransferredRolledBackAndRestarted(@TempDir Path directory)
       throws Exception {
