@@ -182,7 +182,10 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
     var difference = changes.flatMap(ImportDiff::message);
     if (difference.isPresent()) {
       var edit = submission(job, unmoved, zone).addAllDifference(difference.get().getChangesList());
-      return Submissions.await(group.leader().submit(edit.build()));
+      var outcome = Submissions.await(group.leader().submit(edit.build()));
+      if (!outcome.isTooLarge()) { // The leader may have added signatures or derived data.
+        return outcome;
+      }
     }
     zone.setReplace(ZoneText.getDefaultInstance());
     return send(job, submission(job, unmoved, zone), loaded);

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -98,19 +99,26 @@ class SteeringIT {
   /// The records fit into one log entry, but their derived data does not.
   @Test
   void aZoneWithManySteeredNamesIsImportedAndChanged(@TempDir Path directory) throws Exception {
-    run("pool create many1 --target 192.0.2.1 --target 192.0.2.2");
-    run("pool create many2 --target 192.0.2.3 --target 192.0.2.4");
-    importSteeredNames(directory, "many1", 2_500);
-    assertEquals(Set.of("192.0.2.1", "192.0.2.2"), answer("h2499.many.test.", Type.A));
-    importSteeredNames(directory, "many2", 1_500);
-    assertEquals(Set.of("192.0.2.3", "192.0.2.4"), answer("h1499.many.test.", Type.A));
-    assertEquals(Set.of("192.0.2.1", "192.0.2.2"), answer("h2499.many.test.", Type.A));
+    var first = createLargePool("many1", "192.0.2.");
+    var second = createLargePool("many2", "198.51.100.");
+    importSteeredNames(directory, "many1", 0);
+    assertEquals(first, answer("h899.many.test.", Type.A));
+    importSteeredNames(directory, "many2", 800);
+    assertEquals(second, answer("h799.many.test.", Type.A));
+    assertEquals(first, answer("h899.many.test.", Type.A));
   }
 
+  private Set<String> createLargePool(String name, String prefix) {
+    var targets = IntStream.rangeClosed(1, 20).mapToObj(i -> prefix + i).toList();
+    run("pool create " + name + " --target " + String.join(" --target ", targets));
+    return Set.copyOf(targets);
+  }
+
+  /// Imports 900 names, of which the first `count` use `pool`.
   private void importSteeredNames(Path directory, String pool, int count) throws Exception {
     var text = new StringBuilder("@ 60 SOA ns.example.net. admin 1 3600 600 86400 60\n");
     text.append("@ 60 NS ns.example.net.\n");
-    for (int i = 0; i < 2_500; i++) {
+    for (int i = 0; i < 900; i++) {
       text.append("h" + i + " 30 POOL " + (i < count ? pool : "many1") + "\n");
     }
     var file = Files.writeString(directory.resolve("many.zone"), text);
