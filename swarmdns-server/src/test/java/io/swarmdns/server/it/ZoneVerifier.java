@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.Type;
 import org.xbill.DNS.ZoneTransferIn;
 
 /// Verifies the signatures and the ZONEMD digest of a zone that a node serves, using third-party
@@ -40,10 +41,10 @@ record ZoneVerifier(Path directory) {
     var transfer =
         ZoneTransferIn.newAXFR(Name.fromString(zone), address, node.dns().getPort(), null);
     transfer.run();
-    var records = transfer.getAXFR().stream().skip(1).map(Object::toString).toList();
-    if (records.stream().noneMatch(record -> record.contains("DNSKEY"))) {
+    if (transfer.getAXFR().stream().noneMatch(record -> record.getType() == Type.DNSKEY)) {
       return Signing.NONE;
     }
+    var records = transfer.getAXFR().stream().skip(1).map(Object::toString).toList();
     var file = Files.writeString(directory.resolve("zone"), String.join("\n", records) + "\n");
     run(node, PROGRAM.path(), "-z", "-o", zone, file.toString());
     if (records.stream().noneMatch(record -> record.contains("ZONEMD\t"))) {
