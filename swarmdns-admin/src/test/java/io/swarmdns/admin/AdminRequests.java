@@ -19,7 +19,7 @@ import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.proto.ZoneText;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 
 /// Shorthands for the zone requests and assertions that the admin service tests share.
 public final class AdminRequests {
@@ -84,7 +84,7 @@ public final class AdminRequests {
     return at.state
         .settings()
         .placedZones()
-        .getOrDefault(DomainName.parse(origin), PlacedZone.getDefaultInstance());
+        .getOrDefault(ZoneId.ofOrigin(origin), PlacedZone.getDefaultInstance());
   }
 
   /// Exports a zone from a node, and collapses each run of spaces to one space.

@@ -21,6 +21,7 @@ import io.swarmdns.proto.ZoneText;
 import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
@@ -119,7 +120,7 @@ class CatalogProducerTest {
     createAndAwait("new.");
     assertEquals(Set.of("invalid.", "gone.", "new."), members());
 
-    var loaded = new ZoneFileInventory(Status.COMPLETE, Set.of(DomainName.parse("invalid.")));
+    var loaded = new ZoneFileInventory(Status.COMPLETE, Set.of(ZoneId.ofOrigin("invalid.")));
     node.state.setZoneFileInventory(() -> loaded);
     Poll.until(() -> members().equals(Set.of("invalid.", "new.")));
     node.state.setZoneFileInventory(() -> new ZoneFileInventory(Status.COMPLETE, Set.of()));
@@ -147,10 +148,10 @@ class CatalogProducerTest {
     assertCommitted(edit(node, createZone("one.")));
     var _ = node.admin().offerCatalog(OfferCatalogRequest.newBuilder().setOrigin(CATALOG).build());
     startProducer();
-    var origin = DomainName.parse(CATALOG);
-    Poll.until(() -> node.state.history(origin).filter(steps -> steps.size() == 2).isPresent());
+    var zone = ZoneId.ofOrigin(CATALOG);
+    Poll.until(() -> node.state.history(zone).filter(steps -> steps.size() == 2).isPresent());
     assertEquals(Set.of("one."), members());
-    var added = node.state.lastChange(origin).orElseThrow().getChanges().getChangesList();
+    var added = node.state.lastChange(zone).orElseThrow().getChanges().getChangesList();
     assertTrue(added.stream().anyMatch(change -> change.getType() == RrType.TXT));
   }
 }

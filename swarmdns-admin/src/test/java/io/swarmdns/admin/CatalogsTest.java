@@ -16,7 +16,7 @@ import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
 import io.swarmdns.testkit.peer.TestZoneFile;
 import io.swarmdns.testkit.time.Poll;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,7 +102,7 @@ class CatalogsTest {
   }
 
   private boolean has(String zone) {
-    return node.store.current().get(DomainName.parse(zone)) != null;
+    return node.store.current().get(ZoneId.ofOrigin(zone)) != null;
   }
 
   /// Changes a catalog on BIND with an UPDATE, and then makes the node refresh the catalog.
@@ -141,7 +141,7 @@ class CatalogsTest {
       });
       assertTrue(has("two.example."));
       Poll.until(() -> catalogInfo(CATALOG).getStanding().getMembers() == 2);
-      assertTrue(node.state.settings().primarySource(DomainName.parse("one.example.")).isEmpty());
+      assertTrue(node.state.settings().primarySource(ZoneId.ofOrigin("one.example.")).isEmpty());
     }
   }
 
@@ -267,13 +267,13 @@ class CatalogsTest {
   private String catalogOf(String zone) {
     return node.state
         .settings()
-        .primarySource(DomainName.parse(zone))
+        .primarySource(ZoneId.ofOrigin(zone))
         .map(source -> source.getMember().getCatalog() + source.getMember().getLeaving())
         .orElse("");
   }
 
   private long deletions(String zone) {
-    return node.state.history(DomainName.parse(zone)).orElse(List.of()).stream()
+    return node.state.history(ZoneId.ofOrigin(zone)).orElse(List.of()).stream()
         .filter(step -> step.getDeleted())
         .count();
   }
@@ -389,8 +389,7 @@ class CatalogsTest {
             List.of(catalog, zone("one.example.")))) {
       follow(bind, CATALOG);
       Poll.until(() -> catalogInfo(CATALOG).getStanding().getWarningCount() == 1);
-      assertFalse(
-          node.state.settings().primarySource(DomainName.parse("one.example.")).isPresent());
+      assertFalse(node.state.settings().primarySource(ZoneId.ofOrigin("one.example.")).isPresent());
     }
   }
 }

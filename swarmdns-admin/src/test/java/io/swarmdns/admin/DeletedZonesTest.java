@@ -37,7 +37,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.zone.memory.Lease;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.TextSource;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -207,22 +207,22 @@ class DeletedZonesTest {
     for (int serial = 2; serial <= 4; serial++) {
       transfer(ZONE.replace(" 1 7200", " " + serial + " 7200"));
     }
-    var origin = DomainName.parse(NAME);
-    assertTrue(n1.state.changesBetween(origin, 2, 4).isEmpty());
-    assertTrue(n1.state.changesBetween(origin, 3, 4).isPresent());
+    var zone = ZoneId.ofOrigin(NAME);
+    assertTrue(n1.state.changesBetween(zone, 2, 4).isEmpty());
+    assertTrue(n1.state.changesBetween(zone, 3, 4).isPresent());
   }
 
   private void transfer(String text) throws Exception {
-    var origin = DomainName.parse(NAME);
+    var zone = ZoneId.ofOrigin(NAME);
     var group = n1.rootGroup.context;
     var next =
         n1.context
             .loader()
-            .load(TextSource.of("text", text), origin, _ -> {})
+            .load(TextSource.of("text", text), zone, _ -> {})
             .version()
             .orElseThrow();
     var names = new ZoneNameRegistry(group, group, n1.context.settings());
-    try (var base = n1.store.lease(origin).orElse(null)) {
+    try (var base = n1.store.lease(zone).orElse(null)) {
       var outcome =
           new TransferSubmitter(group, names, new SecureRandom())
               .replace("primary", "AXFR", Optional.ofNullable(base).map(Lease::get), next);

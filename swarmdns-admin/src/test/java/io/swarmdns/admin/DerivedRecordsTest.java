@@ -29,6 +29,7 @@ import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
 import io.swarmdns.zone.store.Derivation;
 import io.swarmdns.zone.store.NodeRRsets;
@@ -60,7 +61,7 @@ class DerivedRecordsTest {
   private static int zones;
 
   private final String name = "zone" + zones++ + ".example.";
-  private final DomainName origin = DomainName.parse(name);
+  private final ZoneId id = ZoneId.ofOrigin(name);
   private final DomainName www = DomainName.parse("www." + name);
 
   @BeforeAll
@@ -98,7 +99,7 @@ class DerivedRecordsTest {
 
   @Test
   void anIxfrHasTheDerivedRecordsButNoSourceRecord() throws InterruptedException {
-    var changes = node.state.changesBetween(origin, 2, 4).orElseThrow();
+    var changes = node.state.changesBetween(id, 2, 4).orElseThrow();
     assertEquals(
         Set.of(RrType.SOA, RrType.A),
         changes.stream().map(RRsetChange::type).collect(Collectors.toSet()));
@@ -283,25 +284,24 @@ class DerivedRecordsTest {
     var submitter = new DerivationSubmitter(node.rootGroup.context, node.context.random());
     assertInstanceOf(
         EditOutcome.Committed.class,
-        submitter.submit(
-            origin, "alias", "", List.of(Derivation.addresses(source(), 60, addresses))));
+        submitter.submit(id, "alias", "", List.of(Derivation.addresses(source(), 60, addresses))));
     assertEquals(address, served());
   }
 
   private SourceRecord source() {
-    try (var zone = node.store.lease(origin).orElseThrow()) {
+    try (var zone = node.store.lease(id).orElseThrow()) {
       return SourceRecord.at(zone.get(), www).orElseThrow();
     }
   }
 
   /// Returns the address of `www`, or an empty string if the name does not exist.
   private String served() {
-    try (var zone = node.store.lease(origin).orElseThrow()) {
+    try (var zone = node.store.lease(id).orElseThrow()) {
       long address = new OwnerLookup(node.store.hasher()).find(zone.get(), www);
       if (address == 0) {
         return "";
       }
-      var rrsets = new NodeRRsets(origin);
+      var rrsets = new NodeRRsets(id.origin());
       rrsets.read(address);
       var records = Objects.requireNonNull(rrsets.ofType(RrType.A)).records();
       return RdataText.of(RrType.A, records.getFirst());

@@ -29,7 +29,7 @@ import io.swarmdns.proto.ZoneKeyPair;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.proto.ZoneSigning;
 import io.swarmdns.testkit.peer.Program;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningAlgorithm;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -254,7 +254,7 @@ class DnssecCheckTest {
     setInParent("DS", OTHER_DS);
     assertEquals(ChainOfTrust.BOGUS, check().getChainOfTrust());
     assertFails(Status.Code.FAILED_PRECONDITION, "--ignore-ds", () -> sign(ZONE, false));
-    assertTrue(node.state.settings().signedZone(DomainName.parse(ZONE)).isEmpty());
+    assertTrue(node.state.settings().signedZone(ZoneId.ofOrigin(ZONE)).isEmpty());
 
     sign(ZONE, true);
     var _ = node.admin().endSigning(EndSigningRequest.newBuilder().setOrigin(ZONE).build());

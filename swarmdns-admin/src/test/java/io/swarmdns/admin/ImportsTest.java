@@ -26,7 +26,7 @@ import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
 import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -89,7 +89,7 @@ class ImportsTest {
   }
 
   private int serial() {
-    try (var lease = node.store.lease(DomainName.parse("example.")).orElseThrow()) {
+    try (var lease = node.store.lease(ZoneId.ofOrigin("example.")).orElseThrow()) {
       return lease.get().serial();
     }
   }
@@ -162,7 +162,7 @@ class ImportsTest {
     importExample(zone(5, 20, "10.0"));
     var request = node.requestId();
     var content = ByteString.newOutput();
-    try (var lease = node.store.lease(DomainName.parse("example.")).orElseThrow()) {
+    try (var lease = node.store.lease(ZoneId.ofOrigin("example.")).orElseThrow()) {
       CanonicalZoneWriter.write(lease.get(), content);
     }
     var header =

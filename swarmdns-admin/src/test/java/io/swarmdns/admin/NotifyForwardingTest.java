@@ -10,7 +10,7 @@ import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.testkit.time.Poll;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +52,7 @@ class NotifyForwardingTest {
               client);
       scheduler.start();
 
-      scheduler.requestRefresh(DomainName.parse("late.example."));
+      scheduler.requestRefresh(ZoneId.ofOrigin("late.example."));
 
       Poll.until("the group's nodes are contacted", () -> contacted.equals(Set.of("n2", "n3")));
     }

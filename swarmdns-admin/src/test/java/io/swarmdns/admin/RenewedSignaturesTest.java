@@ -12,7 +12,7 @@ import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
 import io.swarmdns.testkit.peer.TestZoneFile;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,7 +88,7 @@ class RenewedSignaturesTest {
   }
 
   private static <T> T readZone(TestNode node, Function<ZoneVersion, T> reader) {
-    try (var zone = node.store.lease(DomainName.parse(ZONE)).orElseThrow()) {
+    try (var zone = node.store.lease(ZoneId.ofOrigin(ZONE)).orElseThrow()) {
       return reader.apply(zone.get());
     }
   }

@@ -16,7 +16,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.time.Poll;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Zone;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -123,7 +123,7 @@ class SecondaryExpiryTest {
   }
 
   private Zone zone() {
-    return requireNonNull(node.store.current().get(DomainName.parse(ZONE)));
+    return requireNonNull(node.store.current().get(ZoneId.ofOrigin(ZONE)));
   }
 
   private boolean hasExpired() {

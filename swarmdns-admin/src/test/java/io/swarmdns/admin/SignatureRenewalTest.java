@@ -32,8 +32,8 @@ import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.system.SharedTimer;
 // never
 import io.swarmdns.testkit.time.Poll;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.ValidityPeriod;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -148,7 +148,7 @@ class SignatureRenewalTest {
   }
 
   private <T> T read(String origin, Function<ZoneVersion, T> reader) {
-    try (var zone = node.store.lease(DomainName.parse(origin)).orElseThrow()) {
+    try (var zone = node.store.lease(ZoneId.ofOrigin(origin)).orElseThrow()) {
       return reader.apply(zone.get());
     }
   }

@@ -23,6 +23,7 @@ import io.swarmdns.proto.SteeringPolicySpec;
 import io.swarmdns.proto.SteeringSetting;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.SteeredRRset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -179,7 +180,7 @@ class SteeringAdminTest {
   }
 
   private int checksOfWww() {
-    try (var zone = node.context.store().lease(DomainName.parse("example.")).orElseThrow()) {
+    try (var zone = node.context.store().lease(ZoneId.ofOrigin("example.")).orElseThrow()) {
       var stored = SteeredRRset.at(zone.get(), DomainName.parse("www.example."));
       return stored.getFirst().plan().checks().size();
     }

@@ -22,7 +22,7 @@ import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
 import io.swarmdns.testkit.peer.TestZoneFile;
 import io.swarmdns.testkit.time.Poll;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -276,7 +276,7 @@ class TransferFromPrimaryTest {
       var request = from(primary.address()).setMustBeNew(true).setGroup(1).build();
       var status = awaitRefresh(node.admin().followPrimaries(request));
       assertEquals("", status.getContact().getFailure());
-      assertTrue(group.store.lease(DomainName.parse(ZONE)).isPresent());
+      assertTrue(group.store.lease(ZoneId.ofOrigin(ZONE)).isPresent());
       assertEquals(recordsAt(primary.address()), localRecords());
       var resolver = new SimpleResolver(primary.address());
       resolver.setTSIGKey(KEY);
@@ -343,7 +343,7 @@ class TransferFromPrimaryTest {
 
   /// Backdates the last successful contact with a primary server.
   private void setLastContactAgo(long seconds) throws Exception {
-    var contact = node.state.settings().primaryContact(DomainName.parse(ZONE)).orElseThrow();
+    var contact = node.state.settings().primaryContact(ZoneId.ofOrigin(ZONE)).orElseThrow();
     node.set(
         Setting.newBuilder()
             .setKey(Settings.key(Kind.PRIMARY_CONTACT, ZONE))
@@ -355,7 +355,7 @@ class TransferFromPrimaryTest {
   }
 
   private boolean hasExpired() {
-    var zone = requireNonNull(node.store.current().get(DomainName.parse(ZONE)));
+    var zone = requireNonNull(node.store.current().get(ZoneId.ofOrigin(ZONE)));
     return zone.current().hasExpired(zone.silentSeconds());
   }
 

@@ -16,7 +16,7 @@ import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
 import io.swarmdns.testkit.peer.TestZoneFile;
 import io.swarmdns.testkit.time.Poll;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
@@ -134,7 +134,7 @@ class UnreachablePrimariesTest {
             BEFORE_REGULAR_RETRY,
             () ->
                 zones.stream()
-                    .allMatch(zone -> node.store.current().get(DomainName.parse(zone)) != null));
+                    .allMatch(zone -> node.store.current().get(ZoneId.ofOrigin(zone)) != null));
       }
     }
   }

@@ -39,7 +39,7 @@ import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +55,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// runs. Both nodes hold placement group 0, and `n2` also holds group 2.
 class ZoneLifetimesTest {
   private static final String NAME = "example.";
-  private static final DomainName ORIGIN = DomainName.parse(NAME);
+  private static final ZoneId ID = ZoneId.ofOrigin(NAME);
   private static final String ENROLMENT = "00112233445566778899aabbccddeeff";
 
   @TempDir Path directory;
@@ -93,7 +93,7 @@ class ZoneLifetimesTest {
   }
 
   private List<ByteString> keys() {
-    return n1.state.settings().signedZone(ORIGIN).stream()
+    return n1.state.settings().signedZone(ID).stream()
         .flatMap(zone -> zone.getKeysList().stream())
         .map(SigningKey::getPublicKey)
         .toList();
@@ -114,7 +114,7 @@ class ZoneLifetimesTest {
     setLevel(FeatureLevel.RECOVERY);
     var keys = createSignAndDelete(0);
     assertEquals(keys, keys());
-    n1.set(ZoneMetadataView.setting(ORIGIN, Map.of(ZoneMetadataView.ACCOUNT, List.of("kim"))));
+    n1.set(ZoneMetadataView.setting(ID, Map.of(ZoneMetadataView.ACCOUNT, List.of("kim"))));
     setLevel(FeatureLevel.CURRENT);
     return keys;
   }
@@ -259,7 +259,7 @@ class ZoneLifetimesTest {
   }
 
   private long deletedMillis() {
-    return n1.state.deletedZone(ORIGIN).orElseThrow().deletion().getTimeMillis();
+    return n1.state.deletedZone(ID).orElseThrow().deletion().getTimeMillis();
   }
 
   private Caller apiKey(String name, long createdMillis, String enrolment) throws Exception {

@@ -35,7 +35,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.testkit.time.Poll;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
@@ -50,7 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests moving zones between placement groups. `n1` holds group 1, and `n2` holds group 2.
 class ZoneMovesTest {
-  private static final DomainName EXAMPLE = DomainName.parse("example.");
+  private static final ZoneId EXAMPLE = ZoneId.ofOrigin("example.");
 
   @TempDir Path directory;
   private TestNode n1;
@@ -76,9 +76,9 @@ class ZoneMovesTest {
   }
 
   /// Asserts that only the given placement group has the zone, and that no state of a move remains.
-  private void assertOnlyIn(int group, DomainName origin) {
+  private void assertOnlyIn(int group, ZoneId zone) {
     for (int i = 0; i < groups.size(); i++) {
-      var there = groups.get(i).store.current().get(origin);
+      var there = groups.get(i).store.current().get(zone);
       if (i == group) {
         assertNotNull(there, "group " + i);
       } else {
@@ -89,10 +89,10 @@ class ZoneMovesTest {
             0, groups.get(i).state.settings().all().size(), "leftover move marks in group " + i);
       }
     }
-    var placed = placed(n1, origin.toString());
+    var placed = placed(n1, zone.toString());
     assertEquals(group, placed.getGroup());
     assertTrue(placed.getMove().isEmpty() && !placed.hasMovesFrom(), placed.toString());
-    assertEquals(group != 0, n1.state.settings().placedZones().containsKey(origin));
+    assertEquals(group != 0, n1.state.settings().placedZones().containsKey(zone));
   }
 
   @Test
@@ -206,16 +206,16 @@ class ZoneMovesTest {
     for (int step = 0; finished < 2; step++) {
       for (int from = 0; from < 2; from++) {
         var name = "z" + step + "-" + from + ".";
-        var origin = DomainName.parse(name);
+        var zone = ZoneId.ofOrigin(name);
         assertCommitted(edit(n1, createZone(name, from)));
         try {
-          assertTrue(crashingAt(step).move("node n1", origin, 2).isEmpty());
+          assertTrue(crashingAt(step).move("node n1", zone, 2).isEmpty());
           finished++;
         } catch (IllegalStateException e) {
           // The simulated crash interrupted the move.
         }
         move(n2, name, 2);
-        assertOnlyIn(2, origin);
+        assertOnlyIn(2, zone);
         assertCommitted(edit(n1, setAddress(name, "192.0.2.9")));
       }
     }
@@ -278,12 +278,12 @@ class ZoneMovesTest {
     for (int step = 0; step < 6; step++) {
       assertCommitted(edit(n1, createZone("z" + step + ".", 1)));
       var move = crashingAt(step);
-      var origin = DomainName.parse("z" + step + ".");
-      assertThrows(IllegalStateException.class, () -> move.move("node n1", origin, 2));
+      var zone = ZoneId.ofOrigin("z" + step + ".");
+      assertThrows(IllegalStateException.class, () -> move.move("node n1", zone, 2));
     }
     runMaintenanceAnHourLater();
     for (int step = 0; step < 6; step++) {
-      assertOnlyIn(2, DomainName.parse("z" + step + "."));
+      assertOnlyIn(2, ZoneId.ofOrigin("z" + step + "."));
     }
   }
 
@@ -301,9 +301,9 @@ class ZoneMovesTest {
       copyTo(groups.get(group == 1 ? 2 : 1), name);
     }
     runMaintenanceAnHourLater();
-    assertOnlyIn(1, DomainName.parse("z0."));
-    assertOnlyIn(2, DomainName.parse("z1."));
-    assertOnlyIn(1, DomainName.parse("z2."));
+    assertOnlyIn(1, ZoneId.ofOrigin("z0."));
+    assertOnlyIn(2, ZoneId.ofOrigin("z1."));
+    assertOnlyIn(1, ZoneId.ofOrigin("z2."));
   }
 
   private void copyTo(TestGroup group, String name) throws Exception {

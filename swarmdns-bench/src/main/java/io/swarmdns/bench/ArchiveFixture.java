@@ -22,8 +22,8 @@ import io.swarmdns.proto.ZoneResult;
 import io.swarmdns.proto.ZoneState;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.check.ZoneTextLoader;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
 import io.swarmdns.zone.text.TextSource;
@@ -61,7 +61,7 @@ record ArchiveFixture(Path directory) {
     var loader = new ZoneTextLoader(store.hasher(), InstantSource.system());
     for (int zone = 0; zone < zones.count(); zone++) {
       var text = TextSource.of(zones.origin(zone), zones.text(zone, 0));
-      state.apply(1, zone + 1, entry(DomainName.parse(zones.origin(zone)), text, loader));
+      state.apply(1, zone + 1, entry(ZoneId.ofOrigin(zones.origin(zone)), text, loader));
     }
     try (var snapshot = state.snapshot().orElseThrow();
         var out = new BufferedOutputStream(Files.newOutputStream(material.snapshot()))) {
@@ -76,9 +76,9 @@ record ArchiveFixture(Path directory) {
   }
 
   /// Returns the log entry that creates a zone.
-  private static byte[] entry(DomainName origin, TextSource text, ZoneTextLoader loader)
+  private static byte[] entry(ZoneId zone, TextSource text, ZoneTextLoader loader)
       throws IOException {
-    var version = loader.load(text, origin, _ -> {}).version().orElseThrow();
+    var version = loader.load(text, zone, _ -> {}).version().orElseThrow();
     var stream = ByteString.newOutput();
     CanonicalZoneWriter.write(version, stream);
     var after = ZoneState.newBuilder().setSerial(version.serial());
@@ -86,7 +86,7 @@ record ArchiveFixture(Path directory) {
     version.release();
     var result =
         ZoneResult.newBuilder()
-            .setOrigin(ByteString.copyFrom(origin.wire()))
+            .setOrigin(ByteString.copyFrom(zone.encode()))
             .setAfter(after)
             .setStream(stream.toByteString());
     var changeset = FinishedChangeset.newBuilder().addZones(result);

@@ -4,6 +4,7 @@ import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Commit;
 import io.swarmdns.zone.store.RRsetEdit;
 import io.swarmdns.zone.store.ZoneChange;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Option;
     description = "Measures the time to delete a name, with few and with many deleted siblings.",
     footer = "%nExample:%n  scripts/bench deletion --names 10000")
 final class DeletionBench extends BenchCommand {
-  private static final DomainName ORIGIN = DomainName.parse("deletion.test.");
+  private static final ZoneId ZONE = ZoneId.ofOrigin("deletion.test.");
   private static final int FEW_DIVISOR = 10;
 
   /// The highest accepted ratio of the deletion time per name with many names to the time with few
@@ -62,7 +63,7 @@ final class DeletionBench extends BenchCommand {
 
   private static double microsPerName(Order order, int count) {
     var owners =
-        IntStream.range(0, count).mapToObj(i -> "n%07d.x.%s".formatted(i, ORIGIN)).toList();
+        IntStream.range(0, count).mapToObj(i -> "n%07d.x.%s".formatted(i, ZONE.origin())).toList();
     var edits = new ArrayList<RRsetEdit>();
     owners.forEach(owner -> edits.add(RRsetEdit.delete(DomainName.parse(owner), RrType.A)));
     List<List<RRsetEdit>> commits =
@@ -77,7 +78,8 @@ final class DeletionBench extends BenchCommand {
         };
     var store = storeWith(owners);
     long startNanos = System.nanoTime();
-    commits.forEach(commit -> commit(store, new ZoneChange.Edit(ORIGIN, commit)));
+    commits.forEach(
+        commit -> commit(store, new ZoneChange.Edit(ZONE.requireDefaultView(), commit)));
     return (System.nanoTime() - startNanos) / 1e3 / count;
   }
 
@@ -92,7 +94,7 @@ final class DeletionBench extends BenchCommand {
     var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
     var loaded =
         new ZoneTextLoader(store.hasher(), InstantSource.system())
-            .load(TextSource.of("deletion", text.toString()), ORIGIN, _ -> {});
+            .load(TextSource.of("deletion", text.toString()), ZONE, _ -> {});
     commit(store, new ZoneChange.Replace(loaded.version().orElseThrow()));
     return store;
   }

@@ -4,6 +4,7 @@ import io.swarmdns.bench.cluster.BenchQuery;
 import io.swarmdns.testkit.wire.UdpClient;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Commit;
 import io.swarmdns.zone.store.RRsetEdit;
 import io.swarmdns.zone.store.ZoneChange;
@@ -30,7 +31,7 @@ final class EditLoad {
 
   private final ZoneStore store;
   private final BenchZone zone;
-  private final DomainName origin;
+  private final ZoneId id;
   private final UdpClient client;
   private final SplittableRandom random = new SplittableRandom(1);
 
@@ -38,7 +39,7 @@ final class EditLoad {
   EditLoad(ZoneStore store, BenchZone zone, UdpClient client) {
     this.store = store;
     this.zone = zone;
-    this.origin = DomainName.parse(zone.origin());
+    this.id = ZoneId.ofOrigin(zone.origin());
     this.client = client;
   }
 
@@ -59,7 +60,7 @@ final class EditLoad {
 
   /// Compacts the edits into a new zone image, as a node does when many edits have accumulated.
   void fold() {
-    store.fold(origin);
+    store.fold(id);
   }
 
   private static void waitUntil(long nanoTime) {
@@ -72,7 +73,7 @@ final class EditLoad {
     int i = random.nextInt(zone.hosts() + zone.delegations());
     boolean host = i < zone.hosts();
     var edit = host ? hostEdit(i) : delegationEdit(i - zone.hosts());
-    var change = List.<ZoneChange>of(new ZoneChange.Edit(origin, List.of(edit)));
+    var change = List.<ZoneChange>of(new ZoneChange.Edit(id.requireDefaultView(), List.of(edit)));
     long startNanos = System.nanoTime();
     var commit = store.commit(change);
     outcome.visible.recordValue(System.nanoTime() - startNanos);

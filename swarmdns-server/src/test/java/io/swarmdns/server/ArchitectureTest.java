@@ -6,10 +6,13 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsid
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -79,6 +82,33 @@ class ArchitectureTest {
               resideInAPackage("io.swarmdns..").and(resideOutsideOfPackages(allowed)))
           .check(WITH_COMMAND_LINE);
     });
+  }
+
+  /// The methods that take or return only an origin remain for programs outside this project.
+  @Test
+  void theDaemonIdentifiesZonesByTheirIds() {
+    var owners = Set.of("ZoneStore", "ServedZones", "ZoneTable", "Proposal");
+    var methods =
+        Set.of("expire", "expired", "subscribe", "restrict", "restricted", "placed", "expect");
+    noClasses()
+        .that()
+        .resideInAnyPackage(
+            "io.swarmdns.authority..",
+            "io.swarmdns.cluster..",
+            "io.swarmdns.admin..",
+            SERVER + "..")
+        .should()
+        .accessTargetWhere(
+            DescribedPredicate.<JavaAccess<?>>describe(
+                "a zone is identified by its origin alone",
+                access ->
+                    owners.contains(access.getTargetOwner().getSimpleName())
+                        && (methods.contains(access.getName())
+                            || access
+                                .getTarget()
+                                .getFullName()
+                                .contains("(io.swarmdns.zone.name.DomainName"))))
+        .check(CLASSES);
   }
 
   @Test

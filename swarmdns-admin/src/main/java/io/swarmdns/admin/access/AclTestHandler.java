@@ -11,6 +11,7 @@ import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.proto.RightDecision;
 import io.swarmdns.proto.RightRequest;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.Prefix;
 import java.net.InetAddress;
 import java.util.List;
@@ -40,7 +41,7 @@ public record AclTestHandler(AdminContext context) {
   }
 
   private RightDecision testZone(RightRequest request, Requester requester) {
-    var zone = Arguments.origin(request.getZone());
+    var zone = Arguments.zone(request.getZone());
     if (request.getVerb() == Verb.NOTIFY
         && RefreshScheduler.isPrimary(context.clusterSettings(), zone, requester.address())) {
       return reply(new Decision(true, "the sender is a primary server of " + zone), List.of());
@@ -60,7 +61,7 @@ public record AclTestHandler(AdminContext context) {
         acl.nearMisses(request.getVerb(), zone, requester));
   }
 
-  private boolean needsOtherNode(DomainName zone) {
+  private boolean needsOtherNode(ZoneId zone) {
     var now = context.clusterSettings();
     return context.groups().apply(now.placedZone(zone).getGroup()).isEmpty()
         && ZoneMetadataView.of(now, zone.toString())
@@ -74,12 +75,12 @@ public record AclTestHandler(AdminContext context) {
     var zone =
         request.getZone().isEmpty()
             ? context.locator().zoneOf(name)
-            : Optional.of(Arguments.origin(request.getZone()));
+            : Optional.of(Arguments.zone(request.getZone()));
     var acl = new Acl(context.clusterSettings());
-    return zone.map(origin ->
+    return zone.map(id ->
             reply(
-                acl.decideUpdate(origin, requester, name, type),
-                acl.updateNearMisses(origin, requester, name, type)))
+                acl.decideUpdate(id, requester, name, type),
+                acl.updateNearMisses(id, requester, name, type)))
         .orElseGet(() ->
             reply(new Decision(false, "no zone in this cluster contains " + name), List.of()));
   }

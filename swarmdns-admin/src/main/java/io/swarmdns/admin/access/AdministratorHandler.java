@@ -74,7 +74,7 @@ public record AdministratorHandler(AdminContext context) {
             .setEnrolment(ByteString.fromHex(enrolment))
             .setKey(key(request.getSigningRequest()))
             .setCreatedMillis(context.clock().millis());
-    request.getZonesList().forEach(zone -> policy.addZones(Arguments.origin(zone).toString()));
+    request.getZonesList().forEach(zone -> policy.addZones(Arguments.zone(zone).toString()));
     return policy;
   }
 

@@ -67,7 +67,7 @@ public record AuditHandler(AdminContext context, AuditReader reader) {
   private static Predicate<AuditEntry> filter(AuditRequest request) {
     long until = request.getUntilMillis() == 0 ? Long.MAX_VALUE : request.getUntilMillis();
     var origin =
-        request.getOrigin().isEmpty() ? "" : Arguments.origin(request.getOrigin()).toString();
+        request.getOrigin().isEmpty() ? "" : Arguments.zone(request.getOrigin()).toString();
     return entry ->
         entry.getTimeMillis() >= request.getFromMillis()
             && entry.getTimeMillis() < until

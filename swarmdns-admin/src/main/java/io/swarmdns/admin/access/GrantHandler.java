@@ -18,7 +18,7 @@ import io.swarmdns.proto.RemoveGrantsRequest;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -95,7 +95,7 @@ public record GrantHandler(AdminContext context) {
           + " can be spoofed; require a TSIG key with --key";
     }
     return grant.getZonesList().stream()
-        .map(DomainName::parse)
+        .map(ZoneId::parse)
         .filter(zone -> !hasZoneAtOrBelow(zone))
         .findFirst()
         .map(zone ->
@@ -105,22 +105,26 @@ public record GrantHandler(AdminContext context) {
 
   /// Returns advice for an operator who, in an update grant, has mistaken a name inside a zone for
   /// a zone.
-  private String hint(Grant grant, DomainName name) {
+  private String hint(Grant grant, ZoneId granted) {
     return context
         .locator()
-        .zoneOf(name)
+        .zoneOf(granted.origin())
         .filter(_ -> grant.getVerbsList().contains(Verb.UPDATE))
         .map(zone ->
             "; to allow updates of this name, grant them for zone "
                 + zone
                 + " with --below "
-                + name)
+                + granted.origin())
         .orElse("");
   }
 
-  private boolean hasZoneAtOrBelow(DomainName zone) {
+  private boolean hasZoneAtOrBelow(ZoneId zone) {
     return context.locator().groupOf(zone).isPresent()
-        || context.locator().names().anyMatch(other -> other.isAtOrBelow(zone));
+        || context
+            .locator()
+            .names()
+            .filter(other -> other.view().equals(zone.view()))
+            .anyMatch(other -> other.origin().isAtOrBelow(zone.origin()));
   }
 
   public ListGrantsReply list() {
@@ -128,7 +132,7 @@ public record GrantHandler(AdminContext context) {
         context.clusterSettings().all(Kind.ZONE_METADATA).stream()
             .map(setting ->
                 new MetadataAcl(
-                    DomainName.parse(setting.getKey().getName()),
+                    ZoneId.parse(setting.getKey().getName()),
                     new ZoneMetadataView(setting.getZoneMetadata())))
             .flatMap(MetadataAcl::grants)
             .toList();

@@ -3,6 +3,7 @@ package io.swarmdns.admin.access;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.GrantInfo;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.Prefix;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +40,7 @@ final class OverriddenGrants {
         && !grant.getException()
         && covers(exception.getVerbsList(), grant.getVerbsList(), Object::equals)
         && covers(exception.getKeysList(), grant.getKeysList(), String::equals)
-        && covers(exception.getZonesList(), grant.getZonesList(), OverriddenGrants::containsName)
+        && covers(exception.getZonesList(), grant.getZonesList(), OverriddenGrants::containsZone)
         && covers(
             exception.getNetworksList(), grant.getNetworksList(), OverriddenGrants::containsNetwork)
         && (exception.getTypesList().contains("ANY")
@@ -64,6 +65,12 @@ final class OverriddenGrants {
         || exception.getNamesList().stream().anyMatch(grant.getNamesList()::contains)
         || Stream.concat(grant.getNamesList().stream(), grant.getTreesList().stream())
             .anyMatch(name -> trees.stream().anyMatch(tree -> containsName(tree, name)));
+  }
+
+  private static boolean containsZone(String outer, String inner) {
+    var denied = ZoneId.parse(outer);
+    var granted = ZoneId.parse(inner);
+    return granted.view().equals(denied.view()) && granted.origin().isAtOrBelow(denied.origin());
   }
 
   private static boolean containsName(String outer, String inner) {

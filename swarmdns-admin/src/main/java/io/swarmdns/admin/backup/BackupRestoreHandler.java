@@ -26,7 +26,7 @@ import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.proto.TextPiece;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.Soa;
@@ -160,21 +160,21 @@ public final class BackupRestoreHandler {
 
   public void export(SavedZoneRequest request, ResponseStream<TextPiece> responses)
       throws InterruptedException {
-    var origin = Arguments.origin(request.getOrigin());
-    var as = request.getAs().isEmpty() ? origin : Arguments.origin(request.getAs());
+    var id = Arguments.zone(request.getOrigin());
+    var as = request.getAs().isEmpty() ? id : Arguments.zone(request.getAs());
     var keys = new HashMap<ByteString, ByteString>();
     request.getKeysList().forEach(key -> keys.put(key.getEpoch(), key.getKey()));
-    if (request.getLost() && (request.getUntilMillis() != 0 || !as.equals(origin))) {
+    if (request.getLost() && (request.getUntilMillis() != 0 || !as.equals(id))) {
       throw Arguments.invalid(
           "a lost zone is exported only in its newest state and under its own name");
     }
     try {
       boolean found =
           request.getLost()
-              ? exportLost(origin, keys, responses)
+              ? exportLost(id, keys, responses)
               : zones()
                   .read(
-                      origin,
+                      id,
                       untilMillis(request),
                       keys,
                       (zone, serial, saved) -> {
@@ -186,8 +186,7 @@ public final class BackupRestoreHandler {
                         ExportHandler.write(content(zone, serial, as), responses);
                       });
       if (!found) {
-        throw Arguments.notFound(
-            "the backups contain no zone " + origin + " for the requested time");
+        throw Arguments.notFound("the backups contain no zone " + id + " for the requested time");
       }
     } catch (IOException e) {
       throw unreadable(e);
@@ -197,12 +196,12 @@ public final class BackupRestoreHandler {
   }
 
   private boolean exportLost(
-      DomainName origin, Map<ByteString, ByteString> keys, ResponseStream<TextPiece> responses)
+      ZoneId id, Map<ByteString, ByteString> keys, ResponseStream<TextPiece> responses)
       throws IOException, InterruptedException {
     var serials = new RecoverySerials(context.clusterSettings(), context.clock().instant());
     return zones()
         .readLost(
-            origin,
+            id,
             serials,
             keys,
             (zone, serial, _) -> {
@@ -215,9 +214,9 @@ public final class BackupRestoreHandler {
   /// raised above the highest serial that the zone has ever had, even if the zone was deleted
   /// later. As an exception, a signed zone that keeps its name also keeps its serial, because only
   /// the zone's signer can sign a new SOA record.
-  private static ZoneContent content(ZoneVersion zone, int highest, DomainName as) {
-    if (!as.equals(zone.origin())) {
-      return ZoneContent.of(zone, serialIncrement(zone, highest)).withOrigin(as);
+  private static ZoneContent content(ZoneVersion zone, int highest, ZoneId as) {
+    if (!as.equals(zone.id())) {
+      return ZoneContent.of(zone, serialIncrement(zone, highest)).withOrigin(as.origin());
     }
     return ZoneContent.of(zone, zone.isSigned() ? List.of() : serialIncrement(zone, highest));
   }

@@ -8,7 +8,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SteeringDefinitions;
 import io.swarmdns.proto.SteeringSetting;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.LinkedHashSet;
@@ -19,13 +19,13 @@ import java.util.Set;
 /// @param saved the settings in the backup
 /// @param now the current settings
 record DeletedSteering(Settings saved, Settings now) {
-  /// @param as the name of the restored zone, which gets its own copies of the zone's definitions
-  SteeringDefinitions neededBy(ZoneVersion zone, DomainName as) {
+  /// @param as the ID of the restored zone, which gets its own copies of the zone's definitions
+  SteeringDefinitions neededBy(ZoneVersion zone, ZoneId as) {
     var then = new SteeringSettings(saved);
     var missing = new LinkedHashSet<Setting>();
     for (var source : SourceRecord.in(zone)) {
       SourcePlans.kind(source)
-          .flatMap(kind -> then.resolve(kind, zone.origin().toString(), source.name()))
+          .flatMap(kind -> then.resolve(kind, zone.id().toString(), source.name()))
           .ifPresent(setting -> addIfMissing(setting, as, missing));
     }
     var definitions = SteeringDefinitions.newBuilder();
@@ -40,7 +40,7 @@ record DeletedSteering(Settings saved, Settings now) {
     return definitions.build();
   }
 
-  private void addIfMissing(Setting setting, DomainName as, Set<Setting> missing) {
+  private void addIfMissing(Setting setting, ZoneId as, Set<Setting> missing) {
     var kind = setting.getKey().getKind();
     var key =
         SteeringSettings.key(kind, owner(setting, as), SteeringSettings.name(setting.getKey()));
@@ -60,7 +60,7 @@ record DeletedSteering(Settings saved, Settings now) {
     }
   }
 
-  private static String owner(Setting setting, DomainName as) {
+  private static String owner(Setting setting, ZoneId as) {
     return SteeringSettings.zone(setting.getKey()).isEmpty() ? "" : as.toString();
   }
 

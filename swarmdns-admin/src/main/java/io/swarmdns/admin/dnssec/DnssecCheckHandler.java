@@ -9,6 +9,7 @@ import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningCheck;
 import io.swarmdns.proto.SigningCheck.ChainOfTrust;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.Delegations;
 import io.swarmdns.zone.sign.DnssecValidator;
 import io.swarmdns.zone.sign.SignatureVerifier;
@@ -25,10 +26,10 @@ public record DnssecCheckHandler(AdminContext context, DnssecHandler signing) {
   private static final int VERIFIED_MAX = 5_000;
 
   public SigningCheck check(CheckSigningRequest request) {
-    var origin = Arguments.origin(request.getOrigin());
-    var reply = SigningCheck.newBuilder().setOrigin(origin.toString());
+    var id = Arguments.zone(request.getOrigin());
+    var reply = SigningCheck.newBuilder().setOrigin(id.toString());
     List<byte[]> entryKeys = List.of();
-    try (var zone = signing.requireLease(origin)) {
+    try (var zone = signing.requireLease(id)) {
       if (zone.get().isSigned()) {
         var result =
             new DnssecValidator(SignatureVerifier.STANDARD, context.clock().instant(), VERIFIED_MAX)
@@ -42,10 +43,10 @@ public record DnssecCheckHandler(AdminContext context, DnssecHandler signing) {
         reply.addWarnings("the zone is not signed");
       }
     }
-    var sets = dsRRsets(origin, request, reply);
+    var sets = dsRRsets(id, request, reply);
     var states = new LinkedHashSet<ChainOfTrust>();
     for (var ds : sets) {
-      states.add(state(origin, ds, entryKeys));
+      states.add(state(id.origin(), ds, entryKeys));
     }
     reply.setChainOfTrust(
         states.stream()
@@ -58,10 +59,10 @@ public record DnssecCheckHandler(AdminContext context, DnssecHandler signing) {
     if (sets.stream().map(DnssecCheckHandler::contents).distinct().count() > 1) {
       reply.addWarnings("the parent zone's name servers return different DS records");
     }
-    context.parents().missingDelegation(origin).ifPresent(reply::addProblems);
+    context.parents().missingDelegation(id).ifPresent(reply::addProblems);
     context
         .parents()
-        .missingDelegations(origin)
+        .missingDelegations(id)
         .filter(each -> !reply.getProblemsList().contains(each))
         .limit(DnssecHandler.WARNINGS_MAX)
         .forEach(reply::addWarnings);
@@ -70,19 +71,19 @@ public record DnssecCheckHandler(AdminContext context, DnssecHandler signing) {
 
   /// Returns the DS RRset from the request, or else from each source that has answered.
   private List<List<byte[]>> dsRRsets(
-      DomainName origin, CheckSigningRequest request, SigningCheck.Builder reply) {
+      ZoneId zone, CheckSigningRequest request, SigningCheck.Builder reply) {
     if (request.getDsCount() > 0) {
-      return List.of(DsRecordText.parse(origin, request.getDsList()));
+      return List.of(DsRecordText.parse(zone.origin(), request.getDsList()));
     }
     var cluster = context.clusterSettings();
     var policy =
-        cluster.signingPolicy(cluster.signedZone(origin).orElse(SignedZone.getDefaultInstance()));
-    var lookup = context.parents().ds(origin, policy.getParentsList());
+        cluster.signingPolicy(cluster.signedZone(zone).orElse(SignedZone.getDefaultInstance()));
+    var lookup = context.parents().ds(zone, policy.getParentsList());
     reply.addAllWarnings(lookup.warnings());
     if (lookup.answers().isEmpty()) {
       reply.addWarnings(
           "the DS records were not checked; pass the output of dig +short DS %s with --ds, or name the parent's servers with swarmctl dnssec policy --parent"
-              .formatted(origin));
+              .formatted(zone.origin()));
     }
     return lookup.answers().stream().map(RRsetClient.Result::records).toList();
   }

@@ -29,7 +29,7 @@ import io.swarmdns.proto.SigningPolicySetting;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.proto.ZoneSigning;
 import io.swarmdns.zone.memory.Lease;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.List;
 import java.util.Optional;
@@ -57,45 +57,44 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
             .formatted(reason.getMessage()));
   }
 
-  Lease<ZoneVersion> requireLease(DomainName origin) {
-    return lease(origin).orElseThrow(() -> ZoneNotFound.failure(context.locator(), origin));
+  Lease<ZoneVersion> requireLease(ZoneId zone) {
+    return lease(zone).orElseThrow(() -> ZoneNotFound.failure(context.locator(), zone));
   }
 
-  Optional<Lease<ZoneVersion>> lease(DomainName origin) {
-    return localGroup(origin).flatMap(group -> group.store().lease(origin));
+  Optional<Lease<ZoneVersion>> lease(ZoneId zone) {
+    return localGroup(zone).flatMap(group -> group.store().lease(zone));
   }
 
   /// Returns the placement group of a zone; empty if this node does not hold the group.
-  Optional<GroupContext> localGroup(DomainName origin) {
-    var number = context.locator().groupOf(origin);
+  Optional<GroupContext> localGroup(ZoneId zone) {
+    var number = context.locator().groupOf(zone);
     return number.isPresent() ? context.groups().apply(number.getAsInt()) : Optional.empty();
   }
 
   public ZoneSigning endSigning(Actor actor, EndSigningRequest request)
       throws InterruptedException {
-    var origin = actor.requireZone(request.getOrigin());
-    return showIfSigned(origin, zones.unsign(actor.author(), origin, request.getAtOnce()));
+    var zone = actor.requireZone(request.getOrigin());
+    return showIfSigned(zone, zones.unsign(actor.author(), zone, request.getAtOnce()));
   }
 
   public ZoneSigning rollKeys(Actor actor, RollKeysRequest request) throws InterruptedException {
-    var origin = actor.requireZone(request.getOrigin());
+    var id = actor.requireZone(request.getOrigin());
     if (request.getKeep()) {
       context.requireLevel(FeatureLevel.EXTERNAL_KEYS);
-      return showIfSigned(origin, zones.keepExposedKeys(actor.author(), origin));
+      return showIfSigned(id, zones.keepExposedKeys(actor.author(), id));
     }
-    requireOnlineKsk(origin, request);
+    requireOnlineKsk(id, request);
     var which =
         switch (request.getWhich()) {
           case ALL, UNRECOGNIZED -> KeyRole.ALL;
           case ZONE -> KeyRole.ZSK;
           case ENTRY -> KeyRole.KSK;
         };
-    var before = context.clusterSettings().signedZone(origin);
+    var before = context.clusterSettings().signedZone(id);
     try {
       var signing =
-          showIfSigned(origin, zones.roll(actor.author(), origin, which, request.getAtOnce()))
-              .toBuilder();
-      before.flatMap(zone -> rolloverWarning(origin, zone, which)).ifPresent(signing::addWarnings);
+          showIfSigned(id, zones.roll(actor.author(), id, which, request.getAtOnce())).toBuilder();
+      before.flatMap(zone -> rolloverWarning(id, zone, which)).ifPresent(signing::addWarnings);
       return request.getAtOnce() ? signing.addWarnings(EMERGENCY_WARNING).build() : signing.build();
     } catch (HsmException e) {
       throw hsmFailure(e);
@@ -103,14 +102,14 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
   }
 
   /// Returns a warning if the rollover that has started is not the requested one.
-  private Optional<String> rolloverWarning(DomainName origin, SignedZone before, KeyRole which) {
+  private Optional<String> rolloverWarning(ZoneId id, SignedZone before, KeyRole which) {
     if (before.hasOffline()) {
       return Optional.empty(); // The new keys were generated in advance.
     }
     var cluster = context.clusterSettings();
     var oldKeys = before.getKeysList().stream().map(SigningKey::getPublicKey).toList();
     boolean hasNewKey =
-        cluster.signedZone(origin).stream()
+        cluster.signedZone(id).stream()
             .flatMap(zone -> zone.getKeysList().stream())
             .anyMatch(key -> !oldKeys.contains(key.getPublicKey()));
 
@@ -119,7 +118,7 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
           before.getEnding()
               ? "no rollover was started, because the zone is being unsigned"
               : "no rollover was started, because a new key is still being introduced; see swarmctl dnssec keys "
-                  + origin);
+                  + id);
     }
     return which == KeyRole.ALL || cluster.signingPolicy(before).getTwoKeys()
         ? Optional.empty()
@@ -127,13 +126,9 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
             "the zone has one combined key (CSK), so that key is replaced and the parent zone will need a new DS record");
   }
 
-  private void requireOnlineKsk(DomainName origin, RollKeysRequest request) {
+  private void requireOnlineKsk(ZoneId zone, RollKeysRequest request) {
     if (request.getWhich() != RollKeysRequest.Which.ZONE
-        && context
-            .clusterSettings()
-            .signedZone(origin)
-            .filter(SignedZone::hasOffline)
-            .isPresent()) {
+        && context.clusterSettings().signedZone(zone).filter(SignedZone::hasOffline).isPresent()) {
       throw Arguments.failedPrecondition(
           "cannot roll over the KSK, because it is kept offline; introduce a new KSK with"
               + " the next signing request (swarmctl dnssec sign-request --new-key, or swarmctl"
@@ -142,16 +137,16 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
   }
 
   public ZoneSigning confirmDs(Actor actor, ZoneRequest request) throws InterruptedException {
-    var origin = actor.requireZone(request.getOrigin());
-    var signing = show(origin);
+    var zone = actor.requireZone(request.getOrigin());
+    var signing = show(zone);
     if (signing.getDelegationCount() == 0 && !signing.getEnding()) {
       throw Arguments.failedPrecondition(
           "it is too early for a DS record in the parent zone, because resolvers may"
               + " still have cached unsigned answers; see swarmctl dnssec status "
-              + origin);
+              + zone);
     }
-    var warnings = requireConfirmable(origin);
-    return showIfSigned(origin, zones.confirmDs(actor.author(), origin)).toBuilder()
+    var warnings = requireConfirmable(zone);
+    return showIfSigned(zone, zones.confirmDs(actor.author(), zone)).toBuilder()
         .addAllWarnings(warnings)
         .build();
   }
@@ -160,39 +155,39 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
   /// keys or signatures that resolvers still need.
   ///
   /// @return a warning for each server of the parent zone that could not be queried
-  private List<String> requireConfirmable(DomainName origin) {
+  private List<String> requireConfirmable(ZoneId zone) {
     var cluster = context.clusterSettings();
-    var signed = cluster.signedZone(origin).orElseThrow(() -> notSignedFailure(origin));
-    var lookup = context.parents().ds(origin, cluster.signingPolicy(signed).getParentsList());
+    var signed = cluster.signedZone(zone).orElseThrow(() -> notSignedFailure(zone));
+    var lookup = context.parents().ds(zone, cluster.signingPolicy(signed).getParentsList());
     for (var answer : lookup.answers()) {
-      var reason = new KnownDs(origin, signed).contradiction(answer.records());
+      var reason = new KnownDs(zone, signed).contradiction(answer.records());
       if (reason.isPresent()) {
         throw Arguments.failedPrecondition(
             "cannot confirm the DS records: %s; compare them with swarmctl dnssec ds %s"
-                .formatted(reason.get(), origin));
+                .formatted(reason.get(), zone));
       }
     }
     return lookup.warnings();
   }
 
-  ZoneSigning showIfSigned(DomainName origin, boolean isSigned) {
+  ZoneSigning showIfSigned(ZoneId zone, boolean isSigned) {
     if (!isSigned) {
-      throw notSignedFailure(origin);
+      throw notSignedFailure(zone);
     }
-    return show(origin);
+    return show(zone);
   }
 
   /// Returns the DNSSEC status of a zone. On request, the status also shows which keys the zone's
   /// name servers serve during a rollover.
   public ZoneSigning status(ZoneRequest request) throws InterruptedException {
-    var origin = Arguments.origin(request.getOrigin());
-    var signing = show(origin);
-    var lease = request.getNameServers() ? lease(origin) : Optional.<Lease<ZoneVersion>>empty();
+    var id = Arguments.zone(request.getOrigin());
+    var signing = show(id);
+    var lease = request.getNameServers() ? lease(id) : Optional.<Lease<ZoneVersion>>empty();
     if (lease.isEmpty()) {
       return signing;
     }
     try (var zone = lease.get()) {
-      var history = localGroup(origin).flatMap(group -> group.state().history(origin));
+      var history = localGroup(id).flatMap(group -> group.state().history(id));
       return signing.toBuilder()
           .addAllServers(
               context.nameServers().duringRollover(zone.get(), history.orElse(List.of())))
@@ -200,28 +195,24 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
     }
   }
 
-  ZoneSigning show(DomainName origin) {
-    try (var zone = lease(origin).orElse(null)) {
+  ZoneSigning show(ZoneId id) {
+    try (var zone = lease(id).orElse(null)) {
       return new SigningReport(context.clusterSettings())
-              .of(origin, Optional.ofNullable(zone).map(Lease::get))
+              .of(id, Optional.ofNullable(zone).map(Lease::get))
               .map(hsm::withHsmStatus)
-              .orElseThrow(() -> notSignedFailure(origin))
+              .orElseThrow(() -> notSignedFailure(id))
               .toBuilder()
-              .addAllWarnings(
-                  context.parents().missingDelegations(origin).limit(WARNINGS_MAX).toList())
+              .addAllWarnings(context.parents().missingDelegations(id).limit(WARNINGS_MAX).toList())
               .build();
     }
   }
 
-  private StatusRuntimeException notSignedFailure(DomainName origin) {
-    if (context.locator().groupOf(origin).isEmpty()) {
-      return ZoneNotFound.failure(context.locator(), origin);
+  private StatusRuntimeException notSignedFailure(ZoneId zone) {
+    if (context.locator().groupOf(zone).isEmpty()) {
+      return ZoneNotFound.failure(context.locator(), zone);
     }
     return Arguments.notFound(
-        "the cluster does not sign "
-            + origin
-            + "; enable signing with: swarmctl zone sign "
-            + origin);
+        "the cluster does not sign " + zone + "; enable signing with: swarmctl zone sign " + zone);
   }
 
   /// Returns the status of all zones that the cluster signs, omitting details that would require
@@ -230,10 +221,10 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
     var reply = ListSigningReply.newBuilder();
     var report = new SigningReport(context.clusterSettings());
     for (var setting : context.clusterSettings().all(Kind.SIGNED_ZONE)) {
-      var origin = DomainName.parse(setting.getKey().getName());
+      var zone = ZoneId.parse(setting.getKey().getName());
       report
-          .of(origin, Optional.empty())
-          .filter(_ -> context.locator().groupOf(origin).isPresent()) // Omit deleted zones.
+          .of(zone, Optional.empty())
+          .filter(_ -> context.locator().groupOf(zone).isPresent()) // Omit deleted zones.
           .map(hsm::withHsmStatus)
           .ifPresent(reply::addZones);
     }

@@ -9,7 +9,7 @@ import io.swarmdns.proto.ForeignKeysChange;
 import io.swarmdns.proto.SignatureRequest;
 import io.swarmdns.proto.SignatureText;
 import io.swarmdns.proto.ZoneSigning;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.offline.RequestText;
 import java.time.Duration;
 
@@ -23,27 +23,27 @@ public record ExternalKeyHandler(AdminContext context, DnssecHandler signing) {
     return new ExternalKeyOperations(signing.zones());
   }
 
-  private DomainName requireSigned(Actor actor, String name) {
-    var origin = actor.requireZone(name);
+  private ZoneId requireSigned(Actor actor, String name) {
+    var zone = actor.requireZone(name);
     context.requireLevel(FeatureLevel.EXTERNAL_KEYS);
-    signing.show(origin);
-    return origin;
+    signing.show(zone);
+    return zone;
   }
 
   public SignatureText requestSignatures(Actor actor, SignatureRequest request)
       throws InterruptedException {
-    var origin = requireSigned(actor, request.getOrigin());
+    var id = requireSigned(actor, request.getOrigin());
     int days = request.getDays() == 0 ? DAYS_DEFAULT : request.getDays();
     if (days < 0 || days > DAYS_MAX) {
       throw Arguments.invalid("a signing request must cover 1 to " + DAYS_MAX + " days");
     }
-    try (var zone = signing.requireLease(origin)) {
+    try (var zone = signing.requireLease(id)) {
       var written =
           zones()
               .createKskRequest(
                   actor.author(), zone.get(), Duration.ofDays(days), request.getOnline());
       return SignatureText.newBuilder()
-          .setOrigin(origin.toString())
+          .setOrigin(id.toString())
           .setText(RequestText.write(written))
           .setSum(RequestText.sum(written))
           .setUntilMillis(1_000 * written.untilSeconds())
@@ -55,10 +55,10 @@ public record ExternalKeyHandler(AdminContext context, DnssecHandler signing) {
 
   public ZoneSigning importSignatures(Actor actor, SignatureText response)
       throws InterruptedException {
-    var origin = requireSigned(actor, response.getOrigin());
+    var zone = requireSigned(actor, response.getOrigin());
     try {
       return signing.showIfSigned(
-          origin, zones().importKskResponse(actor.author(), origin, response.getText()));
+          zone, zones().importKskResponse(actor.author(), zone, response.getText()));
     } catch (IllegalArgumentException e) {
       throw Arguments.failedPrecondition("the response " + e.getMessage());
     }
@@ -66,14 +66,14 @@ public record ExternalKeyHandler(AdminContext context, DnssecHandler signing) {
 
   public ZoneSigning changeForeignKeys(Actor actor, ForeignKeysChange change)
       throws InterruptedException {
-    var origin = requireSigned(actor, change.getOrigin());
+    var zone = requireSigned(actor, change.getOrigin());
     if (change.getConfirm() || change.getSetServers()) {
       context.requireLevel(FeatureLevel.DNSSEC_SAFETY);
     }
     try {
-      boolean isSigned = zones().changeForeignKeys(actor.author(), origin, change);
-      return signing.showIfSigned(origin, isSigned).toBuilder()
-          .addAllWarnings(zones().skippedKeys(origin, change.getAddList()))
+      boolean isSigned = zones().changeForeignKeys(actor.author(), zone, change);
+      return signing.showIfSigned(zone, isSigned).toBuilder()
+          .addAllWarnings(zones().skippedKeys(zone, change.getAddList()))
           .build();
     } catch (IllegalArgumentException e) {
       throw Arguments.failedPrecondition(String.valueOf(e.getMessage()));

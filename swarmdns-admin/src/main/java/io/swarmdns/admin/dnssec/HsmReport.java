@@ -6,7 +6,7 @@ import io.swarmdns.authority.dnssec.hsm.Hsm;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.ZoneSigning;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ public record HsmReport(AdminContext context) {
       return signing;
     }
     var cluster = context.clusterSettings();
-    var zone = DomainName.parse(signing.getOrigin());
+    var zone = ZoneId.parse(signing.getOrigin());
     int group = cluster.placedZone(zone).getGroup();
     if (primaries().stream().anyMatch(node -> node.getDeviceGroupsList().contains(group))) {
       return signing;

@@ -4,8 +4,8 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.dnssec.ImportedKeys;
 import io.swarmdns.proto.SignZoneRequest;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.RRsetData;
 import java.util.List;
 import java.util.Optional;
@@ -18,15 +18,16 @@ record ImportedKeyDsCheck(AdminContext context) {
   /// @return the keys, with the parent's DS records if they are known
   /// @throws IllegalArgumentException if there are DS records and none matches a key
   ImportedKeys check(
-      DomainName zone, ImportedKeys imported, SignZoneRequest request, List<String> warnings) {
+      ZoneId zone, ImportedKeys imported, SignZoneRequest request, List<String> warnings) {
     return parentDs(zone, request, warnings).map(imported::withParentDs).orElse(imported);
   }
 
   private Optional<RRsetClient.Result> parentDs(
-      DomainName zone, SignZoneRequest request, List<String> warnings) {
+      ZoneId zone, SignZoneRequest request, List<String> warnings) {
     if (request.getDelegationCount() > 0) {
       return Optional.of(
-          new RRsetClient.Result(DsRecordText.parse(zone, request.getDelegationList()), 0));
+          new RRsetClient.Result(
+              DsRecordText.parse(zone.origin(), request.getDelegationList()), 0));
     }
     var servers =
         request.getParentsCount() > 0
@@ -37,7 +38,7 @@ record ImportedKeyDsCheck(AdminContext context) {
       warnings.add(
           "the imported keys were not checked against the parent zone's DS"
               + " records; compare their key tags with the output of dig DS "
-              + zone);
+              + zone.origin());
     }
     lookup
         .failures()

@@ -14,7 +14,7 @@ import io.swarmdns.proto.ZoneKeyInfo;
 import io.swarmdns.proto.ZoneKeyPairs;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.proto.ZoneSigning;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,22 +26,22 @@ public record KeyFilesHandler(AdminContext context, DnssecHandler signing) {
   private static final Logger LOG = LoggerFactory.getLogger(KeyFilesHandler.class);
 
   /// Continues to sign a zone that was signed elsewhere, with the keys in the request.
-  ZoneSigning importKeys(Actor actor, DomainName origin, SignZoneRequest request)
+  ZoneSigning importKeys(Actor actor, ZoneId zone, SignZoneRequest request)
       throws InterruptedException {
     if (request.getKeysList().stream().anyMatch(key -> !key.getDeviceKey().isEmpty())) {
       context.requireLevel(FeatureLevel.EXTERNAL_KEYS);
     }
-    var known = context.clusterSettings().signedZone(origin);
+    var known = context.clusterSettings().signedZone(zone);
     var warnings = new ArrayList<String>();
     try {
-      var keys = match(origin, request, known).withParents(request.getParentsList());
-      keys = new ImportedKeyDsCheck(context).check(origin, keys, request, warnings);
+      var keys = match(zone, request, known).withParents(request.getParentsList());
+      keys = new ImportedKeyDsCheck(context).check(zone, keys, request, warnings);
       if (request.getPolicy().isEmpty()) {
-        requireUsable(origin, keys.policy());
+        requireUsable(zone, keys.policy());
       } else {
-        requireUsablePolicy(origin, request.getPolicy());
+        requireUsablePolicy(zone, request.getPolicy());
       }
-      signing.zones().sign(actor.author(), origin, request.getPolicy(), Optional.of(keys));
+      signing.zones().sign(actor.author(), zone, request.getPolicy(), Optional.of(keys));
       if (known.isPresent()) {
         warnings.addAll(keys.skippedWarnings());
         warnings.add("the cluster already has these keys; their roles are unchanged");
@@ -51,45 +51,44 @@ public record KeyFilesHandler(AdminContext context, DnssecHandler signing) {
     } catch (IllegalArgumentException e) {
       throw Arguments.invalid(String.valueOf(e.getMessage()));
     }
-    return signing.show(origin).toBuilder().addAllWarnings(warnings).build();
+    return signing.show(zone).toBuilder().addAllWarnings(warnings).build();
   }
 
   /// Matches the keys in the request to the zone's DNSKEY records.
   ///
   /// @param known the zone's signing state, if the cluster already signs the zone
-  private ImportedKeys match(
-      DomainName origin, SignZoneRequest request, Optional<SignedZone> known) {
-    try (var zone = signing.requireLease(origin)) {
+  private ImportedKeys match(ZoneId id, SignZoneRequest request, Optional<SignedZone> known) {
+    try (var zone = signing.requireLease(id)) {
       var keys =
           ImportedKeys.of(
               zone.get(), request.getKeysList(), request.getOfflineKsk(), signing.hsm().hsm());
       known.ifPresent(keys::requireSameKeys);
       return keys;
     } catch (IllegalArgumentException e) {
-      throw known.map(signed -> ImportedKeys.otherKeys(origin, signed)).orElse(e);
+      throw known.map(signed -> ImportedKeys.otherKeys(id, signed)).orElse(e);
     }
   }
 
   /// Rejects a request to sign a zone with a policy that cannot sign it.
   ///
   /// @param name the policy in the request; if empty, a signed zone keeps its policy
-  public void requireUsablePolicy(DomainName origin, String name) {
+  public void requireUsablePolicy(ZoneId zone, String name) {
     var cluster = context.clusterSettings();
-    var current = cluster.signedZone(origin).filter(_ -> name.isEmpty());
+    var current = cluster.signedZone(zone).filter(_ -> name.isEmpty());
     requireUsable(
-        origin, current.map(cluster::signingPolicy).orElseGet(() -> cluster.signingPolicy(name)));
+        zone, current.map(cluster::signingPolicy).orElseGet(() -> cluster.signingPolicy(name)));
   }
 
-  private static void requireUsable(DomainName origin, SigningPolicy policy) {
-    var problem = SigningPolicyCheck.problem(origin, policy);
+  private static void requireUsable(ZoneId zone, SigningPolicy policy) {
+    var problem = SigningPolicyCheck.problem(zone, policy);
     if (problem.isPresent()) {
       throw Arguments.failedPrecondition(problem.get());
     }
   }
 
   public ZoneKeyPairs exportKeys(Actor actor, ZoneRequest request) {
-    var origin = actor.requireZone(request.getOrigin());
-    var status = signing.show(origin);
+    var zone = actor.requireZone(request.getOrigin());
+    var status = signing.show(zone);
     var inDevice =
         status.getKeysList().stream()
             .filter(key -> !key.getDeviceKey().isEmpty())
@@ -101,9 +100,9 @@ public record KeyFilesHandler(AdminContext context, DnssecHandler signing) {
               + String.join(", ", inDevice)
               + "; other signers can use these keys through the HSM");
     }
-    LOG.info("exporting the private DNSSEC keys of {} to {}", origin, actor.author());
+    LOG.info("exporting the private DNSSEC keys of {} to {}", zone, actor.author());
     var reply =
-        ZoneKeyPairs.newBuilder().addAllKeys(new ZoneKeyExport(context.zoneKeys()).of(origin));
+        ZoneKeyPairs.newBuilder().addAllKeys(new ZoneKeyExport(context.zoneKeys()).of(zone));
     Stream.concat(
             status.getKeysList().stream().filter(ZoneKeyInfo::getOffline),
             status.getForeignKeysList().stream())

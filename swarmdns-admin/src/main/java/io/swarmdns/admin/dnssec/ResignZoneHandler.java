@@ -14,17 +14,17 @@ public record ResignZoneHandler(AdminContext context, DnssecHandler signing) {
   private static final Logger LOG = LoggerFactory.getLogger(ResignZoneHandler.class);
 
   public ZoneSigning resign(Actor actor, ZoneRequest request) throws InterruptedException {
-    var origin = actor.requireZone(request.getOrigin());
-    var _ = signing.show(origin); // Fails unless the cluster signs the zone.
+    var id = actor.requireZone(request.getOrigin());
+    var _ = signing.show(id); // Fails unless the cluster signs the zone.
     var resigner =
         new ZoneResigner(context::clusterSettings, context.zoneKeys(), context.workers());
-    try (var zone = signing.requireLease(origin)) {
-      var failure = resigner.resign(zone.get(), signing.localGroup(origin).orElseThrow());
+    try (var zone = signing.requireLease(id)) {
+      var failure = resigner.resign(zone.get(), signing.localGroup(id).orElseThrow());
       if (failure.isPresent()) {
-        throw Arguments.failedPrecondition("cannot re-sign " + origin + ": " + failure.get());
+        throw Arguments.failedPrecondition("cannot re-sign " + id + ": " + failure.get());
       }
     }
-    LOG.info("all signatures of {} have been replaced, as requested by {}", origin, actor.author());
-    return signing.show(origin);
+    LOG.info("all signatures of {} have been replaced, as requested by {}", id, actor.author());
+    return signing.show(id);
   }
 }

@@ -16,8 +16,8 @@ import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.ZoneSigning;
 import io.swarmdns.zone.memory.Lease;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.Nsec3Parameters;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -30,43 +30,43 @@ public record SignZoneHandler(AdminContext context, DnssecHandler signing) {
   private static final Duration ZONE_WAIT_MAX = Duration.ofSeconds(1);
 
   public ZoneSigning sign(Actor actor, SignZoneRequest request) throws InterruptedException {
-    var origin = actor.requireZone(request.getOrigin());
+    var zone = actor.requireZone(request.getOrigin());
     context.requireLevel(
         request.getOfflineKsk() ? FeatureLevel.EXTERNAL_KEYS : FeatureLevel.SIGNING);
     if (request.hasKeyChange() || request.getAutomatic() || request.hasNsec3()) {
       context.requireLevel(FeatureLevel.DNSSEC_SAFETY);
       requireConsistent(request);
     }
-    awaitZone(origin);
+    awaitZone(zone);
     requirePolicy(request.getPolicy());
-    requireSignable(origin);
+    requireSignable(zone);
     try {
       if (request.getAutomatic()) {
-        return signing.showIfSigned(origin, signing.zones().automate(actor.author(), origin));
+        return signing.showIfSigned(zone, signing.zones().automate(actor.author(), zone));
       }
       if (request.hasKeyChange()) {
-        return changeKey(actor, origin, request.getKeyChange());
+        return changeKey(actor, zone, request.getKeyChange());
       }
       if (request.getReuseKeys()) {
-        return reuseKeys(actor, origin, request);
+        return reuseKeys(actor, zone, request);
       }
       if (request.getKeysCount() > 0) {
-        return new KeyFilesHandler(context, signing).importKeys(actor, origin, request);
+        return new KeyFilesHandler(context, signing).importKeys(actor, zone, request);
       }
-      requireNotPresigned(origin);
-      new KeyFilesHandler(context, signing).requireUsablePolicy(origin, request.getPolicy());
+      requireNotPresigned(zone);
+      new KeyFilesHandler(context, signing).requireUsablePolicy(zone, request.getPolicy());
       var warnings =
-          context.clusterSettings().signedZone(origin).isPresent()
+          context.clusterSettings().signedZone(zone).isPresent()
               ? List.<String>of()
-              : checkParentDs(origin, request, SignedZone.getDefaultInstance());
-      var before = context.state().deletedZoneKeys(origin);
+              : checkParentDs(zone, request, SignedZone.getDefaultInstance());
+      var before = context.state().deletedZoneKeys(zone);
       var nsec3 = Optional.of(request.getNsec3()).filter(_ -> request.hasNsec3());
-      signing.zones().sign(actor.author(), origin, request.getPolicy(), nsec3, Optional.empty());
-      var status = signing.show(origin).toBuilder().addAllWarnings(warnings);
+      signing.zones().sign(actor.author(), zone, request.getPolicy(), nsec3, Optional.empty());
+      var status = signing.show(zone).toBuilder().addAllWarnings(warnings);
       if (before.retained().isPresent() && !before.areAssigned()) {
         status.addWarnings(
             "a deleted zone named "
-                + origin
+                + zone
                 + " was signed with other keys; if the parent zone still has their DS records, validating"
                 + " resolvers reject the zone until you remove or replace those records");
       }
@@ -93,25 +93,23 @@ public record SignZoneHandler(AdminContext context, DnssecHandler signing) {
     }
   }
 
-  private ZoneSigning changeKey(Actor actor, DomainName origin, KeyChange change)
+  private ZoneSigning changeKey(Actor actor, ZoneId id, KeyChange change)
       throws InterruptedException {
     if (change.getActionCase() == KeyChange.ActionCase.ACTION_NOT_SET) {
       throw Arguments.invalid("a key change must add, update or remove a key");
     }
     if (!change.hasRemove()) {
-      requireNotPresigned(origin);
-      new KeyFilesHandler(context, signing).requireUsablePolicy(origin, "");
+      requireNotPresigned(id);
+      new KeyFilesHandler(context, signing).requireUsablePolicy(id, "");
     }
-    int id;
-    try (var zone = signing.requireLease(origin)) {
+    int keyId;
+    try (var zone = signing.requireLease(id)) {
       var group =
-          signing
-              .localGroup(origin)
-              .orElseThrow(() -> ZoneNotFound.failure(context.locator(), origin));
+          signing.localGroup(id).orElseThrow(() -> ZoneNotFound.failure(context.locator(), id));
       var keys = context.zoneKeys();
       var signer =
           new ClusterSigner(keys.cluster(), keys.sealer(), group.store().hasher(), keys.clock());
-      id =
+      keyId =
           new ManualKeyChange(signing.zones(), signer, group, zone.get(), change)
               .commit(actor.author(), context.parents());
     } catch (IllegalArgumentException e) {
@@ -120,52 +118,52 @@ public record SignZoneHandler(AdminContext context, DnssecHandler signing) {
     // After the deletion of its only key, the zone may already have no status.
     var reply =
         change.hasRemove()
-            ? ZoneSigning.newBuilder().setOrigin(origin.toString())
-            : signing.show(origin).toBuilder();
-    return reply.setChangedKey(id).build();
+            ? ZoneSigning.newBuilder().setOrigin(id.toString())
+            : signing.show(id).toBuilder();
+    return reply.setChangedKey(keyId).build();
   }
 
-  private ZoneSigning reuseKeys(Actor actor, DomainName origin, SignZoneRequest request)
+  private ZoneSigning reuseKeys(Actor actor, ZoneId id, SignZoneRequest request)
       throws InterruptedException {
     if (request.getKeysCount() > 0 || request.getOfflineKsk()) {
       throw Arguments.invalid(
           "a request cannot both import keys and reuse the keys of a deleted zone");
     }
-    var keys = context.state().deletedZoneKeys(origin);
+    var keys = context.state().deletedZoneKeys(id);
     var retained =
         keys.retained()
             .orElseThrow(() ->
                 Arguments.failedPrecondition(
                     "the cluster has no unused keys of a deleted zone named "
-                        + origin
+                        + id
                         + "; see swarmctl dnssec status "
-                        + origin
+                        + id
                         + ", or omit --reuse-keys to generate keys"));
     if (keys.areAssigned()) {
       throw Arguments.failedPrecondition(
           "the cluster already signs "
-              + origin
+              + id
               + " with other keys; first run swarmctl zone unsign "
-              + origin);
+              + id);
     }
-    try (var zone = signing.requireLease(origin)) {
+    try (var zone = signing.requireLease(id)) {
       if (!publishesKsk(retained.getSignedZone(), zone.get())) {
-        requireNotPresigned(origin);
+        requireNotPresigned(id);
       }
     }
     if (!request.getPolicy().isEmpty()) {
-      new KeyFilesHandler(context, signing).requireUsablePolicy(origin, request.getPolicy());
+      new KeyFilesHandler(context, signing).requireUsablePolicy(id, request.getPolicy());
     }
-    var warnings = checkParentDs(origin, request, retained.getSignedZone());
-    signing.zones().reuseKeys(actor.author(), origin, request.getPolicy());
-    return signing.show(origin).toBuilder().addAllWarnings(warnings).build();
+    var warnings = checkParentDs(id, request, retained.getSignedZone());
+    signing.zones().reuseKeys(actor.author(), id, request.getPolicy());
+    return signing.show(id).toBuilder().addAllWarnings(warnings).build();
   }
 
   /// Refuses to sign a zone with keys that match none of the DS records that its parent has.
   ///
   /// @param keys the keys to sign with; the default instance for new keys, which match no DS record
   /// @return a warning for each server of the parent zone that could not be queried
-  private List<String> checkParentDs(DomainName origin, SignZoneRequest request, SignedZone keys) {
+  private List<String> checkParentDs(ZoneId zone, SignZoneRequest request, SignedZone keys) {
     if (request.getIgnoreDs()) {
       return List.of();
     }
@@ -174,10 +172,9 @@ public record SignZoneHandler(AdminContext context, DnssecHandler signing) {
         request.getPolicy().isEmpty()
             ? cluster.signingPolicy(keys)
             : cluster.signingPolicy(request.getPolicy());
-    var lookup = context.parents().ds(origin, policy.getParentsList());
+    var lookup = context.parents().ds(zone, policy.getParentsList());
     for (var answer : lookup.answers()) {
-      var ds =
-          new KnownDs(origin, keys.toBuilder().clearStripping().build()).with(answer.records());
+      var ds = new KnownDs(zone, keys.toBuilder().clearStripping().build()).with(answer.records());
       if (ds.isBroken()) {
         throw Arguments.failedPrecondition(
             ds.text()
@@ -204,13 +201,13 @@ public record SignZoneHandler(AdminContext context, DnssecHandler signing) {
 
   /// A zone that was signed elsewhere must keep its keys, because validating resolvers would reject
   /// signatures made with other keys.
-  private void requireNotPresigned(DomainName origin) {
-    try (var zone = signing.requireLease(origin)) {
-      if (zone.get().isSigned() && context.clusterSettings().signedZone(origin).isEmpty()) {
+  private void requireNotPresigned(ZoneId id) {
+    try (var zone = signing.requireLease(id)) {
+      if (zone.get().isSigned() && context.clusterSettings().signedZone(id).isEmpty()) {
         throw Arguments.failedPrecondition(
             "the zone is already signed, but the cluster does not have its"
                 + " private keys; import them with swarmctl dnssec import "
-                + origin
+                + id
                 + " KEY-FILES, or remove the DS records from the parent zone"
                 + " and then import the zone file without signatures");
       }
@@ -219,18 +216,18 @@ public record SignZoneHandler(AdminContext context, DnssecHandler signing) {
 
   /// Waits briefly for the zone, because a zone that was just created may not have been replicated
   /// to this node yet.
-  private void awaitZone(DomainName origin) throws InterruptedException {
+  private void awaitZone(ZoneId zone) throws InterruptedException {
     long end = System.nanoTime() + ZONE_WAIT_MAX.toNanos();
-    while (!isLocal(origin)) {
+    while (!isLocal(zone)) {
       if (System.nanoTime() > end) {
-        throw ZoneNotFound.failure(context.locator(), origin);
+        throw ZoneNotFound.failure(context.locator(), zone);
       }
       Thread.sleep(ZONE_WAIT_MAX.toMillis() / 50);
     }
   }
 
-  private boolean isLocal(DomainName origin) {
-    var zone = signing.lease(origin);
+  private boolean isLocal(ZoneId id) {
+    var zone = signing.lease(id);
     zone.ifPresent(Lease::close);
     return zone.isPresent();
   }
@@ -242,17 +239,17 @@ public record SignZoneHandler(AdminContext context, DnssecHandler signing) {
     }
   }
 
-  private void requireSignable(DomainName origin) {
-    if (context.clusterSettings().primarySource(origin).isPresent()) {
+  private void requireSignable(ZoneId zone) {
+    if (context.clusterSettings().primarySource(zone).isPresent()) {
       context.requireLevel(FeatureLevel.EXTERNAL_KEYS);
     }
     boolean isOfFile =
-        context.groups().apply(0).filter(group -> group.state().isFromFile(origin)).isPresent();
+        context.groups().apply(0).filter(group -> group.state().isFromFile(zone)).isPresent();
     if (isOfFile) {
       throw Arguments.failedPrecondition(
           "cannot sign the zone while it is served directly from a"
               + " zone file; first run swarmctl zone release "
-              + origin);
+              + zone);
     }
   }
 }

@@ -8,7 +8,7 @@ import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.transport.http.WebExchange;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -37,7 +37,7 @@ public final class ApiCall implements AutoCloseable {
   private final ApiKeyScope scope;
   private final Server server;
   private int reservedBytes;
-  private @Nullable DomainName zone;
+  private @Nullable ZoneId zone;
 
   /// The state that all requests to one port share.
   ///
@@ -103,9 +103,9 @@ public final class ApiCall implements AutoCloseable {
   }
 
   /// Returns the zone that is named in the request path.
-  public DomainName zone() {
+  public ZoneId zone() {
     if (zone == null) {
-      zone = ApiNames.ofId(pathParameter("zone"));
+      zone = ApiNames.zoneOfId(pathParameter("zone"));
     }
     return zone;
   }
@@ -116,9 +116,9 @@ public final class ApiCall implements AutoCloseable {
 
   /// Rejects the request if the API key does not cover the zone. The error does not reveal whether
   /// the zone exists.
-  public void requireZone(DomainName origin) {
-    if (!scope.coversZone(origin)) {
-      throw new ApiException(403, "this API key has no access to zone " + origin);
+  public void requireZone(ZoneId id) {
+    if (!scope.coversZone(id)) {
+      throw new ApiException(403, "this API key has no access to zone " + id);
     }
   }
 

@@ -19,7 +19,7 @@ import io.swarmdns.proto.RRsetPatch;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.Wait;
 import io.swarmdns.proto.ZoneEdit;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -43,14 +43,14 @@ public record ApiEditSubmitter(ApiCall call) {
     byte[] next() throws IOException;
   }
 
-  public static Changeset.Builder changeset(DomainName origin, List<RRsetPatch> patches) {
+  public static Changeset.Builder changeset(ZoneId zone, List<RRsetPatch> patches) {
     var operations = Operations.newBuilder();
     patches.forEach(patch -> operations.addOperationsBuilder().setPatch(patch));
-    return changeset(origin, ZoneEdit.newBuilder().setOperations(operations));
+    return changeset(zone, ZoneEdit.newBuilder().setOperations(operations));
   }
 
-  public static Changeset.Builder changeset(DomainName origin, ZoneEdit.Builder edit) {
-    return Changeset.newBuilder().addZones(edit.setOrigin(origin.toString()));
+  public static Changeset.Builder changeset(ZoneId zone, ZoneEdit.Builder edit) {
+    return Changeset.newBuilder().addZones(edit.setOrigin(zone.toString()));
   }
 
   /// @throws ApiException if the edit is rejected or its outcome is unknown

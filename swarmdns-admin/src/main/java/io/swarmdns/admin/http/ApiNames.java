@@ -1,6 +1,7 @@
 package io.swarmdns.admin.http;
 
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.OwnerText;
 import io.swarmdns.zone.text.TextRefused;
 import java.util.regex.Matcher;
@@ -33,19 +34,40 @@ public final class ApiNames {
   /// Parses a name that must have the trailing dot, because a name without it may be intended as a
   /// relative name.
   public static DomainName canonical(String text) {
+    return of(requireCanonical(text));
+  }
+
+  private static String requireCanonical(String text) {
     if (!text.endsWith(".")) {
       throw ApiException.invalid("DNS Name '" + text + "' is not canonical");
     }
-    return of(text);
+    return text;
+  }
+
+  /// Parses a zone name in a request, with or without the trailing dot.
+  public static ZoneId zone(String text) {
+    return ZoneId.of(of(text));
+  }
+
+  /// Parses a zone name that must have the trailing dot.
+  public static ZoneId canonicalZone(String text) {
+    return zone(requireCanonical(text));
+  }
+
+  /// Parses a zone name in a request path.
+  public static ZoneId zoneOfId(String id) {
+    return zone(unescape(id));
   }
 
   public static DomainName ofId(String id) {
-    return of(
-        ESCAPED
-            .matcher(id)
-            .replaceAll(found ->
-                Matcher.quoteReplacement(
-                    Character.toString(Integer.parseInt(found.group(1), 16)))));
+    return of(unescape(id));
+  }
+
+  private static String unescape(String id) {
+    return ESCAPED
+        .matcher(id)
+        .replaceAll(found ->
+            Matcher.quoteReplacement(Character.toString(Integer.parseInt(found.group(1), 16))));
   }
 
   public static String id(String name) {

@@ -3,7 +3,7 @@ package io.swarmdns.admin.http;
 import io.swarmdns.proto.ListZonesReply;
 import io.swarmdns.proto.ListZonesRequest;
 import io.swarmdns.proto.ZoneInfo;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 
 /// Iterates over the zones that an API key may access, in canonical order, fetching one page at a
@@ -31,7 +31,7 @@ public record ApiZonePager(ApiCall call) {
       page = call.admin().listZones(request.build());
       for (var zone : page.getZonesList()) {
         if ((call.scope().isUnrestricted()
-                || call.scope().coversZone(DomainName.parse(zone.getOrigin())))
+                || call.scope().coversZone(ZoneId.parse(zone.getOrigin())))
             && !visitor.visit(zone)) {
           return;
         }

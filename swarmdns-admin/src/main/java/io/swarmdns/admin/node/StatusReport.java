@@ -58,7 +58,7 @@ record StatusReport(
             .setLeaderSilentSeconds(context.store().silentSeconds())
             .setExpiredZones(
                 held.stream()
-                    .mapToLong(handlers -> handlers.group().store().expired().size())
+                    .mapToLong(handlers -> handlers.group().store().expiredZones().size())
                     .sum());
     settings.nodes().forEach((name, enrolled) -> status.addNodes(node(name, enrolled, log)));
     context.pheromones().get().forEach(pheromone -> status.addTrails(pheromone(pheromone)));

@@ -5,7 +5,7 @@ import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.Wait;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Locale;
 
 /// The authenticated caller of an admin call, with the caller's permissions.
@@ -36,17 +36,17 @@ public record Actor(String author, Level level, ZoneScope scope, String forwarde
   }
 
   /// @throws io.grpc.StatusRuntimeException PERMISSION_DENIED if the actor may not change the zone
-  public void requireZone(DomainName origin) {
-    if (!scope.allows(origin)) {
-      throw Arguments.denied(author + " is not allowed to change zone " + origin);
+  public void requireZone(ZoneId zone) {
+    if (!scope.allows(zone)) {
+      throw Arguments.denied(author + " is not allowed to change zone " + zone);
     }
   }
 
   /// Parses a zone name, and checks that the actor may change the zone.
-  public DomainName requireZone(String name) {
-    var origin = Arguments.origin(name);
-    requireZone(origin);
-    return origin;
+  public ZoneId requireZone(String name) {
+    var zone = Arguments.zone(name);
+    requireZone(zone);
+    return zone;
   }
 
   /// Builds the request that submits a changeset to the leader on behalf of this actor.

@@ -11,6 +11,7 @@ import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.OwnerText;
 import io.swarmdns.zone.text.RecordTypes;
 import io.swarmdns.zone.text.TextRefused;
@@ -63,7 +64,12 @@ public final class Arguments {
     return existing(now, SettingKey.Kind.NODE, name, "node", "node list");
   }
 
-  /// Parses a zone name. The trailing dot is optional.
+  /// Parses a zone name in a request. The trailing dot is optional.
+  public static ZoneId zone(String text) {
+    return ZoneId.of(origin(text));
+  }
+
+  /// Parses a non-empty domain name that is absolute even without the trailing dot.
   public static DomainName origin(String text) {
     if (text.isEmpty()) {
       throw invalid("the zone name is empty");
@@ -123,8 +129,8 @@ public final class Arguments {
     return start.replaceAll("[^\\x20-\\x7e]", "?");
   }
 
-  /// Validates the header of an import, and returns its zone name.
-  public static DomainName origin(ImportHeader header) {
+  /// Validates the header of an import, and returns its zone.
+  public static ZoneId zone(ImportHeader header) {
     if (header.getRequestId().size() != EditRequest.REQUEST_ID_BYTES) {
       throw invalid(
           "the request ID must be 16 bytes long, but has "
@@ -135,7 +141,7 @@ public final class Arguments {
       throw invalid(
           "the comment is longer than " + ChangesetParser.COMMENT_LENGTH_MAX + " characters");
     }
-    return origin(header.getOrigin());
+    return zone(header.getOrigin());
   }
 
   /// Returns the setting of the TSIG key with this name, or fails with NOT_FOUND.

@@ -5,6 +5,7 @@ import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.Prefix;
 import io.swarmdns.zone.text.RecordTypes;
 import java.util.List;
@@ -34,7 +35,7 @@ public final class GrantValidator {
             .addAllKeys(normalizeAll(wanted.getKeysList(), GrantValidator::name))
             .addAllNetworks(normalizeAll(wanted.getNetworksList(), GrantValidator::network))
             .addAllZones(
-                normalizeAll(wanted.getZonesList(), zone -> Arguments.origin(zone).toString()))
+                normalizeAll(wanted.getZonesList(), zone -> Arguments.zone(zone).toString()))
             .setException(wanted.getException());
     addRecordConditions(wanted, grant);
     return grant.build();
@@ -119,7 +120,8 @@ public final class GrantValidator {
   private static void requireZone(Grant.Builder grant, String text, String problem) {
     var name = DomainName.parse(text);
     boolean isInZone =
-        grant.getZonesList().stream().map(DomainName::parse).anyMatch(name::isAtOrBelow);
+        grant.getZonesList().stream()
+            .anyMatch(zone -> name.isAtOrBelow(ZoneId.parse(zone).origin()));
     if (grant.getZonesCount() > 0 && !isInZone) {
       throw Arguments.invalid(problem + " that the grant covers");
     }

@@ -12,7 +12,7 @@ import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -68,9 +68,9 @@ public record HistoryAccess(long createdMillis) {
   }
 
   /// Whether the caller must not use the zone version that has the given serial.
-  public boolean hides(GroupView state, DomainName origin, int serial) {
+  public boolean hides(GroupView state, ZoneId zone, int serial) {
     return !equals(ALL)
-        && state.history(origin).orElse(List.of()).stream()
+        && state.history(zone).orElse(List.of()).stream()
             .filter(record -> hides(record) || record.getAfter().getSerial() == serial)
             .findFirst()
             .filter(this::hides)
@@ -78,11 +78,11 @@ public record HistoryAccess(long createdMillis) {
   }
 
   /// Returns the visible history records, newest first, or empty if there are none.
-  public Optional<List<HistoryRecord>> history(GroupView state, DomainName origin) {
+  public Optional<List<HistoryRecord>> history(GroupView state, ZoneId zone) {
     return equals(ALL)
-        ? state.history(origin)
+        ? state.history(zone)
         : state
-            .history(origin)
+            .history(zone)
             .map(all -> all.stream().takeWhile(record -> !hides(record)).toList())
             .filter(visible -> !visible.isEmpty());
   }
@@ -90,19 +90,19 @@ public record HistoryAccess(long createdMillis) {
   /// Returns a rejection if the changeset rolls back to, or undoes, a hidden version.
   public Optional<Refused> rejection(GroupView state, Changeset changeset) {
     return changeset.getZonesList().stream()
-        .filter(zone -> zone.hasRollBackTo() || zone.hasUndo())
-        .flatMap(zone -> {
-          int serial = zone.hasUndo() ? zone.getUndo() : zone.getRollBackTo();
+        .filter(edit -> edit.hasRollBackTo() || edit.hasUndo())
+        .flatMap(edit -> {
+          int serial = edit.hasUndo() ? edit.getUndo() : edit.getRollBackTo();
           var problem =
               "serial " + Integer.toUnsignedString(serial) + " is not in the zone's history";
-          return ZoneLocator.parseOrigin(zone.getOrigin()).stream()
-              .filter(origin -> hides(state, origin, serial))
-              .map(origin ->
+          return ZoneLocator.parseOrigin(edit.getOrigin()).stream()
+              .filter(zone -> hides(state, zone, serial))
+              .map(zone ->
                   Refusals.of(
                       Refused.Kind.NO_SUCH_SERIAL,
-                      origin,
+                      zone,
                       problem,
-                      "see swarmctl zone history " + origin));
+                      "see swarmctl zone history " + zone));
         })
         .findFirst();
   }

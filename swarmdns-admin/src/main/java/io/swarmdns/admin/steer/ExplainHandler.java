@@ -9,6 +9,7 @@ import io.swarmdns.proto.SteeringExplanation;
 import io.swarmdns.zone.answer.SteeringExplainer;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.select.Explanation;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.text.Prefix;
@@ -26,6 +27,7 @@ public record ExplainHandler(AdminContext context) {
   /// Returns the placement group of the zone that contains the requested name.
   public static int group(ZoneLocator locator, ExplainRequest request) {
     return ZoneLocator.parseOrigin(request.getName())
+        .map(ZoneId::origin)
         .flatMap(locator::zoneOf)
         .map(zone -> locator.groupOf(zone).orElse(0))
         .orElse(0);
@@ -83,7 +85,7 @@ public record ExplainHandler(AdminContext context) {
         .collect(Collectors.joining(" "));
   }
 
-  private void addSource(SteeringExplanation.Builder reply, DomainName zone, SourceRecord source) {
+  private void addSource(SteeringExplanation.Builder reply, ZoneId zone, SourceRecord source) {
     var type = RecordTypes.name(source.type());
     reply.setRecord(
         switch (source.type()) {

@@ -16,8 +16,8 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SteeringPolicySpec;
 import io.swarmdns.proto.SteeringSetting;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.AddressGuard;
 import io.swarmdns.zone.steer.Pool;
 import io.swarmdns.zone.steer.SteeringPlan;
@@ -106,7 +106,7 @@ final class SteeringChange {
     SteeringHandler.requirePermission(actor, key);
     var zone = SteeringSettings.zone(key);
     boolean exists =
-        zone.isEmpty() || uses.context().locator().groupOf(DomainName.parse(zone)).isPresent();
+        zone.isEmpty() || uses.context().locator().groupOf(ZoneId.parse(zone)).isPresent();
     boolean wasRestricted =
         before.get(key).filter(old -> old.getSteering().getRestricted()).isPresent();
     return SteeringSetting.newBuilder()
@@ -153,8 +153,7 @@ final class SteeringChange {
     var own =
         all.stream()
             .filter(setting -> setting.getSteering().getRestricted())
-            .filter(
-                it -> actor.scope().allows(DomainName.parse(SteeringSettings.zone(it.getKey()))))
+            .filter(it -> actor.scope().allows(ZoneId.parse(SteeringSettings.zone(it.getKey()))))
             .toList();
     int checks =
         own.stream()

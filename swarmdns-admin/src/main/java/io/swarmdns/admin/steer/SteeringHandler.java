@@ -245,7 +245,7 @@ public record SteeringHandler(AdminContext context, SteeringUsesHandler uses) {
   private void requireOwner(Actor actor, SettingKey key) {
     requirePermission(actor, key);
     var zone = SteeringSettings.zone(key);
-    if (!zone.isEmpty() && context.locator().groupOf(Arguments.origin(zone)).isEmpty()) {
+    if (!zone.isEmpty() && context.locator().groupOf(Arguments.zone(zone)).isEmpty()) {
       throw Arguments.notFound("zone " + zone + " not found; see swarmctl zone list");
     }
   }
@@ -270,7 +270,7 @@ public record SteeringHandler(AdminContext context, SteeringUsesHandler uses) {
   }
 
   private static String zone(String text) {
-    return text.isEmpty() ? "" : Arguments.origin(text).toString();
+    return text.isEmpty() ? "" : Arguments.zone(text).toString();
   }
 
   /// Runs a parser, and fails the call with INVALID_ARGUMENT if the parser rejects its input.

@@ -65,10 +65,10 @@ public record SteeringUsesHandler(AdminContext context, GroupHandlerRegistry gro
     group.catchUp();
     var uses = SteeringUses.newBuilder();
     for (var zone : group.store().current().zones()) {
-      try (var version = group.store().lease(zone.origin()).orElse(null)) {
+      try (var version = group.store().lease(zone.id()).orElse(null)) {
         if (version != null
             && !version.get().notes().isEmpty()
-            && isVisible(key, zone.origin().toString())) {
+            && isVisible(key, zone.id().toString())) {
           SourceRecord.in(version.get()).forEach(source -> count(source, key, uses));
         }
       }

@@ -19,7 +19,7 @@ import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.ZoneRequest;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -34,10 +34,10 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
   /// servers.
   public Done follow(Actor actor, FollowCatalogRequest request) throws InterruptedException {
     var source = request.getSource();
-    var origin = actor.requireZone(source.getOrigin());
+    var zone = actor.requireZone(source.getOrigin());
     context.requireLevel(FeatureLevel.TRANSFERS);
-    requireAbsent(Kind.OFFERED_CATALOG, origin, "this cluster already produces the catalog");
-    boolean hasPrimaries = context.clusterSettings().primarySource(origin).isPresent();
+    requireAbsent(Kind.OFFERED_CATALOG, zone, "this cluster already produces the catalog");
+    boolean hasPrimaries = context.clusterSettings().primarySource(zone).isPresent();
     if (source.getAddressesCount() > 0) {
       var _ = primaries.follow(actor, source.toBuilder().setMustBeNew(!hasPrimaries).build());
     } else if (!hasPrimaries) {
@@ -45,44 +45,43 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
           "specify the catalog's primary server with --from ADDRESS");
     }
     var followed =
-        SettingsChanges.setting(Kind.FOLLOWED_CATALOG, origin.toString())
+        SettingsChanges.setting(Kind.FOLLOWED_CATALOG, zone.toString())
             .setFollowedCatalog(FollowedCatalog.getDefaultInstance());
     return context.changeIfNeeded(
         actor,
         now ->
-            now.get(Kind.FOLLOWED_CATALOG, origin.toString()).isPresent()
+            now.get(Kind.FOLLOWED_CATALOG, zone.toString()).isPresent()
                 ? Optional.empty()
                 : Optional.of(SettingsChanges.create(followed)));
   }
 
-  private void requireAbsent(Kind kind, DomainName origin, String reason) {
-    if (context.clusterSettings().get(kind, origin.toString()).isPresent()) {
-      throw Arguments.failedPrecondition(reason + "; first run swarmctl catalog release " + origin);
+  private void requireAbsent(Kind kind, ZoneId zone, String reason) {
+    if (context.clusterSettings().get(kind, zone.toString()).isPresent()) {
+      throw Arguments.failedPrecondition(reason + "; first run swarmctl catalog release " + zone);
     }
   }
 
   /// Starts producing a catalog zone that lists this cluster's zones.
   public Done offer(Actor actor, OfferCatalogRequest request) throws InterruptedException {
-    var origin = actor.requireZone(request.getOrigin());
+    var id = actor.requireZone(request.getOrigin());
     context.requireLevel(FeatureLevel.TRANSFERS);
     requireAbsent(
         Kind.FOLLOWED_CATALOG,
-        origin,
+        id,
         "this cluster already consumes the catalog from a primary server");
     if (request.getByMetadata()) {
       context.requireLevel(FeatureLevel.DNSSEC_SAFETY);
-      requireConvertible(origin, request);
+      requireConvertible(id, request);
     }
     var offered = OfferedCatalog.newBuilder().setByMetadata(request.getByMetadata());
-    request.getZonesList().forEach(zone -> offered.addZones(Arguments.origin(zone).toString()));
-    var setting = SettingsChanges.setting(Kind.OFFERED_CATALOG, origin.toString());
+    request.getZonesList().forEach(zone -> offered.addZones(Arguments.zone(zone).toString()));
+    var setting = SettingsChanges.setting(Kind.OFFERED_CATALOG, id.toString());
     return context.change(
         actor,
         now -> {
           if (!request.getByMetadata()
-              && now.get(Kind.OFFERED_CATALOG, origin.toString()).isEmpty()
-              && (context.locator().groupOf(origin).isPresent()
-                  || now.primarySource(origin).isPresent())) {
+              && now.get(Kind.OFFERED_CATALOG, id.toString()).isEmpty()
+              && (context.locator().groupOf(id).isPresent() || now.primarySource(id).isPresent())) {
             throw Arguments.failedPrecondition(
                 "a zone with this name already exists; choose another"
                     + " name for the catalog, or delete the zone");
@@ -91,35 +90,35 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
         });
   }
 
-  private void requireConvertible(DomainName origin, OfferCatalogRequest request) {
+  private void requireConvertible(ZoneId zone, OfferCatalogRequest request) {
     if (request.getZonesCount() > 0) {
       throw Arguments.invalid(
           "a catalog with members by metadata cannot also select zones by name");
     }
     var now = context.clusterSettings();
-    if (now.primarySource(origin).isPresent()
-        || now.zoneFileNode(origin.toString()).isPresent()
-        || context.state().isFromFile(origin)) {
+    if (now.primarySource(zone).isPresent()
+        || now.zoneFileNode(zone.toString()).isPresent()
+        || context.state().isFromFile(zone)) {
       throw Arguments.failedPrecondition(
           "zone "
-              + origin
+              + zone
               + " cannot become a catalog, because its records come from a primary server or a file; first run swarmctl zone release "
-              + origin);
+              + zone);
     }
   }
 
   /// Turns a catalog zone and its member zones into ordinary zones.
   public Done forget(Actor actor, ZoneRequest request) throws InterruptedException {
-    var origin = actor.requireZone(request.getOrigin());
+    var zone = actor.requireZone(request.getOrigin());
     return context.change(
         actor,
         now -> {
           var change = SettingsChange.newBuilder();
           Stream.of(Kind.FOLLOWED_CATALOG, Kind.OFFERED_CATALOG, Kind.CATALOG_STANDING)
-              .flatMap(kind -> now.get(kind, origin.toString()).stream())
+              .flatMap(kind -> now.get(kind, zone.toString()).stream())
               .forEach(setting -> change.addRemove(setting.getKey()));
           if (change.getRemoveCount() == 0) {
-            throw Arguments.notFound("catalog " + origin + " not found; see swarmctl catalog list");
+            throw Arguments.notFound("catalog " + zone + " not found; see swarmctl catalog list");
           }
           return change;
         });
@@ -128,17 +127,17 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
   /// Confirms the pending deletion of a catalog's member zones. The confirmation covers as many
   /// zones as are currently waiting for confirmation.
   public Done allowRemovals(Actor actor, ZoneRequest request) throws InterruptedException {
-    var origin = actor.requireZone(request.getOrigin());
+    var zone = actor.requireZone(request.getOrigin());
     return context.change(
         actor,
         now -> {
           var followed =
-              now.get(Kind.FOLLOWED_CATALOG, origin.toString())
+              now.get(Kind.FOLLOWED_CATALOG, zone.toString())
                   .orElseThrow(() ->
                       Arguments.failedPrecondition(
-                          "this cluster does not consume a catalog named " + origin));
+                          "this cluster does not consume a catalog named " + zone));
           int waiting =
-              now.get(Kind.CATALOG_STANDING, origin.toString())
+              now.get(Kind.CATALOG_STANDING, zone.toString())
                   .map(setting -> setting.getCatalogStanding().getRemovalsWaiting())
                   .orElse(0);
           if (waiting == 0) {
@@ -215,8 +214,8 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
     }
     now.get(Kind.CATALOG_STANDING, name)
         .ifPresent(standing -> info.setStanding(standing.getCatalogStanding()));
-    now.primarySource(DomainName.parse(name)).ifPresent(info::setSource);
-    now.primaryContact(DomainName.parse(name)).ifPresent(info::setContact);
+    now.primarySource(ZoneId.parse(name)).ifPresent(info::setSource);
+    now.primaryContact(ZoneId.parse(name)).ifPresent(info::setContact);
     return info.build();
   }
 }

@@ -19,7 +19,7 @@ import io.swarmdns.proto.FollowedZone;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.ZoneRequest;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,16 +31,16 @@ public record FollowFileHandler(AdminContext context) {
   /// Detaches a zone from the zone file or primary server that it follows, so that the zone can be
   /// edited. Has no effect on a zone that follows neither.
   public Done release(Actor actor, ZoneRequest request) throws InterruptedException {
-    var origin = actor.requireZone(request.getOrigin());
-    boolean hasPrimary = context.clusterSettings().primarySource(origin).isPresent();
-    if (context.locator().groupOf(origin).isEmpty() && !hasPrimary) {
-      throw ZoneNotFound.failure(context.locator(), origin);
+    var zone = actor.requireZone(request.getOrigin());
+    boolean hasPrimary = context.clusterSettings().primarySource(zone).isPresent();
+    if (context.locator().groupOf(zone).isEmpty() && !hasPrimary) {
+      throw ZoneNotFound.failure(context.locator(), zone);
     }
     var adoption = new ZoneAdoption(context.rootGroup(), context.random());
-    if (adoption.isFromFile(origin)) {
-      requireCommitted(adoption.release(actor.author(), origin));
+    if (adoption.isFromFile(zone)) {
+      requireCommitted(adoption.release(actor.author(), zone));
     }
-    return context.changeIfNeeded(actor, now -> releaseChange(now, origin));
+    return context.changeIfNeeded(actor, now -> releaseChange(now, zone));
   }
 
   private static void requireCommitted(EditOutcome outcome) {
@@ -61,23 +61,23 @@ public record FollowFileHandler(AdminContext context) {
   /// Makes a zone follow its zone file on a node; has no effect if the zone already does. Even if
   /// the node has no such file, the zone cannot be edited until it is released.
   public Done follow(Actor actor, FollowRequest request) throws InterruptedException {
-    var origin = actor.requireZone(request.getOrigin());
+    var zone = actor.requireZone(request.getOrigin());
     var node = request.getNode().isEmpty() ? context.node() : request.getNode();
     int placed =
         context
             .locator()
-            .groupOf(origin)
-            .orElseThrow(() -> ZoneNotFound.failure(context.locator(), origin));
+            .groupOf(zone)
+            .orElseThrow(() -> ZoneNotFound.failure(context.locator(), zone));
     if (placed != 0) {
       throw Arguments.failedPrecondition(
-          origin
+          zone
               + " is in placement group "
               + placed
               + ", but only zones in group 0 can follow a zone file; first run swarmctl zone move "
-              + origin
+              + zone
               + " 0");
     }
-    return context.changeIfNeeded(actor, now -> followChange(now, origin, node));
+    return context.changeIfNeeded(actor, now -> followChange(now, zone, node));
   }
 
   private void checkFollowsFiles(String node) {
@@ -98,32 +98,31 @@ public record FollowFileHandler(AdminContext context) {
     }
   }
 
-  private Optional<SettingsChange.Builder> followChange(
-      Settings now, DomainName origin, String node) {
+  private Optional<SettingsChange.Builder> followChange(Settings now, ZoneId zone, String node) {
     Arguments.node(now, node);
-    if (now.zoneFileNode(origin.toString()).equals(Optional.of(node))) {
+    if (now.zoneFileNode(zone.toString()).equals(Optional.of(node))) {
       return Optional.empty();
     }
     checkFollowsFiles(node);
-    var source = now.primarySource(origin);
+    var source = now.primarySource(zone);
     if (source.isPresent()) {
-      throw Arguments.failedPrecondition(PrimaryServerText.readOnlyReason(origin, source.get()));
+      throw Arguments.failedPrecondition(PrimaryServerText.readOnlyReason(zone, source.get()));
     }
     var followed =
-        SettingsChanges.setting(Kind.FOLLOWED_ZONE, origin.toString())
+        SettingsChanges.setting(Kind.FOLLOWED_ZONE, zone.toString())
             .setFollowedZone(FollowedZone.newBuilder().setNode(node));
     return Optional.of(
         SettingsChanges.put(now, followed)
-            .addAbsent(Settings.key(Kind.PRIMARY_SOURCE, origin.toString())));
+            .addAbsent(Settings.key(Kind.PRIMARY_SOURCE, zone.toString())));
   }
 
-  private static Optional<SettingsChange.Builder> releaseChange(Settings now, DomainName origin) {
+  private static Optional<SettingsChange.Builder> releaseChange(Settings now, ZoneId zone) {
     var change = SettingsChange.newBuilder();
     for (var kind : List.of(Kind.FOLLOWED_ZONE, Kind.PRIMARY_SOURCE)) {
-      now.get(kind, origin.toString())
+      now.get(kind, zone.toString())
           .ifPresent(setting -> change.addExpected(setting).addRemove(setting.getKey()));
     }
-    now.get(Kind.PRIMARY_CONTACT, origin.toString())
+    now.get(Kind.PRIMARY_CONTACT, zone.toString())
         .ifPresent(contact -> change.addRemove(contact.getKey()));
     return change.getRemoveCount() == 0 ? Optional.empty() : Optional.of(change);
   }

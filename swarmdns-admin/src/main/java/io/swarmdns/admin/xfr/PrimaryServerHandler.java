@@ -23,6 +23,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -40,25 +41,25 @@ public record PrimaryServerHandler(AdminContext context) {
   /// primary servers.
   public PrimaryStatus follow(Actor actor, FollowPrimariesRequest request)
       throws InterruptedException {
-    var origin = actor.requireZone(request.getOrigin());
+    var zone = actor.requireZone(request.getOrigin());
     var source =
         PrimarySource.newBuilder()
             .addAllAddresses(externalAddresses(request.getAddressesList(), request.hasTrust()))
             .setKey(key(request.getKey()))
             .setZonemd(request.getZonemd())
-            .setGroup(group(origin, request));
+            .setGroup(group(zone, request));
     if (request.hasTrust()) {
       source.setTrust(trust(request.getTrust()));
     }
     if (request.getMustBeNew()) {
       var lifetimes = new ZoneLifetimes(context.rootGroup(), context.settings());
-      var refused = lifetimes.prepareCreation(actor.author(), origin);
+      var refused = lifetimes.prepareCreation(actor.author(), zone);
       if (refused.isPresent()) {
         throw SettingsWriter.failure(refused.get());
       }
     }
-    context.change(actor, now -> followChange(now, origin, source, request.getMustBeNew()));
-    return status(origin);
+    context.change(actor, now -> followChange(now, zone, source, request.getMustBeNew()));
+    return status(zone);
   }
 
   /// Adds or removes an autoprimary: a primary server that may create secondary zones by sending
@@ -142,97 +143,97 @@ public record PrimaryServerHandler(AdminContext context) {
     return name.toString();
   }
 
-  private int group(DomainName origin, FollowPrimariesRequest request) {
+  private int group(ZoneId zone, FollowPrimariesRequest request) {
     return context
         .locator()
         .groupForNew(
-            origin.toString(),
+            zone.toString(),
             request.hasGroup() ? OptionalInt.of(request.getGroup()) : OptionalInt.empty());
   }
 
   private SettingsChange.Builder followChange(
-      Settings now, DomainName origin, PrimarySource.Builder source, boolean mustBeNew) {
+      Settings now, ZoneId zone, PrimarySource.Builder source, boolean mustBeNew) {
     SettingsWriter.requireLevel(now, FeatureLevel.TRANSFERS);
-    if (context.state().isOfferedCatalog(origin)) {
+    if (context.state().isOfferedCatalog(zone)) {
       throw Arguments.failedPrecondition(
           "the zone is a catalog that this cluster produces;"
               + " first run swarmctl catalog release "
-              + origin);
+              + zone);
     }
-    boolean exists = context.locator().groupOf(origin).isPresent();
-    var before = now.primarySource(origin);
+    boolean exists = context.locator().groupOf(zone).isPresent();
+    var before = now.primarySource(zone);
     if (mustBeNew && exists) {
       throw Arguments.failedPrecondition(
           "the zone already exists; to convert it to a"
               + " secondary zone, run swarmctl zone follow "
-              + origin
+              + zone
               + " --from ADDRESS");
     }
     if (!mustBeNew && !exists && before.isEmpty()) {
-      throw ZoneNotFound.failure(context.locator(), origin);
+      throw ZoneNotFound.failure(context.locator(), zone);
     }
-    var fileNode = context.state().followedAt(origin);
+    var fileNode = context.state().followedAt(zone);
     if (fileNode.isPresent()) {
       throw Arguments.failedPrecondition(
-          origin
+          zone
               + " follows a zone file on node "
               + fileNode.get()
               + "; first run swarmctl zone release "
-              + origin);
+              + zone);
     }
     long asked = before.map(PrimarySource::getAsked).orElse(0L) + 1;
-    return change(now, origin, source.setAsked(asked).setGiven(asked))
-        .addAbsent(Settings.key(Kind.FOLLOWED_ZONE, origin.toString()));
+    return change(now, zone, source.setAsked(asked).setGiven(asked))
+        .addAbsent(Settings.key(Kind.FOLLOWED_ZONE, zone.toString()));
   }
 
   private static SettingsChange.Builder change(
-      Settings now, DomainName origin, PrimarySource.Builder source) {
-    var setting = SettingsChanges.setting(Kind.PRIMARY_SOURCE, origin.toString());
+      Settings now, ZoneId zone, PrimarySource.Builder source) {
+    var setting = SettingsChanges.setting(Kind.PRIMARY_SOURCE, zone.toString());
     return SettingsChanges.put(now, setting.setPrimarySource(source));
   }
 
   /// Requests an immediate refresh from the primary servers: either a full transfer, or a transfer
   /// only if the serial has increased.
   public PrimaryStatus refresh(Actor actor, ZoneRequest request) throws InterruptedException {
-    var origin = actor.requireZone(request.getOrigin());
+    var zone = actor.requireZone(request.getOrigin());
     context.change(
         actor,
         now -> {
-          var source = now.primarySource(origin).orElseThrow(() -> noPrimaryFailure(origin));
+          var source = now.primarySource(zone).orElseThrow(() -> noPrimaryFailure(zone));
           long asked = source.getAsked() + 1;
           var next = source.toBuilder().setAsked(asked);
-          return change(now, origin, request.getWhole() ? next.setGiven(asked) : next);
+          return change(now, zone, request.getWhole() ? next.setGiven(asked) : next);
         });
-    return status(origin);
+    return status(zone);
   }
 
-  private StatusRuntimeException noPrimaryFailure(DomainName origin) {
-    return context.locator().groupOf(origin).isEmpty()
-        ? ZoneNotFound.failure(context.locator(), origin)
+  private StatusRuntimeException noPrimaryFailure(ZoneId zone) {
+    return context.locator().groupOf(zone).isEmpty()
+        ? ZoneNotFound.failure(context.locator(), zone)
         : Arguments.failedPrecondition(
-            origin
+            zone
                 + " is not a secondary zone; to convert it to one, run swarmctl zone follow "
-                + origin
+                + zone
                 + " --from ADDRESS");
   }
 
-  private PrimaryStatus status(DomainName origin) {
+  private PrimaryStatus status(ZoneId zone) {
     var now = context.clusterSettings();
     var status =
         PrimaryStatus.newBuilder()
-            .setOrigin(origin.toString())
-            .setSource(now.primarySource(origin).orElseThrow(() -> noPrimaryFailure(origin)));
-    now.primaryContact(origin).ifPresent(status::setContact);
+            .setOrigin(zone.toString())
+            .setSource(now.primarySource(zone).orElseThrow(() -> noPrimaryFailure(zone)));
+    now.primaryContact(zone).ifPresent(status::setContact);
     return status.build();
   }
 
   /// Returns the transfer status of a zone, with its serial and record count if the zone has been
   /// transferred.
   public PrimaryStatus status(ZoneRequest request, GroupHandlerRegistry groups) {
-    var origin = Arguments.origin(request.getOrigin());
+    var id = Arguments.zone(request.getOrigin());
     var store = groups.current().group().store();
-    var status = status(origin).toBuilder();
-    try (var zone = store.lease(origin).orElse(null)) {
+    var status = status(id).toBuilder();
+    try (var zone = store.lease(id).orElse(null)) {
       if (zone != null) {
         status.setSerial(zone.get().serial()).setRecords(zone.get().recordCount());
       }

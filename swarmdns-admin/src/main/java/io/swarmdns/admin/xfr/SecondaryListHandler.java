@@ -12,6 +12,7 @@ import io.swarmdns.proto.SecondaryStatus.Contact;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,7 +51,7 @@ public record SecondaryListHandler(AdminContext context) {
     var zonesByServer = new TreeMap<String, List<String>>();
     for (var setting : now.all(Kind.ZONE_METADATA)) {
       var zone = setting.getKey().getName();
-      for (var server : NotifySet.alsoNotify(now, DomainName.parse(zone))) {
+      for (var server : NotifySet.alsoNotify(now, ZoneId.parse(zone))) {
         zonesByServer
             .computeIfAbsent(server.address().toString(), _ -> new ArrayList<>())
             .add(zone);
@@ -97,7 +98,7 @@ public record SecondaryListHandler(AdminContext context) {
         .setZonesBehind(state.zonesBehind())
         .setZonesAhead(state.zonesAhead())
         .setBehindSeconds(state.behindMillis() / 1_000)
-        .addAllExamples(state.examples().stream().map(DomainName::toString).toList())
+        .addAllExamples(state.examples().stream().map(ZoneId::toString).toList())
         .setProblem(state.problem())
         .build();
   }

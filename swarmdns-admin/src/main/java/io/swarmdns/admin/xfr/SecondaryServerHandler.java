@@ -26,6 +26,7 @@ import io.swarmdns.proto.ZoneAtSecondaries;
 import io.swarmdns.proto.ZoneAtSecondary;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -160,11 +161,11 @@ public record SecondaryServerHandler(AdminContext context, GroupHandlerRegistry 
     for (var override : request.getKeyOverridesList()) {
       secondary
           .addKeyOverridesBuilder()
-          .setZone(Arguments.origin(override.getZone()).toString())
+          .setZone(Arguments.zone(override.getZone()).toString())
           .setKey(keyName(override.getKey()));
     }
     request.getZonesList().stream()
-        .map(zone -> Arguments.origin(zone).toString())
+        .map(zone -> Arguments.zone(zone).toString())
         .sorted()
         .distinct()
         .forEach(secondary::addZones);
@@ -201,24 +202,21 @@ public record SecondaryServerHandler(AdminContext context, GroupHandlerRegistry 
   }
 
   public ZoneAtSecondaries querySerials(ZoneRequest request) {
-    return send(NotifyAction.SOA_QUERY, Arguments.origin(request.getOrigin()));
+    return send(NotifyAction.SOA_QUERY, Arguments.zone(request.getOrigin()));
   }
 
   /// Blocks for several seconds if a secondary server does not respond.
-  private ZoneAtSecondaries send(NotifyAction action, DomainName origin) {
+  private ZoneAtSecondaries send(NotifyAction action, ZoneId id) {
     var group = groups.current().group();
     int serial;
     try (var zone =
-        group
-            .store()
-            .lease(origin)
-            .orElseThrow(() -> ZoneNotFound.failure(context.locator(), origin))) {
+        group.store().lease(id).orElseThrow(() -> ZoneNotFound.failure(context.locator(), id))) {
       serial = zone.get().serial();
     }
-    var shown = ZoneAtSecondaries.newBuilder().setOrigin(origin.toString()).setSerial(serial);
+    var shown = ZoneAtSecondaries.newBuilder().setOrigin(id.toString()).setSerial(serial);
     context
         .secondaries()
-        .send(action, origin, group.number(), serial)
+        .send(action, id, group.number(), serial)
         .forEach((server, reply) ->
             shown.addSecondaries(toProto(reply).setAddress(server.address().toString())));
     return shown.build();

@@ -46,7 +46,7 @@ final class AnnotatedRRsets {
 
   AnnotatedRRsets(ZoneVersion zone, GroupState state) {
     this.zone = zone;
-    isSignedHere = state.ownsDnssecRecords(zone.origin());
+    isSignedHere = state.ownsDnssecRecords(zone.id());
     reader = new NodeRRsets(zone.origin());
   }
 

@@ -21,7 +21,7 @@ import io.swarmdns.proto.ImportRequest;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.TextPiece;
 import io.swarmdns.proto.WholeImport;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.TextSource;
 import java.util.List;
 import java.util.Locale;
@@ -127,7 +127,7 @@ public record BatchItemHandler(
         new ZoneImport.Job(
             changeset -> actor.submission(changeset, header.getWait()).setBulk(true),
             header,
-            origin(actor, whole),
+            zone(actor, whole),
             source(whole),
             "",
             tracker);
@@ -143,16 +143,16 @@ public record BatchItemHandler(
   private List<PlanPiece> plan(Actor actor, GroupHandlers handlers, WholeImport whole)
       throws Exception {
     var header = whole.getHeader();
-    var origin = origin(actor, whole);
+    var zone = zone(actor, whole);
     var source = source(whole);
     return BufferedResponses.collect(responses ->
-        handlers.plans().planImport(header, origin, source, new ImportTracker(), responses));
+        handlers.plans().planImport(header, zone, source, new ImportTracker(), responses));
   }
 
-  private static DomainName origin(Actor actor, WholeImport whole) {
-    var origin = Arguments.origin(whole.getHeader());
-    actor.requireZone(origin);
-    return origin;
+  private static ZoneId zone(Actor actor, WholeImport whole) {
+    var zone = Arguments.zone(whole.getHeader());
+    actor.requireZone(zone);
+    return zone;
   }
 
   private ZoneSource source(WholeImport whole) {
@@ -163,11 +163,11 @@ public record BatchItemHandler(
       throw TOO_LARGE.asRuntimeException();
     }
     var text = new TextSource("text", bytes.size(), bytes::newInput);
-    return (origin, progress, serial) -> context.loader().load(text, origin, progress, serial);
+    return (zone, progress, serial) -> context.loader().load(text, zone, progress, serial);
   }
 
-  private static void requireSmall(GroupHandlers handlers, String origin) {
-    var zone = handlers.group().store().current().get(Arguments.origin(origin));
+  private static void requireSmall(GroupHandlers handlers, String name) {
+    var zone = handlers.group().store().current().get(Arguments.zone(name));
     if (zone != null && zone.current().recordCount() > RECORDS_MAX) {
       throw TOO_LARGE.asRuntimeException();
     }

@@ -15,7 +15,7 @@ import io.swarmdns.proto.CompareZoneRequest;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.PrimarySource;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.Optional;
 
@@ -25,11 +25,11 @@ import java.util.Optional;
 public record CompareHandler(AdminContext context, GroupHandlerRegistry groups) {
   public void compare(Actor actor, CompareZoneRequest request, ResponseStream<PlanPiece> responses)
       throws InterruptedException {
-    var origin = actor.requireZone(request.getOrigin());
-    var server = server(actor, origin, request);
+    var id = actor.requireZone(request.getOrigin());
+    var server = server(actor, id, request);
     var group = groups.current().group();
     group.catchUp();
-    try (var zone = group.store().lease(origin).orElseThrow(() -> missing(origin))) {
+    try (var zone = group.store().lease(id).orElseThrow(() -> missing(id))) {
       var comparer = context.comparer().get();
       var result =
           request.getAxfrOnly()
@@ -41,23 +41,21 @@ public record CompareHandler(AdminContext context, GroupHandlerRegistry groups) 
     } catch (TransferFailed e) {
       throw Arguments.failedPrecondition(
           "node %s cannot compare %s with %s: %s"
-              .formatted(context.node(), origin, server, e.reason()));
+              .formatted(context.node(), id, server, e.reason()));
     }
   }
 
-  private RuntimeException missing(DomainName origin) {
-    return ZoneInfoHandler.pending(context, origin).isPresent()
+  private RuntimeException missing(ZoneId zone) {
+    return ZoneInfoHandler.pending(context, zone).isPresent()
         ? Arguments.failedPrecondition(
-            origin
-                + " has never been transferred; for the reason, run swarmctl zone show "
-                + origin)
-        : ZoneNotFound.failure(context.locator(), origin);
+            zone + " has never been transferred; for the reason, run swarmctl zone show " + zone)
+        : ZoneNotFound.failure(context.locator(), zone);
   }
 
   private static PlanSummary.Builder summary(ZoneVersion zone, ZoneComparer.Result result) {
     var summary =
         PlanSummary.newBuilder()
-            .setOrigin(zone.origin().toString())
+            .setOrigin(zone.id().toString())
             .setFromSerial(result.serial())
             .setToSerial(zone.serial())
             .setLinesLeftOut(result.changes().size() >= ZoneComparer.CHANGES_MAX);
@@ -74,8 +72,8 @@ public record CompareHandler(AdminContext context, GroupHandlerRegistry groups) 
   /// Returns the server to compare with. A primary server of the zone is contacted with the zone's
   /// TSIG key and TLS settings. Only an owner may make a node contact another address or use
   /// another key, as when configuring a secondary zone.
-  private TargetServer server(Actor actor, DomainName origin, CompareZoneRequest request) {
-    var source = context.clusterSettings().primarySource(origin);
+  private TargetServer server(Actor actor, ZoneId zone, CompareZoneRequest request) {
+    var source = context.clusterSettings().primarySource(zone);
     var primary =
         source.filter(each -> each.getAddressesList().contains(address(request, each).toString()));
     var settings = primary.orElse(PrimarySource.getDefaultInstance());

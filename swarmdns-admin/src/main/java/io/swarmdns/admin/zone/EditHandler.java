@@ -82,7 +82,7 @@ public record EditHandler(
     return request.getChangeset().getZonesList().stream()
         .filter(ZoneEdit::hasCreate)
         .flatMap(zone -> ZoneLocator.parseOrigin(zone.getOrigin()).stream())
-        .flatMap(origin -> context.parents().missingDelegation(origin).stream());
+        .flatMap(zone -> context.parents().missingDelegation(zone).stream());
   }
 
   private void submit(

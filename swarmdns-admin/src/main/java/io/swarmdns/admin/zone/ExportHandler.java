@@ -16,6 +16,7 @@ import io.swarmdns.zone.check.ZoneChecks;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.OwnerLookup;
@@ -43,12 +44,12 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
 
   public void export(ExportRequest request, ResponseStream<TextPiece> responses)
       throws InterruptedException, IOException {
-    var origin = Arguments.origin(request.getOrigin());
-    var wanted = filter(request, origin);
+    var zone = Arguments.zone(request.getOrigin());
+    var wanted = filter(request, zone);
     for (int i = 0; i < ATTEMPTS_MAX; i++) {
-      try (var held = lease(origin)) {
+      try (var held = lease(zone)) {
         int serial = request.hasSerial() ? request.getSerial() : held.get().serial();
-        var back = changesBackTo(origin, serial, held.get());
+        var back = changesBackTo(zone, serial, held.get());
         if (back.isPresent()) {
           write(ZoneContent.of(held.get(), back.get()), wanted, responses);
           return;
@@ -59,7 +60,7 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
     throw GrpcError.of(
         Status.UNAVAILABLE,
         "cannot export "
-            + origin
+            + zone
             + " at the requested serial, because the zone is changing too quickly; retry later");
   }
 
@@ -86,47 +87,45 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
 
   private record Owner(DomainName name, OwnerLookup lookup) {}
 
-  private RecordFilter filter(ExportRequest request, DomainName origin) {
+  private RecordFilter filter(ExportRequest request, ZoneId zone) {
     int type = request.getType().isEmpty() ? 0 : Arguments.type(request.getType());
     if (request.getOwner().isEmpty()) {
-      return new RecordFilter(Optional.empty(), type, state.ownsDnssecRecords(origin));
+      return new RecordFilter(Optional.empty(), type, state.ownsDnssecRecords(zone));
     }
-    var name = Arguments.owner(request.getOwner(), origin);
-    if (!name.isAtOrBelow(origin)) {
-      throw Arguments.invalid(name + " is not in zone " + origin);
+    var name = Arguments.owner(request.getOwner(), zone.origin());
+    if (!name.isAtOrBelow(zone.origin())) {
+      throw Arguments.invalid(name + " is not in zone " + zone);
     }
     var owner = new Owner(name, new OwnerLookup(store.hasher()));
-    return new RecordFilter(Optional.of(owner), type, state.ownsDnssecRecords(origin));
+    return new RecordFilter(Optional.of(owner), type, state.ownsDnssecRecords(zone));
   }
 
-  private Lease<ZoneVersion> lease(DomainName origin) {
-    return store.lease(origin).orElseThrow(() -> ZoneNotFound.failure(locator, origin));
+  private Lease<ZoneVersion> lease(ZoneId zone) {
+    return store.lease(zone).orElseThrow(() -> ZoneNotFound.failure(locator, zone));
   }
 
   /// Returns the changes that revert `version` to the given serial. Returns empty if a concurrent
   /// edit has made the zone's history inconsistent with `version`.
-  private Optional<List<RRsetChange>> changesBackTo(
-      DomainName origin, int serial, ZoneVersion version) {
+  private Optional<List<RRsetChange>> changesBackTo(ZoneId zone, int serial, ZoneVersion version) {
     if (serial == version.serial()) {
       return Optional.of(List.of());
     }
     Supplier<Optional<Integer>> newest =
-        () -> state.lastChange(origin).map(HistoryRecord::getAfter).map(now -> now.getSerial());
+        () -> state.lastChange(zone).map(HistoryRecord::getAfter).map(now -> now.getSerial());
     var before = newest.get();
     var access = HistoryAccess.ofCaller(locator.settings().get());
-    var changes =
-        state.changesBackTo(origin, serial).filter(_ -> !access.hides(state, origin, serial));
+    var changes = state.changesBackTo(zone, serial).filter(_ -> !access.hides(state, zone, serial));
     if (!before.equals(newest.get()) || !before.equals(Optional.of(version.serial()))) {
       return Optional.empty();
     }
     if (changes.isEmpty()) {
       throw Arguments.notFound(
           "the history of "
-              + origin
+              + zone
               + " does not reach back to serial "
               + Integer.toUnsignedString(serial)
               + "; see swarmctl zone history "
-              + origin);
+              + zone);
     }
     return Optional.of(ZoneMessages.changes(changes.get()));
   }

@@ -17,6 +17,7 @@ import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
@@ -34,9 +35,9 @@ public record HistoryHandler(ZoneStore store, GroupState state, ZoneLocator loca
 
   public HistoryReply history(HistoryRequest request) {
     int size = Arguments.pageSize(request.getPageSize(), PAGE_DEFAULT, PAGE_MAX);
-    var origin = Arguments.origin(request.getOrigin());
+    var zone = Arguments.zone(request.getOrigin());
     boolean selects = !request.getOwner().isEmpty() || !request.getType().isEmpty();
-    var newestFirst = selects ? filteredRecords(request, origin) : records(origin);
+    var newestFirst = selects ? filteredRecords(request, zone) : records(zone);
     int from =
         request.getBeforeSerial() == 0 ? 0 : indexAfter(newestFirst, request.getBeforeSerial());
     int to = Math.min(newestFirst.size(), from + size);
@@ -58,13 +59,13 @@ public record HistoryHandler(ZoneStore store, GroupState state, ZoneLocator loca
 
   /// Returns the history entries that changed the requested owner name or type. Replacements of the
   /// whole zone are always included, because their individual changes are not recorded.
-  private List<HistoryRecord> filteredRecords(HistoryRequest request, DomainName origin) {
+  private List<HistoryRecord> filteredRecords(HistoryRequest request, ZoneId zone) {
     int type = request.getType().isEmpty() ? 0 : Arguments.type(request.getType());
     var owner =
         request.getOwner().isEmpty()
             ? ByteString.EMPTY
-            : ByteString.copyFrom(Arguments.owner(request.getOwner(), origin).wire());
-    return records(origin).stream()
+            : ByteString.copyFrom(Arguments.owner(request.getOwner(), zone.origin()).wire());
+    return records(zone).stream()
         .filter(record ->
             !record.hasChanges()
                 || record.getChanges().getChangesList().stream()
@@ -74,10 +75,10 @@ public record HistoryHandler(ZoneStore store, GroupState state, ZoneLocator loca
         .toList();
   }
 
-  private List<HistoryRecord> records(DomainName origin) {
+  private List<HistoryRecord> records(ZoneId zone) {
     return HistoryAccess.ofCaller(locator.settings().get())
-        .history(state, origin)
-        .orElseThrow(() -> ZoneNotFound.failure(locator, origin));
+        .history(state, zone)
+        .orElseThrow(() -> ZoneNotFound.failure(locator, zone));
   }
 
   /// Returns the index after the newest entry that produced the serial, or the size of the list if
@@ -113,19 +114,18 @@ public record HistoryHandler(ZoneStore store, GroupState state, ZoneLocator loca
   /// Sends the differences between two serials. Either serial may be the older one.
   public void diff(DiffRequest request, ResponseStream<PlanPiece> responses)
       throws InterruptedException {
-    var origin = Arguments.origin(request.getOrigin());
-    switch (HistoryPath.find(
-        origin, records(origin), request.getFromSerial(), request.getToSerial())) {
+    var zone = Arguments.zone(request.getOrigin());
+    switch (HistoryPath.find(zone, records(zone), request.getFromSerial(), request.getToSerial())) {
       case HistoryPath.None(var refused) -> responses.complete(PlanBuilder.refusal(refused));
       case HistoryPath.Found(int from, int to, var steps) -> {
-        var changes = state.withoutDnssec(origin, netChanges(ZoneMessages.changes(steps)));
-        var plan = PlanBuilder.of(changes, signed -> currentRRsets(origin, signed));
+        var changes = state.withoutDnssec(zone, netChanges(ZoneMessages.changes(steps)));
+        var plan = PlanBuilder.of(changes, signed -> currentRRsets(zone, signed));
         plan.send(
             PlanSummary.newBuilder()
-                .setOrigin(origin.toString())
+                .setOrigin(zone.toString())
                 .setFromSerial(from)
                 .setToSerial(to)
-                .addAllWarnings(warnings(origin, to, changes)),
+                .addAllWarnings(warnings(zone, to, changes)),
             responses);
         responses.complete();
       }
@@ -133,8 +133,8 @@ public record HistoryHandler(ZoneStore store, GroupState state, ZoneLocator loca
   }
 
   /// Returns warnings about the changed records, but only if the zone is still at the given serial.
-  private List<TextProblem> warnings(DomainName origin, int serial, List<RRsetChange> changes) {
-    try (var held = store.lease(origin).orElse(null)) {
+  private List<TextProblem> warnings(ZoneId zone, int serial, List<RRsetChange> changes) {
+    try (var held = store.lease(zone).orElse(null)) {
       return held != null && held.get().serial() == serial
           ? ChangeWarnings.of(held.get(), store.hasher(), changes)
           : List.of();
@@ -144,8 +144,8 @@ public record HistoryHandler(ZoneStore store, GroupState state, ZoneLocator loca
   /// Returns the current RRsets at the given names. RRsets that changed between the two serials are
   /// taken from the diff instead.
   private Map<DomainName, Map<Integer, RRsetData>> currentRRsets(
-      DomainName origin, Set<DomainName> names) {
-    try (var held = store.lease(origin).orElse(null)) {
+      ZoneId zone, Set<DomainName> names) {
+    try (var held = store.lease(zone).orElse(null)) {
       return held == null ? Map.of() : RrsigLookup.rrsetsAt(held.get(), names);
     }
   }

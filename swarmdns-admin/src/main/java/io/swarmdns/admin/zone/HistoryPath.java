@@ -5,7 +5,7 @@ import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.RRsetChange;
 import io.swarmdns.proto.Refused;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,8 +25,8 @@ sealed interface HistoryPath {
   /// @param steps the retained history entries, newest first
   /// @param from the starting serial; 0 for the serial before `to`
   /// @param to the target serial; 0 for the newest serial
-  static HistoryPath find(DomainName origin, List<HistoryRecord> steps, int from, int to) {
-    return between(origin, steps.stream().filter(step -> !changesNothing(step)).toList(), from, to);
+  static HistoryPath find(ZoneId zone, List<HistoryRecord> steps, int from, int to) {
+    return between(zone, steps.stream().filter(step -> !changesNothing(step)).toList(), from, to);
   }
 
   /// Returns true for entries that leave the records unchanged: zone deletions, and moves between
@@ -36,27 +36,27 @@ sealed interface HistoryPath {
   }
 
   private static HistoryPath between(
-      DomainName origin, List<HistoryRecord> newestFirst, int from, int to) {
+      ZoneId zone, List<HistoryRecord> newestFirst, int from, int to) {
     if (newestFirst.isEmpty()) {
-      return none(origin, "the zone has no recorded history", "");
+      return none(zone, "the zone has no recorded history", "");
     }
     // Position 0 is the newest version, and position i + 1 is the version before history entry i.
     int toAt = to == 0 ? 0 : indexOf(newestFirst, to);
     int fromAt = from == 0 ? toAt + 1 : indexOf(newestFirst, from);
     if (toAt < 0 || fromAt < 0 || fromAt > newestFirst.size()) {
       return none(
-          origin,
+          zone,
           "serial "
               + Integer.toUnsignedString(toAt < 0 ? to : from)
               + " is not in the retained history",
-          "see swarmctl zone history " + origin);
+          "see swarmctl zone history " + zone);
     }
     var steps = new ArrayList<RRsetChange>();
     for (int i = Math.min(fromAt, toAt); i < Math.max(fromAt, toAt); i++) {
       var step = newestFirst.get(i);
       if (!step.hasBefore() || !step.hasChanges()) {
         return none(
-            origin,
+            zone,
             "serial "
                 + Integer.toUnsignedString(step.getAfter().getSerial())
                 + (step.hasBefore()
@@ -79,8 +79,8 @@ sealed interface HistoryPath {
     return new Found(serial(newestFirst, fromAt), serial(newestFirst, toAt), steps);
   }
 
-  private static None none(DomainName origin, String problem, String advice) {
-    return new None(Refusals.of(Refused.Kind.NO_SUCH_SERIAL, origin, problem, advice));
+  private static None none(ZoneId zone, String problem, String advice) {
+    return new None(Refusals.of(Refused.Kind.NO_SUCH_SERIAL, zone, problem, advice));
   }
 
   private static int indexOf(List<HistoryRecord> newestFirst, int serial) {

@@ -19,6 +19,7 @@ import io.swarmdns.proto.ImportRequest;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongFunction;
@@ -81,19 +82,18 @@ public final class ImportHandler {
           }
 
           @Override
-          public void run(
-              ImportHeader header, DomainName origin, ImportFile text, ImportTracker tracker)
+          public void run(ImportHeader header, ZoneId zone, ImportFile text, ImportTracker tracker)
               throws Exception {
             var job =
                 new ZoneImport.Job(
                     changeset -> actor.submission(changeset, header.getWait()),
                     age.currentHeader(),
-                    origin,
+                    zone,
                     source(text),
                     "",
                     tracker);
             var outcome = handlers.imports().run(job);
-            context.parents().missingDelegation(origin).ifPresent(tracker::addWarning);
+            context.parents().missingDelegation(zone).ifPresent(tracker::addWarning);
             boolean warns = !tracker.warning().isEmpty() || !tracker.warnings().isEmpty();
             if (outcome instanceof EditOutcome.Committed && warns) {
               // Send the warnings, because the last progress message may have been sent before
@@ -127,10 +127,9 @@ public final class ImportHandler {
         new ImportRequestStream.Callbacks() {
 
           @Override
-          public void run(
-              ImportHeader header, DomainName origin, ImportFile text, ImportTracker tracker)
+          public void run(ImportHeader header, ZoneId zone, ImportFile text, ImportTracker tracker)
               throws Exception {
-            handlers.plans().planImport(header, origin, source(text), tracker, responses);
+            handlers.plans().planImport(header, zone, source(text), tracker, responses);
           }
 
           @Override
@@ -141,8 +140,7 @@ public final class ImportHandler {
   }
 
   private ZoneSource source(ImportFile text) {
-    return (origin, progress, serial) ->
-        context.loader().load(text.source(), origin, progress, serial);
+    return (zone, progress, serial) -> context.loader().load(text.source(), zone, progress, serial);
   }
 
   private Optional<StreamObserver<ImportRequest>> requestStream(
@@ -151,7 +149,7 @@ public final class ImportHandler {
       callbacks.reject(
           Refusals.of(
               Refused.Kind.OVERLOADED,
-              DomainName.ROOT,
+              ZoneId.of(DomainName.ROOT),
               "this node has reached its limit of " + IMPORTS_MAX + " concurrent imports",
               "retry later, or use another node"));
       return Optional.empty();

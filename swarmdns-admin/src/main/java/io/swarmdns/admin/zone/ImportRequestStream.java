@@ -15,6 +15,7 @@ import io.swarmdns.proto.ImportProgress;
 import io.swarmdns.proto.ImportRequest;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -61,7 +62,7 @@ final class ImportRequestStream implements StreamObserver<ImportRequest> {
     default void begin(ImportHeader header) {}
 
     /// Processes the zone file after the upload is complete.
-    void run(ImportHeader header, DomainName origin, ImportFile text, ImportTracker tracker)
+    void run(ImportHeader header, ZoneId zone, ImportFile text, ImportTracker tracker)
         throws Exception;
 
     /// Ends the call with a rejection.
@@ -149,7 +150,7 @@ final class ImportRequestStream implements StreamObserver<ImportRequest> {
     if (header != null) {
       throw Arguments.invalid("the import contains more than one header");
     }
-    actor.requireZone(Arguments.origin(first));
+    actor.requireZone(Arguments.zone(first));
     callbacks.begin(first);
     text = ImportFile.create(spool);
     header = first;
@@ -172,8 +173,8 @@ final class ImportRequestStream implements StreamObserver<ImportRequest> {
   }
 
   private void refuse(Refused.Kind kind, String reason) {
-    var origin = header == null ? DomainName.ROOT : Arguments.origin(header.getOrigin());
-    callbacks.reject(Refusals.of(kind, origin, reason, ""));
+    var zone = header == null ? ZoneId.of(DomainName.ROOT) : Arguments.zone(header.getOrigin());
+    callbacks.reject(Refusals.of(kind, zone, reason, ""));
     release();
   }
 
@@ -211,7 +212,7 @@ final class ImportRequestStream implements StreamObserver<ImportRequest> {
                 responses,
                 () -> {
                   try {
-                    callbacks.run(first, Arguments.origin(first.getOrigin()), whole, tracker);
+                    callbacks.run(first, Arguments.zone(first.getOrigin()), whole, tracker);
                   } finally {
                     release();
                     limiter.release();

@@ -27,7 +27,7 @@ import io.swarmdns.proto.Done;
 import io.swarmdns.proto.MetadataChange;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.SettingsChange;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,29 +43,28 @@ public record MetadataHandler(AdminContext context) {
   private static final int ALSO_NOTIFY_MAX = 32;
 
   public Done change(Actor actor, MetadataChange request) throws InterruptedException {
-    var origin = actor.requireZone(request.getOrigin());
+    var zone = actor.requireZone(request.getOrigin());
     return context.changeIfNeeded(
         actor,
         now -> {
           SettingsWriter.requireLevel(now, FeatureLevel.HTTP);
-          var before = ZoneMetadataView.of(now, origin.toString());
+          var before = ZoneMetadataView.of(now, zone.toString());
           var after = applyChange(now, request.getWhole() ? Map.of() : before.all(), request);
           if (after.equals(before.all())) {
             return Optional.empty();
           }
-          var next =
-              new ZoneMetadataView(ZoneMetadataView.setting(origin, after).getZoneMetadata());
+          var next = new ZoneMetadataView(ZoneMetadataView.setting(zone, after).getZoneMetadata());
 
           checkPermissions(actor, before, next);
-          if (addsPrimaries(now.primarySource(origin), before, next)) {
+          if (addsPrimaries(now.primarySource(zone), before, next)) {
             actor.require(Level.OWNER);
           }
-          checkLimits(now, origin, next);
+          checkLimits(now, zone, next);
           if (!CdsMetadata.of(after).equals(CdsMetadata.of(before.all()))) {
             actor.require(Level.OWNER); // The parent zone may change its DS records accordingly.
-            CdsMetadata.of(after).requireValid(now, origin);
+            CdsMetadata.of(after).requireValid(now, zone);
           }
-          return Optional.of(writeChange(now, origin, after));
+          return Optional.of(writeChange(now, zone, after));
         });
   }
 
@@ -108,7 +107,7 @@ public record MetadataHandler(AdminContext context) {
         || !keys.containsAll(after.values(PRIMARY_KEYS));
   }
 
-  private static void checkLimits(Settings now, DomainName origin, ZoneMetadataView after) {
+  private static void checkLimits(Settings now, ZoneId zone, ZoneMetadataView after) {
     if (after.values(TRANSFER_NETWORKS).contains(AUTO_NS)
         || Stream.of(UPDATE_NETWORKS, UPDATE_KEYS, ALSO_NOTIFY, CATALOG)
             .anyMatch(kind -> !after.values(kind).isEmpty())) {
@@ -120,21 +119,21 @@ public record MetadataHandler(AdminContext context) {
               + ALSO_NOTIFY_MAX
               + " ALSO-NOTIFY servers; add more with swarmctl secondary add");
     }
-    if (after.values(CATALOG).size() > 1 || after.values(CATALOG).contains(origin.toString())) {
+    if (after.values(CATALOG).size() > 1 || after.values(CATALOG).contains(zone.toString())) {
       throw Arguments.invalid("a zone can name only one catalog, which must be another zone");
     }
   }
 
   private SettingsChange.Builder writeChange(
-      Settings now, DomainName origin, Map<String, List<String>> all) {
-    var setting = ZoneMetadataView.setting(origin, all);
+      Settings now, ZoneId zone, Map<String, List<String>> all) {
+    var setting = ZoneMetadataView.setting(zone, all);
     if (setting.getSerializedSize() > BYTES_MAX) {
       throw Arguments.invalid("the zone's metadata exceeds the limit of 16 KiB");
     }
     if (!all.isEmpty()
-        && context.locator().groupOf(origin).isEmpty()
-        && now.primarySource(origin).isEmpty()) {
-      throw ZoneNotFound.failure(context.locator(), origin);
+        && context.locator().groupOf(zone).isEmpty()
+        && now.primarySource(zone).isEmpty()) {
+      throw ZoneNotFound.failure(context.locator(), zone);
     }
     var change = SettingsChanges.put(now, setting.toBuilder());
     return all.isEmpty() ? change.clearSet().addRemove(setting.getKey()) : change;
@@ -166,7 +165,7 @@ public record MetadataHandler(AdminContext context) {
       case UPDATE_NETWORKS -> network(value);
       case TRANSFER_KEYS, UPDATE_KEYS -> key(now, value);
       case ALSO_NOTIFY -> secondary(value);
-      case CATALOG -> Arguments.origin(value).toString();
+      case CATALOG -> Arguments.zone(value).toString();
       default -> value;
     };
   }

@@ -20,6 +20,7 @@ import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SourceRecord;
@@ -62,10 +63,10 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster) {
       responses.complete(PlanBuilder.refusal(refused.get()));
       return;
     }
-    for (var zone : changeset.getZonesList()) {
-      var origin = Arguments.origin(zone.getOrigin());
-      if (plans.stream().noneMatch(plan -> plan.summary.getOrigin().equals(origin.toString()))) {
-        plans.add(emptyPlan(origin));
+    for (var edit : changeset.getZonesList()) {
+      var zone = Arguments.zone(edit.getOrigin());
+      if (plans.stream().noneMatch(plan -> plan.summary.getOrigin().equals(zone.toString()))) {
+        plans.add(emptyPlan(zone));
       }
     }
     for (var plan : plans) {
@@ -74,16 +75,16 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster) {
     responses.complete();
   }
 
-  private ZonePlan emptyPlan(DomainName origin) {
-    try (var zone = group.store().lease(origin).orElse(null)) {
+  private ZonePlan emptyPlan(ZoneId id) {
+    try (var zone = group.store().lease(id).orElse(null)) {
       int serial = zone == null ? 0 : zone.get().serial();
-      var summary = PlanSummary.newBuilder().setOrigin(origin.toString());
+      var summary = PlanSummary.newBuilder().setOrigin(id.toString());
       return new ZonePlan(summary.setFromSerial(serial).setToSerial(serial), PlanBuilder.empty());
     }
   }
 
   private ZonePlan plan(ZoneResult result, Proposal proposal) {
-    var summary = PlanSummary.newBuilder().setOrigin(result.origin().toString());
+    var summary = PlanSummary.newBuilder().setOrigin(result.zone().toString());
     var predecessor = result.predecessor();
     var successor = result.successor();
     summary
@@ -91,9 +92,9 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster) {
         .setFromSerial(predecessor == null ? 0 : predecessor.serial())
         .setToSerial(successor == null ? 0 : successor.serial());
     return switch (result) {
-      case ZoneResult.Edited(var origin, var _, var _, var all) -> {
-        var changes = group.state().withoutDnssec(origin, all);
-        var after = Objects.requireNonNull(proposal.version(origin));
+      case ZoneResult.Edited(var _, var _, var _, var all) -> {
+        var changes = group.state().withoutDnssec(result.zone(), all);
+        var after = Objects.requireNonNull(proposal.version(result.zone()));
         summary.addAllWarnings(ChangeWarnings.of(after, group.store().hasher(), changes));
         yield new ZonePlan(
             summary, PlanBuilder.of(changes, signed -> RrsigLookup.rrsetsAt(after, signed)));
@@ -102,30 +103,30 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster) {
           new ZonePlan(
               summary.addAllWarnings(ChangeWarnings.ofApex(version, group.store().hasher())),
               PlanBuilder.ofNewZone(version));
-      case ZoneResult.Removed(var origin, var _) -> new ZonePlan(summary, deletionPlan(origin));
+      case ZoneResult.Removed _ -> new ZonePlan(summary, deletionPlan(result.zone()));
     };
   }
 
-  private PlanBuilder deletionPlan(DomainName origin) {
-    try (var held = group.store().lease(origin).orElseThrow()) {
+  private PlanBuilder deletionPlan(ZoneId zone) {
+    try (var held = group.store().lease(zone).orElseThrow()) {
       return PlanBuilder.ofDeletedZone(held.get());
     }
   }
 
   void planImport(
       ImportHeader header,
-      DomainName origin,
+      ZoneId zone,
       ZoneSource source,
       ImportTracker tracker,
       ResponseStream<PlanPiece> responses)
       throws IOException, InterruptedException {
-    try (var base = ImportBase.of(origin, header, group)) {
+    try (var base = ImportBase.of(zone, header, group)) {
       var rejection = base.rejection(header);
       if (rejection.isPresent()) {
         responses.complete(PlanBuilder.refusal(rejection.get()));
         return;
       }
-      try (var loaded = LoadedZoneText.load(source, origin, base, tracker)) {
+      try (var loaded = LoadedZoneText.load(source, zone, base, tracker)) {
         if (loaded.refused().isPresent()) {
           responses.complete(PlanBuilder.refusal(loaded.refused().get()));
           return;
@@ -149,11 +150,11 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster) {
   private Optional<Refused> unknownSteering(
       ImportHeader header, ImportBase base, ZoneVersion version) {
     boolean isRestore = base.isNew() && header.getRestoreKeys();
-    return new SourcePlans(cluster.get(), version.origin())
+    return new SourcePlans(cluster.get(), version.id())
         .unknownNames(version).entrySet().stream()
             .filter(error -> !isRestore && !isPlanned(header, error.getKey()))
             .filter(error -> base.version().filter(it -> hasPlan(it, error.getKey())).isEmpty())
-            .map(error -> Refusals.of(Refused.Kind.INVALID, version.origin(), error.getValue(), ""))
+            .map(error -> Refusals.of(Refused.Kind.INVALID, version.id(), error.getValue(), ""))
             .findFirst();
   }
 
@@ -176,7 +177,7 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster) {
       PlanSummary.Builder summary,
       ResponseStream<PlanPiece> responses)
       throws InterruptedException {
-    summary.setOrigin(loaded.version().origin().toString());
+    summary.setOrigin(loaded.version().id().toString());
     if (base.isNew()) {
       summary.setZoneIsNew(true).setToSerial(loaded.serial());
       PlanBuilder.ofNewZone(loaded.version()).send(summary, responses);

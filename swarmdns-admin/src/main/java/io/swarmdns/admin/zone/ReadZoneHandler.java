@@ -13,7 +13,7 @@ import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.RRsetComment;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.ZonePiece;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RecordTypes;
@@ -45,7 +45,7 @@ public final class ReadZoneHandler implements AnnotatedRRsets.Visitor {
 
   public void run(AdminContext context, GroupHandlerRegistry groups) throws InterruptedException {
     var handlers = groups.current();
-    var origin = Arguments.origin(request.getOrigin());
+    var id = Arguments.zone(request.getOrigin());
     var group = handlers.group();
     if (request.getCurrent()) {
       group.catchUp();
@@ -55,10 +55,10 @@ public final class ReadZoneHandler implements AnnotatedRRsets.Visitor {
     }
     // Check for a pending secondary zone before reading the store. In the opposite order, both
     // lookups would miss a zone if its first transfer completed in between.
-    var pending = ZoneInfoHandler.pending(context, origin);
-    try (var zone = group.store().lease(origin).orElse(null)) {
+    var pending = ZoneInfoHandler.pending(context, id);
+    try (var zone = group.store().lease(id).orElse(null)) {
       if (zone == null) {
-        piece.setZone(pending.orElseThrow(() -> notFoundOrMoved(context.locator(), origin, group)));
+        piece.setZone(pending.orElseThrow(() -> notFoundOrMoved(context.locator(), id, group)));
       } else {
         piece.setZone(handlers.zones().info(zone.get(), false));
         send(zone.get(), group);
@@ -70,12 +70,12 @@ public final class ReadZoneHandler implements AnnotatedRRsets.Visitor {
   /// Distinguishes a missing zone from one that has just moved to another placement group. A moved
   /// zone must not be reported as missing, because API clients would recreate or forget it.
   private static StatusRuntimeException notFoundOrMoved(
-      ZoneLocator locator, DomainName origin, GroupContext asked) {
-    return locator.groupOf(origin).orElse(asked.number()) == asked.number()
-        ? Arguments.notFound("zone " + origin + " not found")
+      ZoneLocator locator, ZoneId zone, GroupContext asked) {
+    return locator.groupOf(zone).orElse(asked.number()) == asked.number()
+        ? Arguments.notFound("zone " + zone + " not found")
         : GrpcError.of(
             Status.UNAVAILABLE,
-            origin + " has just moved to another placement group; retry the request");
+            zone + " has just moved to another placement group; retry the request");
   }
 
   private void send(ZoneVersion zone, GroupContext group) throws InterruptedException {

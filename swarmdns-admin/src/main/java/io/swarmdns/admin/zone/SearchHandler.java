@@ -9,6 +9,7 @@ import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.SearchReply;
 import io.swarmdns.proto.SearchRequest;
 import io.swarmdns.proto.SearchRequest.Place;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Locale;
 
 /// Searches all zones for a wildcard pattern by scanning their records. Each instance handles a
@@ -38,7 +39,10 @@ public final class SearchHandler {
     scope =
         new ZoneScope(
             request.getZonesCount() == 0,
-            request.getZonesList().stream().map(Arguments::origin).toList());
+            request.getZonesList().stream()
+                .map(Arguments::zone)
+                .map(ZoneId::requireDefaultView)
+                .toList());
   }
 
   /// Searches all placement groups, or only one group if another node forwarded the call.
@@ -64,14 +68,13 @@ public final class SearchHandler {
   }
 
   private void search(GroupHandlers handlers) throws InterruptedException {
-    for (var names = handlers.index().all(); names.hasNext() && wantsMore(); ) {
-      var origin = names.next();
-      try (var zone =
-          scope.allows(origin) ? handlers.group().store().lease(origin).orElse(null) : null) {
+    for (var zones = handlers.index().all(); zones.hasNext() && wantsMore(); ) {
+      var id = zones.next();
+      try (var zone = scope.allows(id) ? handlers.group().store().lease(id).orElse(null) : null) {
         // Comments are notes, which most zones do not have.
         if (zone != null
             && (request.getPlace() != Place.COMMENT || !zone.get().notes().byOwner().isEmpty())) {
-          search(origin.toString(), new AnnotatedRRsets(zone.get(), handlers.group().state()));
+          search(id.toString(), new AnnotatedRRsets(zone.get(), handlers.group().state()));
         }
       }
     }

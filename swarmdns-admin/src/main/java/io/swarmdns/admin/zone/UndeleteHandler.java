@@ -45,24 +45,20 @@ public record UndeleteHandler(
       throw Arguments.invalid(
           "a changeset that undeletes a zone must contain no other zones and no preconditions");
     }
-    var origin = actor.requireZone(changeset.getZones(0).getOrigin());
+    var id = actor.requireZone(changeset.getZones(0).getOrigin());
     var access = HistoryAccess.ofCaller(edits.context().clusterSettings());
-    if (group
-        .state()
-        .deletedZone(origin)
-        .filter(zone -> access.hides(zone.deletion()))
-        .isPresent()) {
+    if (group.state().deletedZone(id).filter(zone -> access.hides(zone.deletion())).isPresent()) {
       throw GrpcError.of(
           Status.PERMISSION_DENIED,
           "cannot undelete "
-              + origin
+              + id
               + ": the credentials of "
               + actor.author()
               + " were created after the zone was deleted; ask an administrator of all zones");
     }
     var header =
         ImportHeader.newBuilder()
-            .setOrigin(origin.toString())
+            .setOrigin(id.toString())
             .setRequestId(changeset.getRequestId())
             .setMadeMillis(changeset.getMadeMillis())
             .setMustBeNew(true)
@@ -73,7 +69,7 @@ public record UndeleteHandler(
         new ZoneImport.Job(
             edit -> actor.submission(edit, request.getWait()),
             header,
-            origin,
+            id,
             new DeletedZoneSource(group),
             "",
             new ImportTracker());

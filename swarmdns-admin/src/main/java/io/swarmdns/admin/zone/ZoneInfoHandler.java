@@ -9,6 +9,7 @@ import io.swarmdns.proto.ListZonesRequest;
 import io.swarmdns.proto.PrimaryContact;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.sign.ValidityPeriod;
 import io.swarmdns.zone.store.OwnerNode;
@@ -42,21 +43,21 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
     }
     int size = pageSize(request);
     var contains = filterText(request);
-    Iterator<DomainName> names =
+    Iterator<ZoneId> zones =
         request.getAfter().isEmpty()
             ? index.all()
-            : index.after(Arguments.origin(request.getAfter()));
+            : index.after(Arguments.zone(request.getAfter()));
     var reply = ListZonesReply.newBuilder();
-    while (names.hasNext()) {
-      var origin = names.next();
-      if ((!contains.isEmpty() && !origin.toString().contains(contains))
-          || context.locator().groupOf(origin).orElse(group.number()) != group.number()) {
+    while (zones.hasNext()) {
+      var id = zones.next();
+      if ((!contains.isEmpty() && !id.toString().contains(contains))
+          || context.locator().groupOf(id).orElse(group.number()) != group.number()) {
         continue;
       }
       if (reply.getZonesCount() == size) {
         return reply.setMore(true).build();
       }
-      try (var zone = group.store().lease(origin).orElse(null)) {
+      try (var zone = group.store().lease(id).orElse(null)) {
         if (zone != null) {
           reply.addZones(listed(zone.get(), request));
         }
@@ -65,12 +66,9 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
     return reply.build();
   }
 
-  public ZoneInfo get(DomainName origin) {
+  public ZoneInfo get(ZoneId id) {
     try (var zone =
-        group
-            .store()
-            .lease(origin)
-            .orElseThrow(() -> ZoneNotFound.failure(context.locator(), origin))) {
+        group.store().lease(id).orElseThrow(() -> ZoneNotFound.failure(context.locator(), id))) {
       return info(zone.get(), true).toBuilder()
           .setPresignedUntilMillis(presignedUntilMillis(zone.get()))
           .build();
@@ -78,7 +76,7 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
   }
 
   private long presignedUntilMillis(ZoneVersion version) {
-    return context.clusterSettings().signedZone(version.origin()).isPresent()
+    return context.clusterSettings().signedZone(version.id()).isPresent()
         ? 0
         : ValidityPeriod.of(version, context.clock().instant())
             .map(period -> 1_000 * period.endSeconds())
@@ -109,12 +107,12 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
   }
 
   ZoneInfo info(ZoneVersion version, boolean withDigest) {
-    var origin = version.origin();
+    var zone = version.id();
     var settings = context.clusterSettings();
     var state = group.state();
     var info =
         ZoneInfo.newBuilder()
-            .setOrigin(origin.toString())
+            .setOrigin(zone.toString())
             .setSerial(version.serial())
             .setRecords(version.recordCount())
             .setIsSigned(version.isSigned())
@@ -123,16 +121,16 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
       info.setDigest(ByteString.copyFrom(version.digest().bytes()));
     }
     state
-        .lastChange(origin)
+        .lastChange(zone)
         .ifPresent(change ->
             info.setChangedMillis(change.getTimeMillis()).setChangedBy(change.getAuthor()));
-    var fileNode = settings.zoneFileNode(origin.toString()).or(() -> state.followedAt(origin));
+    var fileNode = settings.zoneFileNode(zone.toString()).or(() -> state.followedAt(zone));
     fileNode.ifPresent(info::setFollowsNode);
     settings
-        .primarySource(origin)
+        .primarySource(zone)
         .ifPresent(source -> info.addAllPrimaries(source.getAddressesList()));
     settings
-        .primaryContact(origin)
+        .primaryContact(zone)
         .ifPresent(contact ->
             info.setConfirmedMillis(contact.getConfirmedMillis()).setFailure(contact.getFailure()));
     return info.build();
@@ -140,20 +138,20 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
 
   /// Describes a secondary zone that has not been transferred yet, and so exists only in the
   /// settings. Returns empty for all other zones.
-  static Optional<ZoneInfo> pending(AdminContext context, DomainName origin) {
+  static Optional<ZoneInfo> pending(AdminContext context, ZoneId zone) {
     var settings = context.clusterSettings();
     return settings
-        .primarySource(origin)
-        .filter(source ->
-            !source.getMember().getLeaving() && context.locator().groupOf(origin).isEmpty())
+        .primarySource(zone)
+        .filter(
+            source -> !source.getMember().getLeaving() && context.locator().groupOf(zone).isEmpty())
         .map(source ->
             ZoneInfo.newBuilder()
-                .setOrigin(origin.toString())
+                .setOrigin(zone.toString())
                 .setGroup(source.getGroup())
                 .setAwaited(true)
                 .addAllPrimaries(source.getAddressesList())
                 .setFailure(
-                    settings.primaryContact(origin).map(PrimaryContact::getFailure).orElse(""))
+                    settings.primaryContact(zone).map(PrimaryContact::getFailure).orElse(""))
                 .build());
   }
 }

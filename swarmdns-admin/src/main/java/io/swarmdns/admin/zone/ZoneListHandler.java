@@ -17,7 +17,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneRequest;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -40,9 +40,9 @@ public record ZoneListHandler(AdminContext context, GroupHandlerRegistry groupHa
   private static final int DELETED_ZONES_MAX = 10_000;
 
   public ZoneInfo get(ZoneRequest request) {
-    var origin = Arguments.origin(request.getOrigin());
-    return ZoneInfoHandler.pending(context, origin)
-        .orElseGet(() -> groupHandlers.current().zones().get(origin));
+    var zone = Arguments.zone(request.getOrigin());
+    return ZoneInfoHandler.pending(context, zone)
+        .orElseGet(() -> groupHandlers.current().zones().get(zone));
   }
 
   public ListZonesReply list(ListZonesRequest request) {
@@ -102,7 +102,7 @@ public record ZoneListHandler(AdminContext context, GroupHandlerRegistry groupHa
         names,
         request,
         request.getPageSize(),
-        origin -> Optional.of(zone.setOrigin(origin.toString()).build()));
+        id -> Optional.of(zone.setOrigin(id.toString()).build()));
   }
 
   /// Lists the secondary zones that have not been transferred yet.
@@ -112,8 +112,8 @@ public record ZoneListHandler(AdminContext context, GroupHandlerRegistry groupHa
         now.all(Kind.PRIMARY_SOURCE).stream()
             .map(source -> source.getKey().getName())
             .filter(name -> !isTransferred(now, name))
-            .map(DomainName::parse);
-    return page(names, request, size, origin -> ZoneInfoHandler.pending(context, origin));
+            .map(ZoneId::parse);
+    return page(names, request, size, zone -> ZoneInfoHandler.pending(context, zone));
   }
 
   private static boolean isTransferred(Settings now, String name) {
@@ -124,18 +124,18 @@ public record ZoneListHandler(AdminContext context, GroupHandlerRegistry groupHa
   }
 
   private static ListZonesReply page(
-      Stream<DomainName> names,
+      Stream<ZoneId> names,
       ListZonesRequest request,
       int size,
-      Function<DomainName, Optional<ZoneInfo>> info) {
+      Function<ZoneId, Optional<ZoneInfo>> info) {
     var contains = ZoneInfoHandler.filterText(request);
-    var after = request.getAfter().isEmpty() ? null : Arguments.origin(request.getAfter());
+    var after = request.getAfter().isEmpty() ? null : Arguments.zone(request.getAfter());
     var zones =
         names
-            .filter(origin -> after == null || origin.compareTo(after) > 0)
-            .filter(origin -> origin.toString().contains(contains))
+            .filter(zone -> after == null || zone.compareTo(after) > 0)
+            .filter(zone -> zone.toString().contains(contains))
             .sorted()
-            .flatMap(origin -> info.apply(origin).stream())
+            .flatMap(zone -> info.apply(zone).stream())
             .limit(size + 1L)
             .toList();
     return ListZonesReply.newBuilder()
@@ -148,14 +148,14 @@ public record ZoneListHandler(AdminContext context, GroupHandlerRegistry groupHa
   /// than its page contains, the result ends no later than the last zone of that page, because the
   /// group's further zones are still unknown.
   static ListZonesReply merge(List<ListZonesReply> parts, int size) {
-    var zones = new TreeMap<DomainName, ZoneInfo>();
+    var zones = new TreeMap<ZoneId, ZoneInfo>();
     parts.forEach(part ->
-        part.getZonesList().forEach(zone -> zones.put(DomainName.parse(zone.getOrigin()), zone)));
+        part.getZonesList().forEach(zone -> zones.put(ZoneId.parse(zone.getOrigin()), zone)));
     var end =
         parts.stream()
             .filter(ListZonesReply::getMore)
-            .map(part -> DomainName.parse(part.getZones(part.getZonesCount() - 1).getOrigin()))
-            .min(DomainName::compareTo);
+            .map(part -> ZoneId.parse(part.getZones(part.getZonesCount() - 1).getOrigin()))
+            .min(ZoneId::compareTo);
     var certain = end.map(last -> zones.headMap(last, true)).orElse(zones).values();
     return ListZonesReply.newBuilder()
         .addAllZones(certain.stream().limit(size).toList())
@@ -199,19 +199,19 @@ public record ZoneListHandler(AdminContext context, GroupHandlerRegistry groupHa
     var contains = request.getContains().toLowerCase(Locale.ROOT);
     var access = HistoryAccess.ofCaller(context.clusterSettings());
     return handlers.group().state().deletedZones().stream()
-        .filter(zone -> !access.hides(zone.deletion()))
-        .filter(zone -> zone.origin().toString().contains(contains))
-        .filter(zone -> context.locator().groupOf(zone.origin()).isEmpty())
-        .map(zone ->
+        .filter(deleted -> !access.hides(deleted.deletion()))
+        .filter(deleted -> deleted.zone().toString().contains(contains))
+        .filter(deleted -> context.locator().groupOf(deleted.zone()).isEmpty())
+        .map(deleted ->
             DeletedZone.newBuilder()
-                .setOrigin(zone.origin().toString())
+                .setOrigin(deleted.zone().toString())
                 .setGroup(handlers.group().number())
-                .setSerial(zone.serial())
-                .setDeletedMillis(zone.deletion().getTimeMillis())
-                .setDeletedBy(zone.deletion().getAuthor())
-                .setComment(zone.deletion().getComment())
-                .setRecoverable(zone.records().isPresent())
-                .setRecords(zone.records().orElse(0))
+                .setSerial(deleted.serial())
+                .setDeletedMillis(deleted.deletion().getTimeMillis())
+                .setDeletedBy(deleted.deletion().getAuthor())
+                .setComment(deleted.deletion().getComment())
+                .setRecoverable(deleted.records().isPresent())
+                .setRecords(deleted.records().orElse(0))
                 .build())
         .toList();
   }

@@ -13,7 +13,7 @@ import io.swarmdns.proto.Done;
 import io.swarmdns.proto.MoveZoneRequest;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneRequest;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.function.Supplier;
 
@@ -39,10 +39,10 @@ public final class ZoneMoveHandler {
   /// Blocks until the zone is in the target placement group. The move continues even if the client
   /// disconnects.
   public Done move(Actor actor, MoveZoneRequest request) throws Exception {
-    var origin = actor.requireZone(request.getOrigin());
-    var _ = groupHandlers.current().zones().get(origin); // Fails if the zone does not exist.
+    var zone = actor.requireZone(request.getOrigin());
+    var _ = groupHandlers.current().zones().get(zone); // Fails if the zone does not exist.
     var refused =
-        Context.current().fork().call(() -> moves.move(actor.author(), origin, request.getGroup()));
+        Context.current().fork().call(() -> moves.move(actor.author(), zone, request.getGroup()));
     if (refused.isPresent()) {
       throw SettingsWriter.failure(refused.get());
     }
@@ -55,13 +55,13 @@ public final class ZoneMoveHandler {
 
   /// Determines whether all, some or none of the reachable nodes of a placement group, including
   /// this node, have the zone with the given digest.
-  private Coverage coverage(int group, DomainName origin, ByteString digest) {
-    var request = ZoneRequest.newBuilder().setOrigin(origin.toString()).build();
+  private Coverage coverage(int group, ZoneId zone, ByteString digest) {
+    var request = ZoneRequest.newBuilder().setOrigin(zone.toString()).build();
     var digests =
         new ArrayList<>(remoteGroups.callAll(group, admin -> digest(() -> admin.getZone(request))));
     groupHandlers
         .find(group)
-        .ifPresent(handlers -> digests.add(digest(() -> handlers.zones().get(origin))));
+        .ifPresent(handlers -> digests.add(digest(() -> handlers.zones().get(zone))));
     long same = digests.stream().filter(digest::equals).count();
     return same == 0 ? Coverage.NONE : same == digests.size() ? Coverage.ALL : Coverage.SOME;
   }

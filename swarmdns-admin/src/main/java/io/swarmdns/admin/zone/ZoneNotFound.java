@@ -5,8 +5,8 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.proto.Refused;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Nearest;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -28,9 +28,9 @@ public final class ZoneNotFound {
 
   private ZoneNotFound() {}
 
-  public static StatusRuntimeException failure(ZoneLocator locator, DomainName origin) {
+  public static StatusRuntimeException failure(ZoneLocator locator, ZoneId zone) {
     return Arguments.notFound(
-        "zone " + origin + " not found; " + suggestion(locator, origin).orElse(LIST_ADVICE));
+        "zone " + zone + " not found; " + suggestion(locator, zone).orElse(LIST_ADVICE));
   }
 
   /// If an edit was rejected because its zone does not exist, adds a similar zone name to the
@@ -39,27 +39,27 @@ public final class ZoneNotFound {
     if (refused.getKind() != Refused.Kind.NO_SUCH_ZONE || refused.getProblemsCount() == 0) {
       return refused;
     }
-    var advice = suggestion(locator, Arguments.origin(refused.getOrigin()));
+    var advice = suggestion(locator, ZoneId.parse(refused.getOrigin()));
     var problem = refused.getProblems(0).toBuilder().setAdvice(advice.orElse(LIST_ADVICE));
     return refused.toBuilder().setProblems(0, problem).build();
   }
 
-  private static Optional<String> suggestion(ZoneLocator locator, DomainName origin) {
+  private static Optional<String> suggestion(ZoneLocator locator, ZoneId zone) {
     if (Caller.current() instanceof Caller.KeyHolder) {
       // Do not reveal zone names to API keys: the zone may belong to another customer.
       return Optional.empty();
     }
-    var typed = origin.toString();
+    var typed = zone.toString();
     var names =
         namesWithinBudget(locator).stream()
-            .map(DomainName::toString)
+            .map(ZoneId::toString)
             .filter(name -> Math.abs(name.length() - typed.length()) <= 2)
             .toList();
     return Nearest.to(typed, names).map(name -> "did you mean " + name + "?");
   }
 
   /// Returns all zone names, or an empty list if the rate limit for suggestions is exceeded.
-  private static synchronized List<DomainName> namesWithinBudget(ZoneLocator locator) {
+  private static synchronized List<ZoneId> namesWithinBudget(ZoneLocator locator) {
     long now = System.nanoTime();
     long owed = Math.max(0, debtEndNanos - now);
     if (owed > DEBT_NANOS_MAX) {

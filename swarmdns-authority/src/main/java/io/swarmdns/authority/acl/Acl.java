@@ -8,6 +8,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import java.net.InetAddress;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
 /// Exceptions override both.
 ///
 /// @param nameServers returns the addresses of a zone's name servers, for AUTO-NS; may block
-public record Acl(Settings settings, Function<DomainName, List<InetAddress>> nameServers) {
+public record Acl(Settings settings, Function<ZoneId, List<InetAddress>> nameServers) {
   /// A pseudo record type that stands for the default types. A grant for specific owner names
   /// allows the default types if the grant lists no types.
   public static final int DEFAULT_TYPES = RecordRange.DEFAULT_TYPES;
@@ -61,7 +62,7 @@ public record Acl(Settings settings, Function<DomainName, List<InetAddress>> nam
   /// Decides whether the requester may perform an operation on a whole zone. For UPDATE, this means
   /// permission to change every record. Takes a few microseconds, regardless of the number of
   /// grants.
-  public Decision decide(Verb verb, DomainName zone, Requester requester) {
+  public Decision decide(Verb verb, ZoneId zone, Requester requester) {
     var request = rules(verb).request(zone, requester);
     return decide(verb, request, requester, rule -> rule.matches(request));
   }
@@ -93,13 +94,13 @@ public record Acl(Settings settings, Function<DomainName, List<InetAddress>> nam
   /// @param zone the zone that the UPDATE names
   /// @param type the record type. ANY (255) requires permission to change all types; a caller that
   ///   knows the existing types should use [#decideDeletion] instead.
-  public Decision decideUpdate(DomainName zone, Requester requester, DomainName owner, int type) {
+  public Decision decideUpdate(ZoneId zone, Requester requester, DomainName owner, int type) {
     return decideUpdate(zone, requester, owner, Set.of(type));
   }
 
   private Decision decideUpdate(
-      DomainName zone, Requester requester, DomainName owner, Set<Integer> types) {
-    if (!owner.isAtOrBelow(zone)) {
+      ZoneId zone, Requester requester, DomainName owner, Set<Integer> types) {
+    if (!owner.isAtOrBelow(zone.origin())) {
       return new Decision(false, owner + " is not in zone " + zone);
     }
     var request = rules(Verb.UPDATE).request(zone, requester).forRecords(owner, types);
@@ -113,7 +114,7 @@ public record Acl(Settings settings, Function<DomainName, List<InetAddress>> nam
   /// @param existingTypes the record types at the name. If there are none, permission to change any
   ///   one type at the name is sufficient.
   public Decision decideDeletion(
-      DomainName zone, Requester requester, DomainName owner, Collection<Integer> existingTypes) {
+      ZoneId zone, Requester requester, DomainName owner, Collection<Integer> existingTypes) {
     return existingTypes.stream()
         .filter(type -> type != RrType.RRSIG && type != RrType.NSEC)
         .map(type -> decideUpdate(zone, requester, owner, type))
@@ -123,19 +124,19 @@ public record Acl(Settings settings, Function<DomainName, List<InetAddress>> nam
 
   /// Decides whether an UPDATE that has only prerequisites is evaluated. A grant for any record of
   /// the zone is sufficient, because an UPDATE of that record could have the same prerequisites.
-  public Decision decidePrerequisites(DomainName zone, Requester requester) {
+  public Decision decidePrerequisites(ZoneId zone, Requester requester) {
     var request = rules(Verb.UPDATE).request(zone, requester);
     return decide(Verb.UPDATE, request, requester, rule -> rule.matchesPrerequisites(request));
   }
 
   /// Explains a denied request by describing the grants that match it in all but one condition.
-  public List<String> nearMisses(Verb verb, DomainName zone, Requester requester) {
+  public List<String> nearMisses(Verb verb, ZoneId zone, Requester requester) {
     return nearMisses(verb, rules(verb).request(zone, requester), requester);
   }
 
   /// Like [#nearMisses], for a request that [#decideUpdate] has denied.
   public List<String> updateNearMisses(
-      DomainName zone, Requester requester, DomainName owner, int type) {
+      ZoneId zone, Requester requester, DomainName owner, int type) {
     var request = rules(Verb.UPDATE).request(zone, requester).forRecords(owner, Set.of(type));
     return nearMisses(Verb.UPDATE, request, requester);
   }

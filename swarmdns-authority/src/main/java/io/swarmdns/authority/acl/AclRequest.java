@@ -2,6 +2,7 @@ package io.swarmdns.authority.acl;
 
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.Prefix;
 import java.util.List;
 import java.util.Set;
@@ -9,7 +10,7 @@ import java.util.Set;
 /// A request prepared for ACL matching. Each list holds the values that the request satisfies, so a
 /// condition of a rule matches if the condition contains one of these values.
 ///
-/// @param zones the zone and its ancestors
+/// @param zones the zone and its ancestors in the same view
 /// @param keys the TSIG key of the request; empty if the request is unsigned
 /// @param networks the networks that contain the requester's address, one for each prefix length
 ///   used in the rules, longest prefix first
@@ -17,7 +18,7 @@ import java.util.Set;
 ///   to the whole zone
 /// @param types the types of the records to be changed
 record AclRequest(
-    List<DomainName> zones,
+    List<ZoneId> zones,
     List<DomainName> keys,
     List<Prefix> networks,
     List<NameRange> names,
@@ -26,9 +27,9 @@ record AclRequest(
   ///
   /// @param lengths the prefix lengths that the rules use for the requester's address family,
   ///   longest first
-  static AclRequest of(DomainName zone, Requester requester, List<Integer> lengths) {
+  static AclRequest of(ZoneId zone, Requester requester, List<Integer> lengths) {
     return new AclRequest(
-        zone.upwards().toList(),
+        zone.origin().upwards().map(zone::withOrigin).toList(),
         requester.key().stream().toList(),
         lengths.stream().map(length -> Prefix.around(requester.address(), length)).toList(),
         List.of(),

@@ -4,6 +4,7 @@ import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.Prefix;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -24,7 +25,7 @@ record AclRule(
     Set<Verb> verbs,
     Set<DomainName> keys,
     Set<Prefix> networks,
-    Set<DomainName> zones,
+    Set<ZoneId> zones,
     RecordRange records) {
   private static final int LISTED_MAX = 3;
 
@@ -61,8 +62,14 @@ record AclRule(
         Set.copyOf(grant.getVerbsList()),
         parseAll(grant.getKeysList(), DomainName::parse),
         parseAll(grant.getNetworksList(), Prefix::parse),
-        parseAll(grant.getZonesList(), DomainName::parse),
+        parseZones(grant.getZonesList()),
         records);
+  }
+
+  /// Parses the zones of a stored rule. A rule that lists no zones names no view either, so it
+  /// covers all zones of the default view and no others.
+  static Set<ZoneId> parseZones(List<String> texts) {
+    return texts.isEmpty() ? Set.of(ZoneId.of(DomainName.ROOT)) : parseAll(texts, ZoneId::parse);
   }
 
   static <T> Set<T> parseAll(List<String> texts, Function<String, T> parse) {

@@ -3,6 +3,7 @@ package io.swarmdns.authority.acl;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.Prefix;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,7 +25,7 @@ final class AclRuleTable {
       Comparator.comparing((AclRule rule) -> !rule.isException()).thenComparingInt(AclRule::number);
 
   private final List<AclRule> rules;
-  private final Index<DomainName> byZone;
+  private final Index<ZoneId> byZone;
   private final Index<DomainName> byKey;
   private final Index<Prefix> byNetwork;
   private final Index<NameRange> byName;
@@ -60,7 +61,7 @@ final class AclRuleTable {
         .toList();
   }
 
-  AclRequest request(DomainName zone, Requester requester) {
+  AclRequest request(ZoneId zone, Requester requester) {
     boolean isIpv4 = requester.address().getAddress().length == 4;
     return AclRequest.of(zone, requester, isIpv4 ? lengthsOfIpv4 : lengthsOfIpv6);
   }

@@ -3,6 +3,7 @@ package io.swarmdns.authority.acl;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -10,11 +11,13 @@ import java.util.Set;
 /// The zones and records that an HTTP API key may access. Immutable.
 public final class ApiKeyScope {
 
-  private final List<DomainName> zones;
+  private final boolean listsZones;
+  private final Set<ZoneId> zones;
   private final RecordRange records;
 
   public ApiKeyScope(ApiKey key) {
-    zones = key.getZonesList().stream().map(DomainName::parse).toList();
+    listsZones = key.getZonesCount() > 0;
+    zones = AclRule.parseZones(key.getZonesList());
     records = RecordRange.of(asGrant(key));
   }
 
@@ -30,7 +33,7 @@ public final class ApiKeyScope {
   }
 
   public boolean isUnrestricted() {
-    return zones.isEmpty() && records.isAll();
+    return !listsZones && records.isAll();
   }
 
   /// Whether the API key may access every record of the zones in its scope.
@@ -39,10 +42,10 @@ public final class ApiKeyScope {
   }
 
   /// Whether the zone can contain a record that the API key may access.
-  public boolean coversZone(DomainName zone) {
-    return (zones.isEmpty() || zones.stream().anyMatch(zone::isAtOrBelow))
+  public boolean coversZone(ZoneId zone) {
+    return zone.origin().upwards().map(zone::withOrigin).anyMatch(zones::contains)
         && (records.names().isEmpty()
-            || records.names().stream().anyMatch(names -> overlaps(names, zone)));
+            || records.names().stream().anyMatch(names -> overlaps(names, zone.origin())));
   }
 
   private static boolean overlaps(NameRange names, DomainName zone) {

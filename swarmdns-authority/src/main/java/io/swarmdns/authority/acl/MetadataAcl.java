@@ -11,6 +11,7 @@ import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.Prefix;
 import java.net.InetAddress;
 import java.util.List;
@@ -21,8 +22,8 @@ import java.util.stream.Stream;
 
 /// The permissions in the metadata of one zone. As in PowerDNS, a transfer needs a listed address
 /// or a listed TSIG key, whereas an UPDATE must satisfy both lists if both are set.
-public record MetadataAcl(DomainName zone, ZoneMetadataView metadata) {
-  static MetadataAcl of(Settings settings, DomainName zone) {
+public record MetadataAcl(ZoneId zone, ZoneMetadataView metadata) {
+  static MetadataAcl of(Settings settings, ZoneId zone) {
     return new MetadataAcl(zone, ZoneMetadataView.of(settings, zone.toString()));
   }
 
@@ -30,7 +31,7 @@ public record MetadataAcl(DomainName zone, ZoneMetadataView metadata) {
   ///
   /// @param nameServers returns the addresses of a zone's name servers; called only for AUTO-NS
   Optional<String> allowingKinds(
-      Verb verb, Requester requester, Function<DomainName, List<InetAddress>> nameServers) {
+      Verb verb, Requester requester, Function<ZoneId, List<InetAddress>> nameServers) {
     if (verb == Verb.UPDATE) {
       var kinds = updateKinds();
       boolean isAllowed = !kinds.isEmpty() && kinds.stream().allMatch(it -> lists(it, requester));

@@ -78,7 +78,8 @@ record RecordRange(Set<NameRange> names, Set<Integer> types) {
   boolean overlapsZone(AclRequest request) {
     var key = request.keys().stream().findFirst();
     return names.isEmpty()
-        || names.stream().anyMatch(range -> range.overlaps(request.zones().getFirst(), key));
+        || names.stream()
+            .anyMatch(range -> range.overlaps(request.zones().getFirst().origin(), key));
   }
 
   private boolean matchesName(AclRequest request) {

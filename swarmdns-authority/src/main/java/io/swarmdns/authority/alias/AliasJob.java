@@ -8,6 +8,7 @@ import io.swarmdns.authority.submit.DerivationSubmitter;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneNotes;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -47,11 +48,11 @@ public final class AliasJob {
   private final AliasTable table;
   private final KeyedJob<DomainName> clusterLookup;
   private final KeyedJob<DomainName> resolution;
-  private final KeyedJob<DomainName> zoneUpdate;
+  private final KeyedJob<ZoneId> zoneUpdate;
   private final Set<DomainName> changedTargetZones = ConcurrentHashMap.newKeySet();
 
   /// The reason for each failing ALIAS record, by zone and owner.
-  private final Map<DomainName, Map<DomainName, String>> failures = new ConcurrentHashMap<>();
+  private final Map<ZoneId, Map<DomainName, String>> failures = new ConcurrentHashMap<>();
 
   // Both sets are written only by pollGroups().
   private volatile Set<ZoneStore> heldStores = Set.of();
@@ -83,9 +84,9 @@ public final class AliasJob {
 
   private void onSetting(SettingKey key) {
     if (key.getKind() == SettingKey.Kind.PLACED_ZONE && !ledGroups.isEmpty()) {
-      var origin = DomainName.parse(key.getName());
-      zoneUpdate.schedule(origin, Duration.ZERO);
-      onTargetZoneChanged(origin);
+      var zone = ZoneId.parse(key.getName());
+      zoneUpdate.schedule(zone, Duration.ZERO);
+      onTargetZoneChanged(zone.origin());
     }
   }
 
@@ -111,9 +112,9 @@ public final class AliasJob {
 
   private void scheduleZones(GroupContext group) {
     for (var each : group.store().current().zones()) {
-      try (var zone = group.store().lease(each.origin()).orElse(null)) {
+      try (var zone = group.store().lease(each.id()).orElse(null)) {
         if (zone != null && !zone.get().notes().isEmpty()) {
-          zoneUpdate.schedule(each.origin(), Duration.ZERO);
+          zoneUpdate.schedule(each.id(), Duration.ZERO);
         }
       }
     }
@@ -122,11 +123,11 @@ public final class AliasJob {
   private void subscribe(GroupContext group) {
     group
         .store()
-        .subscribe((origin, before, after) -> {
+        .addListener((zone, before, after) -> {
           if (ledGroups.contains(group.number()) && haveNotesChanged(before, after)) {
-            zoneUpdate.schedule(origin, Duration.ZERO);
+            zoneUpdate.schedule(zone, Duration.ZERO);
           }
-          onTargetZoneChanged(origin);
+          onTargetZoneChanged(zone.origin());
         });
   }
 
@@ -171,42 +172,38 @@ public final class AliasJob {
     return result.refresh();
   }
 
-  private void scheduleUpdates(List<DomainName> zones) {
+  private void scheduleUpdates(List<ZoneId> zones) {
     zones.forEach(zone -> zoneUpdate.schedule(zone, Duration.ZERO));
   }
 
-  private Duration update(DomainName origin) throws InterruptedException {
-    var group = context.heldGroup(origin).filter(held -> ledGroups.contains(held.number()));
+  private Duration update(ZoneId id) throws InterruptedException {
+    var group = context.heldGroup(id).filter(held -> ledGroups.contains(held.number()));
     var update = new AliasUpdate();
-    try (var zone = group.flatMap(led -> led.store().lease(origin)).orElse(null)) {
+    try (var zone = group.flatMap(led -> led.store().lease(id)).orElse(null)) {
       if (zone != null) {
-        update.addAll(
-            zone.get(), lookups.served().hasher(), name -> table.use(origin, name), healthy);
+        update.addAll(zone.get(), lookups.served().hasher(), name -> table.use(id, name), healthy);
       }
     }
-    table.retain(origin, update.names());
+    table.retain(id, update.names());
     var failed = new TreeMap<>(update.failures());
     var delay = JobScheduler.NEVER;
     if (!update.derivations().isEmpty()) {
       var outcome =
           new DerivationSubmitter(group.orElseThrow(), context.random())
               .submit(
-                  origin,
-                  AUTHOR,
-                  "ALIAS targets resolved",
-                  List.copyOf(update.derivations().values()));
+                  id, AUTHOR, "ALIAS targets resolved", List.copyOf(update.derivations().values()));
       if (!(outcome instanceof EditOutcome.Committed)) {
         var reason = "cannot commit the addresses: " + outcome.text();
         update.derivations().keySet().forEach(owner -> failed.put(owner, reason));
         delay = RETRY;
       }
     }
-    report(origin, failed);
+    report(id, failed);
     return delay;
   }
 
-  private void report(DomainName origin, Map<DomainName, String> failed) {
-    var before = failed.isEmpty() ? failures.remove(origin) : failures.put(origin, failed);
+  private void report(ZoneId zone, Map<DomainName, String> failed) {
+    var before = failed.isEmpty() ? failures.remove(zone) : failures.put(zone, failed);
     failed.forEach((owner, reason) -> {
       if (before == null || !before.containsKey(owner)) {
         LOG.warn("resolving the ALIAS record of {} failed and will be retried: {}", owner, reason);

@@ -41,23 +41,23 @@ public record AliasLookups(
   record Result(Optional<AliasStep> step, Duration refresh) {}
 
   Result inCluster(DomainName name) {
-    var origin = context.locator().zoneOf(name).orElse(null);
-    if (origin == null) {
+    var id = context.locator().zoneOf(name).orElse(null);
+    if (id == null) {
       return new Result(Optional.empty(), JobScheduler.NEVER);
     }
-    if (served.restricted().contains(origin)) {
-      var refusal = new AliasStep.Failed("zone " + origin + " does not answer ordinary queries");
+    if (served.restrictedZones().contains(id)) {
+      var refusal = new AliasStep.Failed("zone " + id + " does not answer ordinary queries");
       return new Result(Optional.of(refusal), Duration.ofSeconds(RETRY_SECONDS));
     }
-    var lease = context.heldGroup(origin).flatMap(group -> group.store().lease(origin));
+    var lease = context.heldGroup(id).flatMap(group -> group.store().lease(id));
     try (var zone = lease.orElse(null)) {
       if (zone != null) {
         var step = new ZoneTargetLookup(zone.get(), served.hasher()).find(name);
         return new Result(step, JobScheduler.NEVER);
       }
     }
-    var nodes = holders.apply(context.locator().groupOf(origin).orElse(0));
-    return new Result(AliasTargetService.call(nodes, origin, name), OTHER_GROUP_POLL);
+    var nodes = holders.apply(context.locator().groupOf(id).orElse(0));
+    return new Result(AliasTargetService.call(nodes, id, name), OTHER_GROUP_POLL);
   }
 
   Result atResolver(DomainName name) {

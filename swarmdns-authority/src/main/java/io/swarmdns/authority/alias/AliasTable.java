@@ -2,6 +2,7 @@ package io.swarmdns.authority.alias;
 
 import io.swarmdns.authority.state.AliasStep;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,11 +19,11 @@ final class AliasTable {
   /// In canonical order, in which the names at or below a zone's apex are adjacent.
   private final TreeMap<DomainName, Entry> entries = new TreeMap<>();
 
-  private final Map<DomainName, Set<DomainName>> namesByZone = new HashMap<>();
+  private final Map<ZoneId, Set<DomainName>> namesByZone = new HashMap<>();
   private final Consumer<DomainName> onAdded;
 
   private static final class Entry {
-    final Set<DomainName> zones = new HashSet<>();
+    final Set<ZoneId> zones = new HashSet<>();
     @Nullable AliasStep step;
     boolean isExternal;
   }
@@ -33,7 +34,7 @@ final class AliasTable {
   }
 
   /// Records that a zone needs a name, and returns the name's last lookup if there has been one.
-  synchronized Optional<AliasStep> use(DomainName zone, DomainName name) {
+  synchronized Optional<AliasStep> use(ZoneId zone, DomainName name) {
     namesByZone.computeIfAbsent(zone, _ -> new HashSet<>()).add(name);
     var entry = entries.computeIfAbsent(name, _ -> new Entry());
     if (entry.zones.isEmpty()) {
@@ -44,7 +45,7 @@ final class AliasTable {
   }
 
   /// Records that a zone needs only the given names.
-  synchronized void retain(DomainName zone, Set<DomainName> names) {
+  synchronized void retain(ZoneId zone, Set<DomainName> names) {
     for (var name : namesByZone.getOrDefault(zone, Set.of())) {
       var entry = entries.get(name);
       if (entry != null && !names.contains(name)) {
@@ -73,7 +74,7 @@ final class AliasTable {
   }
 
   /// Stores a lookup in the cluster, and returns the zones to update.
-  synchronized List<DomainName> putInternal(DomainName name, AliasStep step) {
+  synchronized List<ZoneId> putInternal(DomainName name, AliasStep step) {
     var entry = entries.get(name);
     if (entry != null) {
       entry.isExternal = false;
@@ -83,11 +84,11 @@ final class AliasTable {
 
   /// Stores a resolver's result, unless the name has meanwhile moved into the cluster. Returns the
   /// zones to update.
-  synchronized List<DomainName> putExternal(DomainName name, AliasStep step) {
+  synchronized List<ZoneId> putExternal(DomainName name, AliasStep step) {
     return isExternal(name) ? put(name, step) : List.of();
   }
 
-  private List<DomainName> put(DomainName name, AliasStep step) {
+  private List<ZoneId> put(DomainName name, AliasStep step) {
     var entry = entries.get(name);
     if (entry == null || step.equals(entry.step)) {
       return List.of();
@@ -111,7 +112,7 @@ final class AliasTable {
         .toList();
   }
 
-  synchronized List<DomainName> zones() {
+  synchronized List<ZoneId> zones() {
     return List.copyOf(namesByZone.keySet());
   }
 }

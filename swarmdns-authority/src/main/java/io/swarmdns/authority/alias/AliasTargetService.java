@@ -15,6 +15,7 @@ import io.swarmdns.proto.AliasTargetReply;
 import io.swarmdns.proto.AliasTargetRequest;
 import io.swarmdns.proto.AliasTargetsGrpc;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
 import io.swarmdns.zone.steer.PlanCodec;
 import io.swarmdns.zone.store.Freshness;
@@ -47,12 +48,12 @@ public final class AliasTargetService extends AliasTargetsGrpc.AliasTargetsImplB
       return;
     }
     try {
-      var origin = DomainName.parse(request.getOrigin());
+      var zone = ZoneId.parse(request.getOrigin());
       var name = DomainName.parse(request.getName());
-      if (!name.isAtOrBelow(origin)) {
-        throw new IllegalArgumentException(name + " is not in zone " + origin);
+      if (!name.isAtOrBelow(zone.origin())) {
+        throw new IllegalArgumentException(name + " is not in zone " + zone);
       }
-      observer.onNext(reply(origin, name));
+      observer.onNext(reply(zone, name));
       observer.onCompleted();
     } catch (IllegalArgumentException e) {
       observer.onError(GrpcError.of(Status.INVALID_ARGUMENT, String.valueOf(e.getMessage())));
@@ -61,10 +62,10 @@ public final class AliasTargetService extends AliasTargetsGrpc.AliasTargetsImplB
     }
   }
 
-  private AliasTargetReply reply(DomainName origin, DomainName name) {
-    try (var zone = served.lease(origin).orElse(null)) {
+  private AliasTargetReply reply(ZoneId id, DomainName name) {
+    try (var zone = served.lease(id).orElse(null)) {
       if (zone == null || served.freshness() != Freshness.CURRENT) {
-        throw GrpcError.of(Status.UNAVAILABLE, "this node has no current copy of zone " + origin);
+        throw GrpcError.of(Status.UNAVAILABLE, "this node has no current copy of zone " + id);
       }
       return new ZoneTargetLookup(zone.get(), served.hasher())
           .find(name)
@@ -76,8 +77,8 @@ public final class AliasTargetService extends AliasTargetsGrpc.AliasTargetsImplB
   /// Looks up a name at the first of the nodes that replies. Blocks.
   ///
   /// @return empty if the zone delegates the name to other servers
-  static Optional<AliasStep> call(List<Channel> nodes, DomainName origin, DomainName name) {
-    var request = AliasTargetRequest.newBuilder().setOrigin(origin.toString());
+  static Optional<AliasStep> call(List<Channel> nodes, ZoneId zone, DomainName name) {
+    var request = AliasTargetRequest.newBuilder().setOrigin(zone.toString());
     var reason = "none is alive";
     for (var node : nodes) {
       try {
@@ -90,7 +91,7 @@ public final class AliasTargetService extends AliasTargetsGrpc.AliasTargetsImplB
       }
     }
     return Optional.of(
-        new AliasStep.Failed("cannot query the nodes that hold zone " + origin + ": " + reason));
+        new AliasStep.Failed("cannot query the nodes that hold zone " + zone + ": " + reason));
   }
 
   static AliasTargetReply encode(AliasStep step) {

@@ -12,7 +12,7 @@ import io.swarmdns.proto.CatalogTemplate;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.HashMap;
@@ -39,10 +39,10 @@ final class CatalogConsumer {
   private final CatalogPlanWriter writer;
 
   /// The status of each catalog as of the last version that was processed.
-  private final Map<DomainName, CatalogStanding> statuses = new HashMap<>();
+  private final Map<ZoneId, CatalogStanding> statuses = new HashMap<>();
 
   /// The members of each catalog that were refused because of a name clash.
-  private final Map<DomainName, Set<DomainName>> refused = new HashMap<>();
+  private final Map<ZoneId, Set<ZoneId>> refused = new HashMap<>();
 
   private final AtomicBoolean nameReleased = new AtomicBoolean();
 
@@ -70,7 +70,7 @@ final class CatalogConsumer {
       });
     }
     for (var followed : context.cluster().all(Kind.FOLLOWED_CATALOG)) {
-      var catalog = DomainName.parse(followed.getKey().getName());
+      var catalog = ZoneId.parse(followed.getKey().getName());
       var group = context.ledGroup(catalog);
       if (group.isPresent()) {
         sync(catalog, group.get(), followed.getFollowedCatalog().getRemovalsAllowed());
@@ -80,7 +80,7 @@ final class CatalogConsumer {
     }
   }
 
-  private void sync(DomainName catalog, GroupContext group, int removalsAllowed)
+  private void sync(ZoneId catalog, GroupContext group, int removalsAllowed)
       throws InterruptedException {
     try (var held = group.store().lease(catalog).orElse(null)) {
       var before = Optional.ofNullable(statuses.get(catalog));
@@ -123,7 +123,7 @@ final class CatalogConsumer {
     }
     return group
         .state()
-        .changesBetween(zone.origin(), last.get().getSerial(), zone.serial())
+        .changesBetween(zone.id(), last.get().getSerial(), zone.serial())
         .flatMap(changes ->
             CatalogSyncScope.changed(
                 context.cluster(),
@@ -133,13 +133,12 @@ final class CatalogConsumer {
                 last.get()));
   }
 
-  private void markBroken(DomainName catalog, int serial, String reason)
-      throws InterruptedException {
+  private void markBroken(ZoneId catalog, int serial, String reason) throws InterruptedException {
     var members = CatalogSyncScope.all(context.cluster(), catalog, Map.of()).previousStatus();
     saveStatus(catalog, members.toBuilder().setSerial(serial).setProblem(reason).build());
   }
 
-  private void apply(DomainName catalog, CatalogSyncScope part, int serial, int removalsAllowed)
+  private void apply(ZoneId catalog, CatalogSyncScope part, int serial, int removalsAllowed)
       throws InterruptedException {
     var cluster = context.cluster();
     var source = cluster.primarySource(catalog);
@@ -186,7 +185,7 @@ final class CatalogConsumer {
             Collectors.toMap(setting -> setting.getKey().getName(), Setting::getCatalogTemplate));
   }
 
-  private void saveStatus(DomainName catalog, CatalogStanding status) throws InterruptedException {
+  private void saveStatus(ZoneId catalog, CatalogStanding status) throws InterruptedException {
     statuses.put(catalog, status);
     var key = Settings.key(Kind.CATALOG_STANDING, catalog.toString());
     var before = context.cluster().get(Kind.CATALOG_STANDING, catalog.toString());
@@ -208,7 +207,7 @@ final class CatalogConsumer {
     }
   }
 
-  private static void log(DomainName catalog, CatalogStanding before, CatalogStanding now) {
+  private static void log(ZoneId catalog, CatalogStanding before, CatalogStanding now) {
     if (!now.getProblem().isEmpty() && !now.getProblem().equals(before.getProblem())) {
       LOG.error(
           "catalog {} cannot be applied, so its member zones are left unchanged: {}",

@@ -2,7 +2,7 @@ package io.swarmdns.authority.catalog;
 
 import io.swarmdns.authority.catalog.CatalogContent.Member;
 import io.swarmdns.proto.PrimarySource;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /// @param warnings the first few warnings
 /// @param refused the members that are ignored because of a name clash
 record CatalogPlan(
-    List<Step> steps, int removalsWaiting, List<String> warnings, Set<DomainName> refused) {
+    List<Step> steps, int removalsWaiting, List<String> warnings, Set<ZoneId> refused) {
   /// Up to this many member zones, or a tenth of the catalog's members if that is more, can be
   /// deleted at once without an operator's confirmation.
   static final int UNCONFIRMED_REMOVALS_MAX = 10;
@@ -48,7 +48,7 @@ record CatalogPlan(
 
   /// A change to the setting that lists a member zone's primary servers. The step is skipped if the
   /// setting no longer equals `before`, which means that another node has changed the setting.
-  record Step(DomainName zone, Optional<PrimarySource> before, PrimarySource after) {}
+  record Step(ZoneId zone, Optional<PrimarySource> before, PrimarySource after) {}
 
   /// The state of the cluster against which a catalog is compared.
   ///
@@ -59,15 +59,14 @@ record CatalogPlan(
   /// @param isFollowed whether the cluster follows a catalog with the given name
   /// @param removalsAllowed the number of deletions that an operator has confirmed
   record LocalState(
-      Map<DomainName, PrimarySource> sources,
+      Map<ZoneId, PrimarySource> sources,
       int memberCount,
-      Function<DomainName, Optional<PrimarySource>> source,
-      Predicate<DomainName> exists,
+      Function<ZoneId, Optional<PrimarySource>> source,
+      Predicate<ZoneId> exists,
       Predicate<String> isFollowed,
       int removalsAllowed) {}
 
-  static CatalogPlan of(
-      Map<DomainName, Member> members, MemberZoneConfig config, LocalState local) {
+  static CatalogPlan of(Map<ZoneId, Member> members, MemberZoneConfig config, LocalState local) {
     var builder = new Builder(config, local);
     members.values().forEach(builder::planMember);
     local
@@ -86,7 +85,7 @@ record CatalogPlan(
     private final List<Step> steps = new ArrayList<>();
     private final List<Step> removals = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
-    private final Set<DomainName> refused = new HashSet<>();
+    private final Set<ZoneId> refused = new HashSet<>();
 
     Builder(MemberZoneConfig config, LocalState local) {
       this.config = config;
@@ -138,7 +137,7 @@ record CatalogPlan(
       }
     }
 
-    void planUnlisted(DomainName zone, PrimarySource source) {
+    void planUnlisted(ZoneId zone, PrimarySource source) {
       if (!source.getMember().getLeaving() || source.getMember().getReturning()) {
         var next = source.toBuilder();
         next.getMemberBuilder().setLeaving(true).setReturning(false);
@@ -147,7 +146,7 @@ record CatalogPlan(
     }
 
     /// A removal that is already in progress does not count towards the limit on deletions.
-    private void addRemoval(DomainName zone, PrimarySource before, PrimarySource after) {
+    private void addRemoval(ZoneId zone, PrimarySource before, PrimarySource after) {
       (before.getMember().getLeaving() ? steps : removals)
           .add(new Step(zone, Optional.of(before), after));
     }

@@ -6,7 +6,7 @@ import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -21,7 +21,7 @@ record CatalogPlanWriter(SettingsWriter settings) {
   ///
   /// @param isUndeleted whether a new member already exists, and keeps its placement and metadata
   /// @return whether all steps were applied
-  boolean apply(String author, List<Step> steps, Predicate<DomainName> isUndeleted)
+  boolean apply(String author, List<Step> steps, Predicate<ZoneId> isUndeleted)
       throws InterruptedException {
     for (int from = 0; from < steps.size(); from += BATCH_MAX) {
       var some = steps.subList(from, Math.min(steps.size(), from + BATCH_MAX));
@@ -33,7 +33,7 @@ record CatalogPlanWriter(SettingsWriter settings) {
   }
 
   private static Optional<SettingsChange.Builder> change(
-      Settings now, List<Step> steps, Predicate<DomainName> isUndeleted) {
+      Settings now, List<Step> steps, Predicate<ZoneId> isUndeleted) {
     var change = SettingsChange.newBuilder();
     for (var step : steps) {
       if (now.primarySource(step.zone()).equals(step.before())) {
@@ -43,8 +43,7 @@ record CatalogPlanWriter(SettingsWriter settings) {
     return change.getSetCount() == 0 ? Optional.empty() : Optional.of(change);
   }
 
-  private static void add(
-      SettingsChange.Builder change, Step step, Predicate<DomainName> isUndeleted) {
+  private static void add(SettingsChange.Builder change, Step step, Predicate<ZoneId> isUndeleted) {
     var name = step.zone().toString();
     var key = Settings.key(Kind.PRIMARY_SOURCE, name);
     change.addSet(Setting.newBuilder().setKey(key).setPrimarySource(step.after()));
@@ -62,7 +61,7 @@ record CatalogPlanWriter(SettingsWriter settings) {
   }
 
   /// Clears the operator's confirmation of a bulk deletion after the confirmation has been used.
-  void clearRemovalAllowance(DomainName catalog) throws InterruptedException {
+  void clearRemovalAllowance(ZoneId catalog) throws InterruptedException {
     settings.change(
         "catalog " + catalog,
         now ->

@@ -12,6 +12,7 @@ import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -40,11 +41,11 @@ final class CatalogProducer {
   private final ZoneDeletions deletions;
 
   /// Zones whose membership may have changed since the last synchronization.
-  private final Set<DomainName> changedZones = ConcurrentHashMap.newKeySet();
+  private final Set<ZoneId> changedZones = ConcurrentHashMap.newKeySet();
 
   /// The catalogs that are up to date except for the zones in `changedZones`, each with its missing
   /// members.
-  private final Map<DomainName, Set<DomainName>> upToDate = new HashMap<>();
+  private final Map<ZoneId, Set<ZoneId>> upToDate = new HashMap<>();
 
   CatalogProducer(JobContext context) {
     this.context = context;
@@ -53,14 +54,14 @@ final class CatalogProducer {
   }
 
   /// Records that a zone may have been created, or may name another catalog. Thread-safe.
-  void onZoneChanged(DomainName zone) {
+  void onZoneChanged(ZoneId zone) {
     if (hasCatalogs()) {
       changedZones.add(zone);
     }
   }
 
   /// Records that an existing zone has been deleted, or has left placement group 0. Thread-safe.
-  void onZoneRemoved(DomainName zone) {
+  void onZoneRemoved(ZoneId zone) {
     if (hasCatalogs()) {
       deletions.onRemoved(zone);
       changedZones.add(zone);
@@ -83,7 +84,7 @@ final class CatalogProducer {
       var group = context.ledGroup(group(catalog));
       // The catalog is added back only if this run succeeds.
       var before = upToDate.remove(catalog);
-      var missing = before == null ? new HashSet<DomainName>() : before;
+      var missing = before == null ? new HashSet<ZoneId>() : before;
       if (group.isPresent()
           && (before != null && changed.isEmpty()
               || reconcile(catalog, group.get(), before == null ? Set.of() : changed, missing))) {
@@ -95,31 +96,37 @@ final class CatalogProducer {
     }
   }
 
-  private int group(DomainName catalog) {
+  private int group(ZoneId catalog) {
     return context
         .locator()
         .groupOf(catalog)
         .orElseGet(() -> GroupPlacement.groupFor(context.cluster(), catalog.toString()));
   }
 
-  /// Returns a predicate that accepts the names that the catalog is configured to list.
-  private static Predicate<DomainName> selection(Settings cluster, Setting offered) {
+  /// Returns a predicate that accepts the zones that the catalog is configured to list.
+  private static Predicate<ZoneId> selection(Settings cluster, ZoneId catalog, Setting offered) {
     var zones = offered.getOfferedCatalog().getZonesList().stream().map(DomainName::parse).toList();
     var scope = new ZoneScope(zones.isEmpty(), zones);
-    Predicate<DomainName> byName =
+    Predicate<ZoneId> byName =
         zone ->
             scope.allows(zone)
                 && cluster.get(Kind.OFFERED_CATALOG, zone.toString()).isEmpty()
                 && cluster.get(Kind.FOLLOWED_CATALOG, zone.toString()).isEmpty();
-    Predicate<DomainName> byMetadata =
+    Predicate<ZoneId> byMetadata =
         zone ->
             ZoneMetadataView.of(cluster, zone.toString())
                 .values(ZoneMetadataView.CATALOG)
                 .contains(offered.getKey().getName());
-    return offered.getOfferedCatalog().getByMetadata() ? byMetadata : byName.or(byMetadata);
+    var isChosen = offered.getOfferedCatalog().getByMetadata() ? byMetadata : byName.or(byMetadata);
+    return zone -> canList(catalog, zone) && isChosen.test(zone);
   }
 
-  private boolean exists(DomainName zone) {
+  /// A member's PTR record has no view, so a catalog can list only the zones of its own view.
+  private static boolean canList(ZoneId catalog, ZoneId zone) {
+    return zone.view().equals(catalog.view());
+  }
+
+  private boolean exists(ZoneId zone) {
     return context.locator().groupOf(zone).isPresent()
         && context.cluster().placedZone(zone).getMaker().isEmpty();
   }
@@ -130,7 +137,7 @@ final class CatalogProducer {
   /// @param missing the members that are absent but not deleted; updated by this method
   /// @return whether the catalog is now up to date
   private boolean reconcile(
-      DomainName catalog, GroupContext group, Set<DomainName> changed, Set<DomainName> missing)
+      ZoneId catalog, GroupContext group, Set<ZoneId> changed, Set<ZoneId> missing)
       throws InterruptedException {
     // The leader of another placement group can have an outdated list of zones.
     context.rootGroup().catchUp();
@@ -139,7 +146,7 @@ final class CatalogProducer {
     if (offered.isEmpty()) {
       return false;
     }
-    var isSelected = selection(cluster, offered.get());
+    var isSelected = selection(cluster, catalog, offered.get());
     var entries = new CatalogMemberDiff(isSelected.and(it -> missing.contains(it) || exists(it)));
     List<Operation> steps;
     try (var held = group.store().lease(catalog).orElse(null)) {
@@ -148,7 +155,7 @@ final class CatalogProducer {
             group, catalog, entries.operationsForNew(context.locator().names()));
       }
       if (!changed.isEmpty()) {
-        Predicate<DomainName> isListed = zone -> isListed(group, held.get(), zone);
+        Predicate<ZoneId> isListed = zone -> isListed(group, held.get(), zone);
         changed.forEach(missing::remove);
         findMissing(group, catalog, changed.stream().filter(isListed.and(isSelected)), missing);
         steps = entries.operations(changed, isListed);
@@ -167,7 +174,7 @@ final class CatalogProducer {
   }
 
   private void findMissing(
-      GroupContext group, DomainName catalog, Stream<DomainName> members, Set<DomainName> missing) {
+      GroupContext group, ZoneId catalog, Stream<ZoneId> members, Set<ZoneId> missing) {
     long listedMillis =
         group.state().lastChange(catalog).map(HistoryRecord::getTimeMillis).orElse(0L);
     var found =
@@ -184,10 +191,13 @@ final class CatalogProducer {
     }
   }
 
-  private static boolean isListed(GroupContext group, ZoneVersion catalog, DomainName zone) {
+  private static boolean isListed(GroupContext group, ZoneVersion catalog, ZoneId zone) {
+    if (!canList(catalog.id(), zone)) {
+      return false;
+    }
     long entry =
         new OwnerLookup(group.store().hasher())
-            .find(catalog, CatalogRecords.owner(catalog.origin(), zone));
+            .find(catalog, CatalogRecords.owner(catalog.origin(), zone.origin()));
     return entry != 0 && OwnerNode.rrsetCount(entry) > 0;
   }
 }

@@ -5,6 +5,7 @@ import io.swarmdns.authority.catalog.CatalogContent.Member;
 import io.swarmdns.authority.catalog.CatalogContent.Valid;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.OwnerNode;
@@ -31,7 +32,7 @@ final class CatalogReader {
 
   private final ZoneVersion zone;
   private final NodeRRsets node;
-  private final Map<DomainName, Member> members = new HashMap<>();
+  private final Map<ZoneId, Member> members = new HashMap<>();
   private boolean hasVersion;
 
   /// The most recently read member. In canonical order, the member's properties come directly after
@@ -185,7 +186,7 @@ final class CatalogReader {
 
   /// Returns the target of the current node's single PTR record; empty if the node has no PTR
   /// record.
-  private Optional<DomainName> name(String id) throws BrokenCatalogException {
+  private Optional<ZoneId> name(String id) throws BrokenCatalogException {
     var names = node.ofType(RrType.PTR);
     if (names == null) {
       return Optional.empty();
@@ -195,7 +196,7 @@ final class CatalogReader {
           "the member with label " + id + " has a PTR RRset with more than one record");
     }
     byte[] data = names.records().getFirst();
-    return Optional.of(DomainName.ofWire(data, 0, data.length));
+    return Optional.of(zone.id().withOrigin(DomainName.ofWire(data, 0, data.length)));
   }
 
   /// Returns the current node's TXT records, with the character strings of each record

@@ -9,7 +9,7 @@ import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -58,7 +58,7 @@ public final class CatalogScheduler {
     context
         .rootGroup()
         .store()
-        .subscribe((zone, before, after) -> {
+        .addListener((zone, before, after) -> {
           if (after == null) {
             producer.onZoneRemoved(zone);
             consumer.onNameReleased();
@@ -73,8 +73,8 @@ public final class CatalogScheduler {
       switch (key.getKind()) {
         case FOLLOWED_CATALOG, CATALOG_TEMPLATE -> consumerChanged.set(true);
         case OFFERED_CATALOG -> producerChanged.set(true);
-        case ZONE_METADATA -> producer.onZoneChanged(DomainName.parse(key.getName()));
-        case PLACED_ZONE -> onPlacementChanged(now, DomainName.parse(key.getName()));
+        case ZONE_METADATA -> producer.onZoneChanged(ZoneId.parse(key.getName()));
+        case PLACED_ZONE -> onPlacementChanged(now, ZoneId.parse(key.getName()));
         case PRIMARY_SOURCE -> onSettingChanged(now, key.getName());
         default -> {}
       }
@@ -89,7 +89,7 @@ public final class CatalogScheduler {
   }
 
   /// The release of a name that was only reserved, after a failed creation, is not a deletion.
-  private void onPlacementChanged(Settings now, DomainName zone) {
+  private void onPlacementChanged(Settings now, ZoneId zone) {
     var before = previous.placedZones().get(zone);
     if (before != null && before.getMaker().isEmpty() && !now.placedZones().containsKey(zone)) {
       producer.onZoneRemoved(zone);
@@ -100,7 +100,7 @@ public final class CatalogScheduler {
 
   /// Handles a change to a zone's primary source setting.
   private void onSettingChanged(Settings now, String name) {
-    var zone = DomainName.parse(name);
+    var zone = ZoneId.parse(name);
     var member = now.primarySource(zone).map(PrimarySource::getMember);
     boolean isForAnother = member.filter(entry -> !entry.getHeir().isEmpty()).isPresent();
     if (isForAnother || now.get(Kind.FOLLOWED_CATALOG, name).isPresent()) {

@@ -11,7 +11,7 @@ import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.List;
@@ -29,7 +29,7 @@ record CatalogSubmitter(JobContext context) {
   private static final int BATCH_MAX = 2_000;
 
   /// Creates a catalog zone, and then applies the operations that complete it.
-  boolean create(GroupContext group, DomainName catalog, List<Operation> steps)
+  boolean create(GroupContext group, ZoneId catalog, List<Operation> steps)
       throws InterruptedException {
     var text = ZoneText.newBuilder().setText(CatalogRecords.apex(timeSerial()));
     return submit(group, edit(catalog).setCreate(text), "a new catalog")
@@ -48,12 +48,12 @@ record CatalogSubmitter(JobContext context) {
     int next = SerialArithmetic.next(zone.serial());
     int serial = SerialArithmetic.isAbove(timeSerial(), next) ? timeSerial() : next;
     var text = ZoneText.newBuilder().setText(CatalogRecords.apex(serial));
-    return submit(group, edit(zone.origin()).setReplace(text), "it was no catalog")
-        && apply(group, zone.origin(), steps);
+    return submit(group, edit(zone.id()).setReplace(text), "it was no catalog")
+        && apply(group, zone.id(), steps);
   }
 
   /// @return whether all operations were committed
-  boolean apply(GroupContext group, DomainName catalog, List<Operation> steps)
+  boolean apply(GroupContext group, ZoneId catalog, List<Operation> steps)
       throws InterruptedException {
     for (int from = 0; from < steps.size(); from += BATCH_MAX) {
       var some = steps.subList(from, Math.min(steps.size(), from + BATCH_MAX));
@@ -71,7 +71,7 @@ record CatalogSubmitter(JobContext context) {
     return "zones: " + added + " more, " + removed + " fewer";
   }
 
-  private static ZoneEdit.Builder edit(DomainName catalog) {
+  private static ZoneEdit.Builder edit(ZoneId catalog) {
     return ZoneEdit.newBuilder().setOrigin(catalog.toString());
   }
 

@@ -10,6 +10,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -28,19 +29,18 @@ import java.util.stream.Stream;
 /// @param sources the primary sources of the existing member zones in scope
 /// @param previousStatus the catalog's status before this synchronization
 record CatalogSyncScope(
-    Map<DomainName, Member> members,
-    Map<DomainName, PrimarySource> sources,
+    Map<ZoneId, Member> members,
+    Map<ZoneId, PrimarySource> sources,
     CatalogStanding previousStatus) {
 
   /// Returns a scope that covers the whole catalog.
-  static CatalogSyncScope all(
-      Settings cluster, DomainName catalog, Map<DomainName, Member> members) {
+  static CatalogSyncScope all(Settings cluster, ZoneId catalog, Map<ZoneId, Member> members) {
     var sources =
         cluster.all(Kind.PRIMARY_SOURCE).stream()
             .filter(setting -> belongsTo(setting.getPrimarySource(), catalog))
             .collect(
                 Collectors.toMap(
-                    setting -> DomainName.parse(setting.getKey().getName()),
+                    setting -> ZoneId.parse(setting.getKey().getName()),
                     Setting::getPrimarySource));
     long count = sources.values().stream().filter(source -> isMember(source, catalog)).count();
     return new CatalogSyncScope(
@@ -57,7 +57,7 @@ record CatalogSyncScope(
       List<RRsetChange> changes,
       CatalogStanding before) {
     var ids = new HashSet<String>();
-    var zones = new HashSet<DomainName>();
+    var zones = new HashSet<ZoneId>();
     for (var change : changes) {
       var owner = CatalogReader.labels(change.owner(), catalog.origin());
       if (owner.equals(CatalogReader.VERSION_OWNER)) {
@@ -69,41 +69,41 @@ record CatalogSyncScope(
       if (owner.size() == 2 && change.type() == RrType.PTR) {
         Stream.concat(Stream.ofNullable(change.before()), Stream.ofNullable(change.after()))
             .flatMap(ptr -> ptr.records().stream())
-            .forEach(data -> zones.add(DomainName.ofWire(data, 0, data.length)));
+            .forEach(data ->
+                zones.add(catalog.id().withOrigin(DomainName.ofWire(data, 0, data.length))));
       }
     }
     // Also read each zone's former label, to detect a zone that is listed twice.
     for (var zone : zones) {
-      source(cluster, catalog.origin(), zone).ifPresent(it -> ids.add(it.getMember().getId()));
+      source(cluster, catalog.id(), zone).ifPresent(it -> ids.add(it.getMember().getId()));
     }
     if (!(CatalogReader.read(catalog, lookup, ids) instanceof Valid(var members))) {
       return Optional.empty();
     }
     zones.addAll(members.keySet());
-    var sources = new HashMap<DomainName, PrimarySource>();
+    var sources = new HashMap<ZoneId, PrimarySource>();
     for (var zone : zones) {
-      source(cluster, catalog.origin(), zone).ifPresent(it -> sources.put(zone, it));
+      source(cluster, catalog.id(), zone).ifPresent(it -> sources.put(zone, it));
     }
     return Optional.of(new CatalogSyncScope(members, sources, before));
   }
 
-  private static Optional<PrimarySource> source(
-      Settings cluster, DomainName catalog, DomainName zone) {
+  private static Optional<PrimarySource> source(Settings cluster, ZoneId catalog, ZoneId zone) {
     return cluster.primarySource(zone).filter(source -> belongsTo(source, catalog));
   }
 
-  private static boolean belongsTo(PrimarySource source, DomainName catalog) {
+  private static boolean belongsTo(PrimarySource source, ZoneId catalog) {
     return source.getMember().getCatalog().equals(catalog.toString());
   }
 
   /// Whether the zone belongs to the catalog and is not being deleted permanently.
-  private static boolean isMember(PrimarySource source, DomainName catalog) {
+  private static boolean isMember(PrimarySource source, ZoneId catalog) {
     var entry = source.getMember();
     return belongsTo(source, catalog) && (!entry.getLeaving() || entry.getReturning());
   }
 
   /// Returns the status that the catalog has after the plan is applied.
-  CatalogStanding.Builder statusAfter(DomainName catalog, CatalogPlan plan) {
+  CatalogStanding.Builder statusAfter(ZoneId catalog, CatalogPlan plan) {
     int members = previousStatus.getMembers();
     for (Step step : plan.steps()) {
       members += isMember(step.after(), catalog) ? 1 : 0;

@@ -3,13 +3,13 @@ package io.swarmdns.authority.catalog;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.state.Resigning;
 import io.swarmdns.proto.HistoryRecord;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 
 /// Decides which zone names a followed catalog can use for new members.
-record MemberNames(JobContext context, DomainName catalog) {
+record MemberNames(JobContext context, ZoneId catalog) {
   /// Whether the name belongs to a primary zone, including one with a zone file that is invalid.
-  boolean isTaken(DomainName zone) {
+  boolean isTaken(ZoneId zone) {
     return context.cluster().zoneFileNode(zone.toString()).isPresent()
         || context.rootGroup().state().zoneFileInventory().rejected().contains(zone)
         || (context.locator().groupOf(zone).isPresent() && !isUndeletedMember(zone));
@@ -17,7 +17,7 @@ record MemberNames(JobContext context, DomainName catalog) {
 
   /// Whether nothing is left of the zone that had this name. The DNSSEC keys of a deleted zone are
   /// detached shortly after the deletion, and a new member must not inherit them.
-  boolean isFree(DomainName zone) {
+  boolean isFree(ZoneId zone) {
     var cluster = context.cluster();
     return cluster.primarySource(zone).isEmpty()
         && cluster.zoneKeys(zone).isEmpty()
@@ -27,7 +27,7 @@ record MemberNames(JobContext context, DomainName catalog) {
   /// Whether this catalog deleted the zone, and the zone was undeleted and has not been edited
   /// since. A transfer then overwrites no local data. Returns false if this node does not hold the
   /// zone's history.
-  boolean isUndeletedMember(DomainName zone) {
+  boolean isUndeletedMember(ZoneId zone) {
     var history =
         context.heldGroup(zone).flatMap(group -> group.state().history(zone)).orElse(List.of());
     var last =

@@ -4,7 +4,7 @@ import io.swarmdns.authority.catalog.CatalogContent.Member;
 import io.swarmdns.proto.CatalogMember;
 import io.swarmdns.proto.CatalogTemplate;
 import io.swarmdns.proto.PrimarySource;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
@@ -17,10 +17,10 @@ import java.util.function.ToIntFunction;
 /// @param templates the templates, by value of the `group` property
 /// @param placement chooses a zone's placement group if no template sets one
 record MemberZoneConfig(
-    DomainName catalog,
+    ZoneId catalog,
     PrimarySource source,
     Map<String, CatalogTemplate> templates,
-    ToIntFunction<DomainName> placement) {
+    ToIntFunction<ZoneId> placement) {
 
   /// Returns the primary source for a member zone that does not exist yet.
   PrimarySource forNewMember(Member member) {
@@ -80,7 +80,7 @@ record MemberZoneConfig(
     return CatalogMember.newBuilder()
         .setCatalog(catalog.toString())
         .setId(member.id())
-        .setHeir(member.newOwner().map(DomainName::toString).orElse(""))
+        .setHeir(member.newOwner().map(ZoneId::toString).orElse(""))
         .build();
   }
 }

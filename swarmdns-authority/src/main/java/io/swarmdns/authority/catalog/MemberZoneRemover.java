@@ -12,7 +12,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -36,14 +36,14 @@ final class MemberZoneRemover {
   private final JobContext context;
 
   /// Zones that may have to be deleted.
-  private final Set<DomainName> candidates = ConcurrentHashMap.newKeySet();
+  private final Set<ZoneId> candidates = ConcurrentHashMap.newKeySet();
 
   MemberZoneRemover(JobContext context) {
     this.context = context;
   }
 
   /// Records that a zone's primary source setting has changed. Thread-safe.
-  void onSourceChanged(DomainName zone) {
+  void onSourceChanged(ZoneId zone) {
     candidates.add(zone);
   }
 
@@ -53,7 +53,7 @@ final class MemberZoneRemover {
   }
 
   void removeDue() throws InterruptedException {
-    var byGroup = new HashMap<Integer, List<DomainName>>();
+    var byGroup = new HashMap<Integer, List<ZoneId>>();
     for (var zone : Set.copyOf(candidates)) {
       candidates.remove(zone);
       leavingSource(zone)
@@ -72,20 +72,20 @@ final class MemberZoneRemover {
     }
   }
 
-  private Optional<PrimarySource> leavingSource(DomainName zone) {
+  private Optional<PrimarySource> leavingSource(ZoneId zone) {
     return context.cluster().primarySource(zone).filter(source -> source.getMember().getLeaving());
   }
 
-  private void delete(int number, List<DomainName> zones) throws InterruptedException {
+  private void delete(int number, List<ZoneId> zones) throws InterruptedException {
     var group = context.ledGroup(number);
     if (group.isPresent() && tryDelete(group.get(), zones)) {
       context.settings().change("catalog", now -> clearSources(now, zones));
     }
   }
 
-  private boolean tryDelete(GroupContext group, Collection<DomainName> zones)
+  private boolean tryDelete(GroupContext group, Collection<ZoneId> zones)
       throws InterruptedException {
-    var byCatalog = new HashMap<String, Set<DomainName>>();
+    var byCatalog = new HashMap<String, Set<ZoneId>>();
     for (var zone : zones) {
       if (group.store().current().get(zone) != null) {
         var catalog = leavingSource(zone).map(source -> source.getMember().getCatalog()).orElse("");
@@ -93,7 +93,7 @@ final class MemberZoneRemover {
       }
     }
     boolean all = true;
-    for (Map.Entry<String, Set<DomainName>> each : byCatalog.entrySet()) {
+    for (Map.Entry<String, Set<ZoneId>> each : byCatalog.entrySet()) {
       var outcome =
           context.nameRegistry(group).submit(deletion("catalog " + each.getKey(), each.getValue()));
       if (!(outcome instanceof EditOutcome.Committed)) {
@@ -108,7 +108,7 @@ final class MemberZoneRemover {
     return all;
   }
 
-  private SubmitRequest deletion(String author, Collection<DomainName> zones) {
+  private SubmitRequest deletion(String author, Collection<ZoneId> zones) {
     var change =
         Changeset.newBuilder()
             .setRequestId(EditRequest.newId(context.random()))
@@ -126,7 +126,7 @@ final class MemberZoneRemover {
   /// Removes the [PrimarySource] settings of deleted member zones. If a zone was deleted only to
   /// reset it (RFC 9432 §5.4), the setting is kept, so that the zone is transferred again.
   private static Optional<SettingsChange.Builder> clearSources(
-      Settings now, Collection<DomainName> zones) {
+      Settings now, Collection<ZoneId> zones) {
     var change = SettingsChange.newBuilder();
     for (var zone : zones) {
       var name = zone.toString();

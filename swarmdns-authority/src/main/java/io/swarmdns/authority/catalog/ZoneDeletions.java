@@ -2,7 +2,7 @@ package io.swarmdns.authority.catalog;
 
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.state.ZoneFileInventory.Status;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,13 +19,13 @@ final class ZoneDeletions {
   private final JobContext context;
 
   /// The times at which this node saw existing zones disappear from a placement group.
-  private final Map<DomainName, Long> removedMillis = new ConcurrentHashMap<>();
+  private final Map<ZoneId, Long> removedMillis = new ConcurrentHashMap<>();
 
   ZoneDeletions(JobContext context) {
     this.context = context;
   }
 
-  void onRemoved(DomainName zone) {
+  void onRemoved(ZoneId zone) {
     removedMillis.put(zone, context.scheduler().nowMillis());
   }
 
@@ -38,7 +38,7 @@ final class ZoneDeletions {
   ///
   /// @param listedMillis the time of the catalog's last change. An earlier deletion belongs to an
   ///   earlier lifetime of the zone, because the catalog still listed the zone afterwards.
-  boolean isDeleted(DomainName zone, long listedMillis) {
+  boolean isDeleted(ZoneId zone, long listedMillis) {
     var files = context.rootGroup().state().zoneFileInventory();
     if (files.rejected().contains(zone)) {
       return false;
@@ -49,7 +49,7 @@ final class ZoneDeletions {
   }
 
   /// Finds the deletions that occurred before this node was started.
-  private boolean hasTombstone(DomainName zone, long sinceMillis) {
+  private boolean hasTombstone(ZoneId zone, long sinceMillis) {
     return Stream.concat(Stream.of(0), context.cluster().groups().keySet().stream())
         .flatMap(number -> context.groups().apply(number).stream())
         .flatMap(group -> group.state().deletedZone(zone).stream())

@@ -7,7 +7,7 @@ import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.SignedZone;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,31 +30,31 @@ public record CdsMetadata(List<String> cds, List<String> cdnskey) {
         metadata.getOrDefault("PUBLISH-CDNSKEY", List.of()));
   }
 
-  static CdsMetadata stored(Settings cluster, DomainName origin) {
-    return of(ZoneMetadataView.of(cluster, origin.toString()).all());
+  static CdsMetadata stored(Settings cluster, ZoneId zone) {
+    return of(ZoneMetadataView.of(cluster, zone.toString()).all());
   }
 
   /// Returns the metadata that the signer follows. Older versions stored any value without effect.
-  public static CdsMetadata effective(Settings cluster, DomainName origin) {
-    var stored = stored(cluster, origin);
+  public static CdsMetadata effective(Settings cluster, ZoneId zone) {
+    var stored = stored(cluster, zone);
     return cluster.featureLevel() >= FeatureLevel.DNSSEC_SAFETY
-            && stored.problem(cluster, origin).isEmpty()
+            && stored.problem(cluster, zone).isEmpty()
         ? stored
         : UNSET;
   }
 
   /// Throws a gRPC status exception unless the signer can follow this metadata.
-  public void requireValid(Settings cluster, DomainName origin) {
+  public void requireValid(Settings cluster, ZoneId zone) {
     if (!equals(UNSET)) {
       SettingsWriter.requireLevel(cluster, FeatureLevel.DNSSEC_SAFETY);
     }
-    var problem = problem(cluster, origin);
+    var problem = problem(cluster, zone);
     if (problem.isPresent()) {
       throw GrpcError.of(Status.INVALID_ARGUMENT, problem.get());
     }
   }
 
-  Optional<String> problem(Settings cluster, DomainName origin) {
+  Optional<String> problem(Settings cluster, ZoneId zone) {
     if (equals(UNSET)) {
       return Optional.empty();
     }
@@ -68,7 +68,7 @@ public record CdsMetadata(List<String> cds, List<String> cdnskey) {
           "PUBLISH-CDNSKEY must be 1, or 0 to delete the DS records, but is " + cdnskey);
     }
     return cluster
-        .signedZone(origin)
+        .signedZone(zone)
         .filter(SignedZone::hasOffline)
         .map(_ ->
             "PUBLISH-CDS and PUBLISH-CDNSKEY cannot be used with an offline KSK, which signs"

@@ -10,6 +10,7 @@ import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.DigestSigner;
 import io.swarmdns.zone.sign.DigestSigner.Digest;
 import io.swarmdns.zone.sign.DnssecValidator;
@@ -59,22 +60,22 @@ public final class ClusterSigner implements ZoneSigner {
   private final InstantSource clock;
   private final KeyOpener keys;
   private final SignatureVerifier verifier;
-  private volatile Consumer<DomainName> zonemdListener = _ -> {};
+  private volatile Consumer<ZoneId> zonemdListener = _ -> {};
 
   /// Turns a stored key into a key that can create signatures.
   @FunctionalInterface
   interface KeyOpener {
     /// @param secret the secret with which the private key is encrypted
-    ZoneKey open(DomainName zone, SigningKey key, byte[] secret);
+    ZoneKey open(ZoneId zone, SigningKey key, byte[] secret);
   }
 
   /// An LRU cache of decrypted keys, guarded by its own monitor.
-  private final Map<DomainName, OpenedKeys> opened =
+  private final Map<ZoneId, OpenedKeys> opened =
       new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<DomainName, OpenedKeys> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<ZoneId, OpenedKeys> eldest) {
           return size() > OPENED_MAX;
         }
       };
@@ -119,11 +120,11 @@ public final class ClusterSigner implements ZoneSigner {
   public Optional<Signing> of(ZoneVersion zone) {
     return plan(zone)
         .map(plan -> {
-          var digest = Digest.of(wantsDigest(zone.origin()), zone);
+          var digest = Digest.of(wantsDigest(zone.id()), zone);
           if (digest == Digest.LATER) {
-            zonemdListener.accept(zone.origin());
+            zonemdListener.accept(zone.id());
           }
-          return new DigestSigner(new EditSigner(plan, hasher, chainSource(zone.origin())), digest);
+          return new DigestSigner(new EditSigner(plan, hasher, chainSource(zone.id())), digest);
         });
   }
 
@@ -133,8 +134,8 @@ public final class ClusterSigner implements ZoneSigner {
   }
 
   @Override
-  public boolean isUnsigning(DomainName origin) {
-    return cluster.get().signedZone(origin).filter(SignedZone::getStripping).isPresent();
+  public boolean isUnsigning(ZoneId zone) {
+    return cluster.get().signedZone(zone).filter(SignedZone::getStripping).isPresent();
   }
 
   /// Returns the problems, by reason, for which resolvers would reject a signed zone directly after
@@ -147,20 +148,20 @@ public final class ClusterSigner implements ZoneSigner {
     return new DnssecValidator(verifier, clock.instant(), VERIFIED_MAX);
   }
 
-  private EditSigner.ChainSource chainSource(DomainName zone) {
+  private EditSigner.ChainSource chainSource(ZoneId zone) {
     return cluster.get().signedZone(zone).filter(SignedZone::getImportedChain).isPresent()
         ? EditSigner.ChainSource.IMPORTED
         : EditSigner.ChainSource.OWN;
   }
 
-  private boolean wantsDigest(DomainName zone) {
+  private boolean wantsDigest(ZoneId zone) {
     var now = cluster.get();
     return now.signedZone(zone).filter(each -> now.signingPolicy(each).getZonemd()).isPresent();
   }
 
   /// Sets a listener that is called with a zone's name when an edit has left the zone's ZONEMD
   /// digest to be computed later.
-  void onZonemdDeferred(Consumer<DomainName> listener) {
+  void onZonemdDeferred(Consumer<ZoneId> listener) {
     zonemdListener = listener;
   }
 
@@ -171,8 +172,8 @@ public final class ClusterSigner implements ZoneSigner {
   ///
   /// @param workers the threads that create the signatures
   public Optional<ZoneVersion> sign(ZoneVersion text, Executor workers) {
-    if (wantsDigest(text.origin())) {
-      zonemdListener.accept(text.origin());
+    if (wantsDigest(text.id())) {
+      zonemdListener.accept(text.id());
     }
     try {
       return plan(text).map(plan -> WholeSigner.sign(text, text.serial(), plan, hasher, workers));
@@ -190,16 +191,15 @@ public final class ClusterSigner implements ZoneSigner {
   /// @throws IllegalStateException if this node cannot access the zone's private keys
   Optional<SigningPlan> plan(ZoneVersion zone) {
     var now = cluster.get();
-    return now.signedZone(zone.origin())
+    return now.signedZone(zone.id())
         .filter(signed -> !signed.getStripping())
         .map(signed -> plan(now, zone, signed));
   }
 
   private SigningPlan plan(Settings now, ZoneVersion zone, SignedZone setting) {
-    var keys = opened(now, zone.origin(), setting);
+    var keys = opened(now, zone.id(), setting);
     var policy = now.signingPolicy(setting);
-    var rrsets =
-        keyRRsets(zone.origin(), setting, policy, CdsMetadata.effective(now, zone.origin()));
+    var rrsets = keyRRsets(zone.origin(), setting, policy, CdsMetadata.effective(now, zone.id()));
     var apex = OfflineKsks.withoutUnsigned(setting, rrsets, clock.millis());
     return new SigningPlan(
         apex,
@@ -226,7 +226,7 @@ public final class ClusterSigner implements ZoneSigner {
         now, Duration.ofDays(SigningPolicyValues.signatureDays(policy)), expire);
   }
 
-  private OpenedKeys opened(Settings now, DomainName zone, SignedZone setting) {
+  private OpenedKeys opened(Settings now, ZoneId zone, SignedZone setting) {
     var seal = now.get(Kind.KEY_SEAL, Settings.SINGLETON);
     synchronized (opened) {
       var known = opened.get(zone);

@@ -11,6 +11,7 @@ import io.swarmdns.proto.KeysAtServer;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.RRsetData;
@@ -51,14 +52,14 @@ public record DnskeyCheck(
   /// @param history the zone's history, newest first
   public List<KeysAtServer> duringRollover(ZoneVersion zone, List<HistoryRecord> history)
       throws InterruptedException {
-    var signed = cluster.get().signedZone(zone.origin()).orElse(SignedZone.getDefaultInstance());
+    var signed = cluster.get().signedZone(zone.id()).orElse(SignedZone.getDefaultInstance());
     if (!KeyRollover.isRolling(signed) && !KeyRollover.waitsForParent(signed)) {
       return List.of();
     }
     var all =
         new ArrayList<>(
             query(zone, history, KeyPropagation.stateStartTimes(signed).max().orElse(0)));
-    for (var name : new LaggingServers(cluster.get(), zone.origin()).recorded(signed)) {
+    for (var name : new LaggingServers(cluster.get(), zone.id()).recorded(signed)) {
       if (all.stream().noneMatch(each -> each.getServer().equals(name))) {
         all.add(
             KeysAtServer.newBuilder()
@@ -73,7 +74,7 @@ public record DnskeyCheck(
 
   /// Queries the other signers' name servers for the new ZSKs that wait for them, and returns the
   /// signing state with the keys marked that all those servers publish.
-  SignedZone checkOtherSigners(DomainName origin, SignedZone zone, InstantSource clock) {
+  SignedZone checkOtherSigners(ZoneId id, SignedZone zone, InstantSource clock) {
     var keys = new ArrayList<>(MultiSignerKeys.awaited(zone));
     if (keys.isEmpty() || zone.getForeignServersCount() == 0) {
       return zone;
@@ -82,13 +83,14 @@ public record DnskeyCheck(
     for (var address : zone.getForeignServersList()) {
       try {
         var served =
-            client.query(ServerAddress.parse(address), Optional.empty(), origin, RrType.DNSKEY);
+            client.query(
+                ServerAddress.parse(address), Optional.empty(), id.origin(), RrType.DNSKEY);
         keys.removeIf(key -> !contains(served.records(), ZoneKeys.dnskeyRdata(key)));
         ttl = Math.max(ttl, served.ttlSeconds());
       } catch (TransferFailed e) {
         LOG.warn(
             "the key rollover of {} is delayed, because the DNSKEY query to the other operator's server {} failed: {}",
-            origin,
+            id,
             address,
             e.reason());
         return zone;
@@ -116,18 +118,15 @@ public record DnskeyCheck(
             serialAt(zone.serial(), history, sinceMillis));
     var questions = new ArrayList<Callable<KeysAtServer>>();
     var live = nodes.get();
-    for (var name : new LaggingServers(cluster.get(), zone.origin()).holders()) {
+    for (var name : new LaggingServers(cluster.get(), zone.id()).holders()) {
       var address = live.get(name);
       if (address != null) {
         questions.add(() -> query(name, address, Optional.empty(), wanted));
       }
     }
-    for (var server : NotifySet.of(cluster.get()).of(zone.origin())) {
+    for (var server : NotifySet.of(cluster.get()).of(zone.id())) {
       var key =
-          server
-              .options()
-              .keyFor(zone.origin())
-              .flatMap(name -> TsigSharedKey.of(cluster.get(), name));
+          server.options().keyFor(zone.id()).flatMap(name -> TsigSharedKey.of(cluster.get(), name));
       questions.add(() -> query(server.address().toString(), server.address(), key, wanted));
     }
     var all = new ArrayList<KeysAtServer>();

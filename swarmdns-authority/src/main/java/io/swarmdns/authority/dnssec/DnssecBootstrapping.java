@@ -10,6 +10,7 @@ import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.RRsetChange;
@@ -36,7 +37,7 @@ import org.slf4j.LoggerFactory;
 record DnssecBootstrapping(
     Supplier<Settings> cluster,
     ZoneLocator locator,
-    Function<DomainName, Optional<GroupContext>> heldGroup,
+    Function<ZoneId, Optional<GroupContext>> heldGroup,
     RandomGenerator random) {
   private static final Logger LOG = LoggerFactory.getLogger(DnssecBootstrapping.class);
   private static final List<Integer> TYPES = List.of(RrType.CDS, RrType.CDNSKEY);
@@ -62,7 +63,8 @@ record DnssecBootstrapping(
     var apex = new NodeRRsets(zone.origin());
     apex.read(zone.apex());
     var servers = apex.ofType(RrType.NS);
-    if (servers == null) {
+    // Signaling records are public, so only zones in the default view have them.
+    if (servers == null || !zone.id().isInDefaultView()) {
       return;
     }
     var copies = new HashMap<Integer, RRsetData>();
@@ -102,7 +104,7 @@ record DnssecBootstrapping(
         return;
       }
       long node = new OwnerLookup(group.get().store().hasher()).find(zone.get(), owner);
-      var there = new NodeRRsets(home.get());
+      var there = new NodeRRsets(home.get().origin());
       if (node != 0) {
         there.read(node);
       }

@@ -10,7 +10,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SignedZone;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,17 +37,17 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
   ///
   /// @param imported the keys with which the zone is already signed; empty to generate new keys
   /// @throws IllegalStateException if this node is not a primary node
-  public void sign(String author, DomainName zone, String policy, Optional<ImportedKeys> imported)
+  public void sign(String author, ZoneId zone, String policy, Optional<ImportedKeys> imported)
       throws InterruptedException {
     sign(author, zone, policy, Optional.empty(), imported);
   }
 
-  /// Like [#sign(String, DomainName, String, Optional)], with an NSEC3 salt and iterations.
+  /// Like [#sign(String, ZoneId, String, Optional)], with an NSEC3 salt and iterations.
   ///
   /// @param nsec3 empty to keep the zone's parameters, or to have none if a policy is given
   public void sign(
       String author,
-      DomainName zone,
+      ZoneId zone,
       String policy,
       Optional<Nsec3Hashing> nsec3,
       Optional<ImportedKeys> imported)
@@ -89,7 +89,7 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
   /// no such keys are retained.
   ///
   /// @param policy the name of the signing policy; empty to keep the deleted zone's policy
-  public void reuseKeys(String author, DomainName zone, String policy) throws InterruptedException {
+  public void reuseKeys(String author, ZoneId zone, String policy) throws InterruptedException {
     settings.change(
         author,
         now ->
@@ -117,7 +117,7 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
   /// Deletes the HSM keys that were generated for a rejected settings change. The next attempt
   /// generates new keys, so the keys of the rejected attempt would otherwise stay in the HSM
   /// unused.
-  void deleteGeneratedKeys(DomainName zone, SettingsChange rejected) {
+  void deleteGeneratedKeys(ZoneId zone, SettingsChange rejected) {
     HsmZoneKeys.deleteRetired(
         zone,
         signedZone(rejected.getSetList()),
@@ -134,7 +134,7 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
         .orElse(SignedZone.getDefaultInstance());
   }
 
-  private static SettingsChange.Builder changed(Settings now, DomainName zone, SignedZone next) {
+  private static SettingsChange.Builder changed(Settings now, ZoneId zone, SignedZone next) {
     var before = now.get(Kind.SIGNED_ZONE, zone.toString()).orElseThrow();
     return SettingsChange.newBuilder()
         .addExpected(before)
@@ -142,12 +142,12 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
   }
 
   /// @return false if the cluster does not sign the zone
-  boolean change(String author, DomainName zone, UnaryOperator<SignedZone> next)
+  boolean change(String author, ZoneId zone, UnaryOperator<SignedZone> next)
       throws InterruptedException {
     return force(author, zone, before -> requireSafe(zone, before, next.apply(before)));
   }
 
-  private SignedZone requireSafe(DomainName zone, SignedZone before, SignedZone after) {
+  private SignedZone requireSafe(ZoneId zone, SignedZone before, SignedZone after) {
     var problem = KeyStateCheck.problem(zone, before, after);
     if (problem.isPresent()) {
       throw GrpcError.of(
@@ -159,7 +159,7 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
   }
 
   /// Like [#change], but without the safety check, for operators who accept validation failures.
-  private boolean force(String author, DomainName zone, UnaryOperator<SignedZone> next)
+  private boolean force(String author, ZoneId zone, UnaryOperator<SignedZone> next)
       throws InterruptedException {
     if (cluster().zoneKeys(zone).isEmpty()) {
       return false;
@@ -180,13 +180,12 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
   /// Starts unsigning a zone.
   ///
   /// @param atOnce whether to remove the signatures even if the parent zone still has a DS record
-  public boolean unsign(String author, DomainName zone, boolean atOnce)
-      throws InterruptedException {
+  public boolean unsign(String author, ZoneId zone, boolean atOnce) throws InterruptedException {
     return force(author, zone, before -> KeyRollover.startUnsigning(before, atOnce));
   }
 
   /// Records the operator's confirmation that the parent zone has exactly the required DS records.
-  public boolean confirmDs(String author, DomainName zone) throws InterruptedException {
+  public boolean confirmDs(String author, ZoneId zone) throws InterruptedException {
     return change(
         author,
         zone,
@@ -204,13 +203,13 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
   }
 
   /// Records the operator's decision that the keys stored on removed nodes are not compromised.
-  public boolean keepExposedKeys(String author, DomainName zone) throws InterruptedException {
+  public boolean keepExposedKeys(String author, ZoneId zone) throws InterruptedException {
     return change(
         author, zone, before -> before.toBuilder().setKeptMillis(keys.clock().millis()).build());
   }
 
   /// Returns a zone whose keys are managed manually to automatic rollovers.
-  public boolean automate(String author, DomainName zone) throws InterruptedException {
+  public boolean automate(String author, ZoneId zone) throws InterruptedException {
     return change(author, zone, before -> ManualKeys.toAutomatic(before, keys.clock().millis()));
   }
 
@@ -218,7 +217,7 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
   ///
   /// @param atOnce whether the new keys start signing before the old DNSKEY RRset has expired from
   ///   caches
-  public boolean roll(String author, DomainName zone, KeyRole role, boolean atOnce)
+  public boolean roll(String author, ZoneId zone, KeyRole role, boolean atOnce)
       throws InterruptedException {
     // The new keys are not used yet. The leader checks each of the rollover's steps.
     return force(

@@ -6,7 +6,7 @@ import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.ForeignKeysChange;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.offline.KeyRequest;
 import io.swarmdns.zone.offline.KeyResponse;
 import io.swarmdns.zone.sign.KeyData;
@@ -27,25 +27,24 @@ public record ExternalKeyOperations(DnssecOperations zones) {
   /// @param online whether the next KSK will be stored in the cluster instead of offline
   public KeyRequest createKskRequest(String author, ZoneVersion zone, Duration time, boolean online)
       throws InterruptedException {
-    var origin = zone.origin();
-    requireReady(signed(origin), online);
+    var id = zone.id();
+    requireReady(signed(id), online);
     long until = now() + time.toMillis();
     zones.change(
         author,
-        origin,
+        id,
         before -> {
           var policy = cluster().signingPolicy(before);
-          return new KeyPregenerator(zones.keys(), origin, policy)
-              .generateUntil(before, until, online);
+          return new KeyPregenerator(zones.keys(), id, policy).generateUntil(before, until, online);
         });
-    var signed = signed(origin);
+    var signed = signed(id);
     // Use the policy's DNSKEY TTL, which might differ from the TTL in the current offline
     // signatures.
     var policy = cluster().signingPolicy(signed.toBuilder().clearOffline().build());
     var times = ClusterSigner.times(zone, policy, Instant.ofEpochMilli(now()));
     var waits = new RolloverTiming(signed, policy, SignatureEnds.of(zone).ttlSeconds());
     return new KskRequestBuilder(
-            origin,
+            zone.origin(),
             signed,
             now() / 1_000 + 1,
             times.renewal() - times.now(),
@@ -83,27 +82,27 @@ public record ExternalKeyOperations(DnssecOperations zones) {
     return zones.settings().state().settings();
   }
 
-  private SignedZone signed(DomainName origin) {
-    return cluster().zoneKeys(origin).orElseThrow();
+  private SignedZone signed(ZoneId zone) {
+    return cluster().zoneKeys(zone).orElseThrow();
   }
 
   /// Imports the offline KSK's response to a signing request.
   ///
   /// @return false if the cluster does not sign the zone
-  public boolean importKskResponse(String author, DomainName origin, String text)
+  public boolean importKskResponse(String author, ZoneId zone, String text)
       throws InterruptedException {
-    var response = new KskResponseImport(origin, KeyResponse.read(text), now());
+    var response = new KskResponseImport(zone, KeyResponse.read(text), now());
     return zones.change(
-        author, origin, before -> response.applyTo(before, cluster().signingPolicy(before)));
+        author, zone, before -> response.applyTo(before, cluster().signingPolicy(before)));
   }
 
   /// Changes the other providers' keys and name servers, or confirms that they publish the new
   /// ZSKs.
   ///
   /// @return false if the cluster does not sign the zone
-  public boolean changeForeignKeys(String author, DomainName origin, ForeignKeysChange change)
+  public boolean changeForeignKeys(String author, ZoneId zone, ForeignKeysChange change)
       throws InterruptedException {
-    return zones.change(author, origin, before -> apply(change, before));
+    return zones.change(author, zone, before -> apply(change, before));
   }
 
   private SignedZone apply(ForeignKeysChange change, SignedZone before) {
@@ -134,8 +133,8 @@ public record ExternalKeyOperations(DnssecOperations zones) {
 
   /// Returns a warning for each of the given keys that is the zone's own, and is therefore not
   /// added as a foreign key.
-  public List<String> skippedKeys(DomainName origin, List<ByteString> add) {
-    var zone = cluster().signedZone(origin).orElse(SignedZone.getDefaultInstance());
+  public List<String> skippedKeys(ZoneId id, List<ByteString> add) {
+    var zone = cluster().signedZone(id).orElse(SignedZone.getDefaultInstance());
     return add.stream()
         .filter(key -> MultiSignerKeys.isOwn(zone, key))
         .map(key ->

@@ -6,7 +6,7 @@ import io.swarmdns.authority.jobs.JobScheduler.Job;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningAlgorithm;
 import java.time.Duration;
 import java.util.HashMap;
@@ -32,7 +32,7 @@ public final class HsmMonitor {
   private final Hsm hsm;
   private final JobScheduler scheduler;
   private final Job job;
-  private final Map<DomainName, Map<String, SigningAlgorithm>> zones = new ConcurrentHashMap<>();
+  private final Map<ZoneId, Map<String, SigningAlgorithm>> zones = new ConcurrentHashMap<>();
 
   private volatile Runnable listener = () -> {};
 
@@ -66,7 +66,7 @@ public final class HsmMonitor {
   public void onSettingsChanged(Settings settings, Set<SettingKey> changed) {
     for (var key : changed) {
       if (key.getKind() == Kind.SIGNED_ZONE) {
-        var zone = DomainName.parse(key.getName());
+        var zone = ZoneId.parse(key.getName());
         var needed = settings.signedZone(zone).map(HsmZoneKeys::activeKeys).orElse(Map.of());
         if (needed.isEmpty()) {
           zones.remove(zone);

@@ -7,7 +7,7 @@ import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningAlgorithm;
 import io.swarmdns.zone.sign.ZoneKey;
 import java.security.SecureRandom;
@@ -44,7 +44,7 @@ public final class HsmZoneKeys {
   ///
   /// @throws HsmException if the HSM cannot generate the key
   static SigningKey generate(
-      DomainName zone, SigningAlgorithm algorithm, Hsm hsm, SecureRandom random, long nowMillis) {
+      ZoneId zone, SigningAlgorithm algorithm, Hsm hsm, SecureRandom random, long nowMillis) {
     var made = hsm.generateKey(zone, algorithm, random);
     return reference(made.name(), algorithm, made.publicKey(), nowMillis);
   }
@@ -79,7 +79,7 @@ public final class HsmZoneKeys {
   /// Deletes from the HSM the keys that are in `before` but not in `now`, unless another zone uses
   /// them. Knot DNS also deletes retired keys.
   static void deleteRetired(
-      DomainName zone, SignedZone before, SignedZone now, Settings cluster, Hsm hsm) {
+      ZoneId zone, SignedZone before, SignedZone now, Settings cluster, Hsm hsm) {
     var old = names(before).collect(Collectors.toSet());
     names(now).forEach(old::remove);
     if (old.isEmpty()) {

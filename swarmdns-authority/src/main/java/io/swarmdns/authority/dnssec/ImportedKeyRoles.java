@@ -65,7 +65,7 @@ record ImportedKeyRoles(ImportedKeys imported) {
   boolean hasDs(ImportedKey key) {
     return imported.parentDs().stream()
         .flatMap(rrset -> rrset.records().stream())
-        .anyMatch(ds -> Delegations.leadsTo(ds, imported.zone(), key.data()));
+        .anyMatch(ds -> Delegations.leadsTo(ds, imported.zone().origin(), key.data()));
   }
 
   /// Whether the parent's DS records are unknown and could match this key, although it appears to

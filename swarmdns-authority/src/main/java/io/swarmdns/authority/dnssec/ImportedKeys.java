@@ -6,8 +6,8 @@ import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.proto.ZoneKeyPair;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.ApexSignatures;
 import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.sign.SignatureEnds;
@@ -33,7 +33,7 @@ public final class ImportedKeys {
   private static final byte[] TEST_MESSAGE = new byte[32];
   private static final int PROTOCOL = 3;
 
-  private final DomainName zone;
+  private final ZoneId zone;
   private final List<ImportedKey> keys;
   private final ImportedOfflineKsks offlineKsks;
   private final List<ZoneKeyPair> skipped;
@@ -44,7 +44,7 @@ public final class ImportedKeys {
   /// @param previous the parameters and TTLs with which the zone has been served so far
   /// @param parentDs the parent's DS RRset; empty if it is unknown
   private ImportedKeys(
-      DomainName zone,
+      ZoneId zone,
       List<ImportedKey> keys,
       ImportedOfflineKsks offlineKsks,
       List<ZoneKeyPair> skipped,
@@ -95,7 +95,7 @@ public final class ImportedKeys {
     var offline =
         isKskOffline ? ImportedOfflineKsks.of(origin, apex, missing) : ImportedOfflineKsks.NONE;
     return new ImportedKeys(
-        origin, keys, offline, skipped, previousState(zone, dnskeys), Optional.empty());
+        zone.id(), keys, offline, skipped, previousState(zone, dnskeys), Optional.empty());
   }
 
   private static void requireSupported(byte[] data) {
@@ -160,7 +160,7 @@ public final class ImportedKeys {
   /// @throws IllegalArgumentException if there are DS records and none matches a key
   public ImportedKeys withParentDs(RRsetClient.Result rrset) {
     var usable = keys.stream().filter(key -> !key.isRevoked()).map(ImportedKey::data);
-    new ParentDsCheck(zone, Stream.concat(usable, offlineKsks.keys().stream()).toList())
+    new ParentDsCheck(zone.origin(), Stream.concat(usable, offlineKsks.keys().stream()).toList())
         .check(rrset.records());
     return new ImportedKeys(zone, keys, offlineKsks, skipped, previous, Optional.of(rrset));
   }
@@ -215,7 +215,7 @@ public final class ImportedKeys {
   }
 
   /// Returns the error for an import into a zone that the cluster signs with other keys.
-  public static IllegalArgumentException otherKeys(DomainName zone, SignedZone known) {
+  public static IllegalArgumentException otherKeys(ZoneId zone, SignedZone known) {
     return new IllegalArgumentException(
         ("the cluster already signs %1$s with other keys (key tags %2$s), so nothing was imported;"
                 + " to replace them, run swarmctl zone unsign %1$s, wait until the zone is unsigned,"
@@ -224,7 +224,7 @@ public final class ImportedKeys {
                 zone, tags(known.getKeysList().stream().map(ZoneKeys::dnskeyRdata).toList())));
   }
 
-  DomainName zone() {
+  ZoneId zone() {
     return zone;
   }
 

@@ -5,7 +5,7 @@ import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningPolicy;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.DueSignatures;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Duration;
@@ -45,16 +45,16 @@ record KeyMaintenance(
       throws InterruptedException {
     var policy = cluster.get().signingPolicy(setting);
     long now = keys.clock().millis();
-    var replaced = group.state().replacedTtls(zone.origin());
+    var replaced = group.state().replacedTtls(zone.id());
     var lowered = LoweredTtls.of(replaced, due.ttlSeconds(), setting, cluster.get(), now);
     var held = propagation.check(zone, group, setting, lowered, now);
     if (held.equals(setting)) {
-      held = propagation.servers().checkOtherSigners(zone.origin(), setting, keys.clock());
+      held = propagation.servers().checkOtherSigners(zone.id(), setting, keys.clock());
     }
     if (!held.equals(setting)) {
-      return writer.change(zone.origin(), setting, Optional.of(held)) ? SOON : RETRY;
+      return writer.change(zone.id(), setting, Optional.of(held)) ? SOON : RETRY;
     }
-    var checked = parent.update(zone.origin(), setting, policy);
+    var checked = parent.update(zone.id(), setting, policy);
     var inputs =
         new KeyRollover.Inputs(
             keys.clock().millis(),
@@ -64,13 +64,13 @@ record KeyMaintenance(
     var proposed =
         checked.hasOffline()
             ? new OfflineKskRollover(zone.origin(), policy, inputs).next(checked)
-            : KeyRollover.next(keys.rollIfDue(zone.origin(), checked, policy), policy, inputs);
+            : KeyRollover.next(keys.rollIfDue(zone.id(), checked, policy), policy, inputs);
     var next = safety.apply(zone, checked, proposed);
     // Delete the HSM keys that were generated for a refused step.
-    HsmZoneKeys.deleteRetired(zone.origin(), proposed, next, cluster.get(), keys.sealer().hsm());
+    HsmZoneKeys.deleteRetired(zone.id(), proposed, next, cluster.get(), keys.sealer().hsm());
     bootstrapping.updateSignals(zone, setting, policy);
     if (!next.equals(setting)) {
-      return changeKeys(zone.origin(), setting, next);
+      return changeKeys(zone.id(), setting, next);
     }
     return Stream.of(
             KeyPropagation.untilDue(next, lowered, policy, now),
@@ -82,16 +82,16 @@ record KeyMaintenance(
   /// Commits the next state of the zone's keys. On success, deletes the retired keys from the HSM.
   /// If a concurrent change was committed first, deletes the newly generated keys instead, because
   /// they are now unused.
-  private Duration changeKeys(DomainName origin, SignedZone before, SignedZone next)
+  private Duration changeKeys(ZoneId zone, SignedZone before, SignedZone next)
       throws InterruptedException {
     var hsm = keys.sealer().hsm();
-    return switch (writer.tryChange(origin, before, Optional.of(next))) {
+    return switch (writer.tryChange(zone, before, Optional.of(next))) {
       case COMMITTED -> {
-        HsmZoneKeys.deleteRetired(origin, before, next, cluster.get(), hsm);
+        HsmZoneKeys.deleteRetired(zone, before, next, cluster.get(), hsm);
         yield SOON;
       }
       case SUPERSEDED -> {
-        HsmZoneKeys.deleteRetired(origin, next, before, cluster.get(), hsm);
+        HsmZoneKeys.deleteRetired(zone, next, before, cluster.get(), hsm);
         yield SOON;
       }
       case FAILED -> RETRY;
@@ -104,10 +104,10 @@ record KeyMaintenance(
   /// was no leader or the keys were unusable.
   ///
   /// @return false if the settings change failed
-  boolean restartTimers(DomainName origin, SignedZone setting) throws InterruptedException {
+  boolean restartTimers(ZoneId zone, SignedZone setting) throws InterruptedException {
     long now = keys.clock().millis();
     var next = KeyPropagation.restartTimers(setting, now - RETRY.toMillis(), now);
-    return next.equals(setting) || writer.change(origin, setting, Optional.of(next));
+    return next.equals(setting) || writer.change(zone, setting, Optional.of(next));
   }
 
   private Duration untilNextStep(SignedZone zone, SigningPolicy policy, int zoneTtlSeconds) {

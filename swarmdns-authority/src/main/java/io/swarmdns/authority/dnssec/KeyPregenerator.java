@@ -5,13 +5,13 @@ import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.SigningPolicy;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 
 /// Generates keys in advance, so that an offline KSK can sign the future DNSKEY RRsets.
-record KeyPregenerator(ZoneKeyGenerator keys, DomainName origin, SigningPolicy policy) {
+record KeyPregenerator(ZoneKeyGenerator keys, ZoneId id, SigningPolicy policy) {
   /// Returns the zone's signing state after generating and scheduling every key that will be needed
   /// before `untilMillis`.
   ///
@@ -75,7 +75,7 @@ record KeyPregenerator(ZoneKeyGenerator keys, DomainName origin, SigningPolicy p
     // Keep the KSK's algorithm, even if the policy has changed.
     int algorithm = zone.getKeys(0).getAlgorithm();
     var same = policy.toBuilder().setAlgorithm(algorithm).build();
-    var key = keys.generate(origin, zone, same, role, keys.seal(), Stage.COMING).toBuilder();
+    var key = keys.generate(id, zone, same, role, keys.seal(), Stage.COMING).toBuilder();
     key.setPlannedMillis(plannedMillis);
     planned.addPlannedKeys(key);
     var sorted =

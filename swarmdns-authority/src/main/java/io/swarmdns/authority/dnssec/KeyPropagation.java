@@ -103,7 +103,7 @@ record KeyPropagation(DnskeyCheck servers) {
     }
     for (var server : lagging) {
       var advice = LaggingServers.advice(cluster, server);
-      LOG.warn("the key rollover of {} is waiting for {}", zone.origin(), advice);
+      LOG.warn("the key rollover of {} is waiting for {}", zone.id(), advice);
     }
     var next = setTimers(setting, isDue, nowMillis).toBuilder().clearLaggingServers();
     return (isRecorded ? next.addAllLaggingServers(lagging) : next).build();
@@ -111,9 +111,9 @@ record KeyPropagation(DnskeyCheck servers) {
 
   private Set<String> lagging(ZoneVersion zone, GroupContext group, long sinceMillis)
       throws InterruptedException {
-    var nodes = new LaggingServers(servers.cluster().get(), zone.origin());
+    var nodes = new LaggingServers(servers.cluster().get(), zone.id());
     var lagging = new TreeSet<>(nodes.nodesBehind(group));
-    var history = group.state().history(zone.origin()).orElse(List.of());
+    var history = group.state().history(zone.id()).orElse(List.of());
     servers.query(zone, history, sinceMillis).stream()
         .filter(KeysAtServer::getLags)
         .forEach(server -> lagging.add(server.getServer()));

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.dnssec;
 
 import io.swarmdns.proto.SignedZone;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.KeyData;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +17,8 @@ final class KeyStateCheck {
   /// Returns the reason why a change would make validating resolvers reject the zone.
   ///
   /// @param before the default instance if the cluster does not sign the zone yet
-  static Optional<String> problem(DomainName origin, SignedZone before, SignedZone after) {
-    var ds = new KnownDs(origin, after);
+  static Optional<String> problem(ZoneId zone, SignedZone before, SignedZone after) {
+    var ds = new KnownDs(zone, after);
     // Compare both sets of keys with the newest DS records, so that recording them is never
     // refused.
     var oldKeys =
@@ -26,8 +26,7 @@ final class KeyStateCheck {
             .clearKeys()
             .addAllKeys(before.getKeysList())
             .setStripping(before.getStripping());
-    boolean wasBroken =
-        before.getKeysCount() > 0 && new KnownDs(origin, oldKeys.build()).isBroken();
+    boolean wasBroken = before.getKeysCount() > 0 && new KnownDs(zone, oldKeys.build()).isBroken();
     if (ds.isBroken() && !wasBroken) {
       return Optional.of(ds.text() + " would match no key that signs the DNSKEY RRset");
     }

@@ -3,7 +3,7 @@ package io.swarmdns.authority.dnssec;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.SignedZone;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,7 +27,7 @@ record KeyStepCheck(Supplier<Settings> cluster, ClusterSigner signer) {
       return next.getRefusal().isEmpty() ? next : next.toBuilder().clearRefusal().build();
     }
     if (!problem.get().equals(current.getRefusal())) {
-      LOG.error("{}", warning(zone.origin(), problem.get()));
+      LOG.error("{}", warning(zone.id(), problem.get()));
     }
     return cluster.get().featureLevel() < FeatureLevel.DNSSEC_SAFETY
         ? current
@@ -36,12 +36,12 @@ record KeyStepCheck(Supplier<Settings> cluster, ClusterSigner signer) {
 
   /// Returns the reason why the step would make the zone bogus.
   Optional<String> problem(ZoneVersion zone, SignedZone current, SignedZone next) {
-    return KeyStateCheck.problem(zone.origin(), current, next).or(() -> trial(zone, current, next));
+    return KeyStateCheck.problem(zone.id(), current, next).or(() -> trial(zone, current, next));
   }
 
-  static String warning(DomainName origin, String reason) {
+  static String warning(ZoneId zone, String reason) {
     return "the next DNSSEC key change of %s is suspended, because validating resolvers would reject the zone: %s"
-        .formatted(origin, reason);
+        .formatted(zone, reason);
   }
 
   /// Returns a problem that the step would introduce. A problem that the zone already has, such as

@@ -6,7 +6,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningKey.Stage;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.Delegations;
 import io.swarmdns.zone.sign.KeyData;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /// Compares a zone's keys with the DS records that its parent is known to publish. The records are
 /// known from a lookup, or by key tag only from an operator's confirmation.
-public record KnownDs(DomainName origin, SignedZone zone) {
+public record KnownDs(ZoneId id, SignedZone zone) {
   /// Added to the key tag of a DS record that has the tag of one of the zone's keys, but does not
   /// match that key. The result is not the tag of any key.
   private static final int NO_MATCH = 1 << 16;
@@ -39,7 +39,7 @@ public record KnownDs(DomainName origin, SignedZone zone) {
 
   private boolean matches(byte[] ds, SigningKey key) {
     return Delegations.isSupported(ds)
-        && Delegations.leadsTo(ds, origin, ZoneKeys.dnskeyRdata(key));
+        && Delegations.leadsTo(ds, id.origin(), ZoneKeys.dnskeyRdata(key));
   }
 
   /// Whether the parent is known to publish a DS record for the key.
@@ -52,7 +52,7 @@ public record KnownDs(DomainName origin, SignedZone zone) {
   /// Returns the signing state with the given DS records as the known ones, for a check.
   public KnownDs with(List<byte[]> records) {
     return new KnownDs(
-        origin,
+        id,
         zone.toBuilder()
             .clearParentKeys()
             .clearParentDs()
@@ -79,7 +79,8 @@ public record KnownDs(DomainName origin, SignedZone zone) {
     return zone.getParentDsList().stream()
         .anyMatch(ds ->
             zone.getForeignKeysList().stream()
-                .anyMatch(key -> Delegations.leadsTo(ds.toByteArray(), origin, key.toByteArray())));
+                .anyMatch(
+                    key -> Delegations.leadsTo(ds.toByteArray(), id.origin(), key.toByteArray())));
   }
 
   /// Describes the known DS records by their key tags.
@@ -100,18 +101,18 @@ public record KnownDs(DomainName origin, SignedZone zone) {
     if (isBroken() && matchesForeignKey()) {
       warnings.add(
           "the parent zone has DS records only for the other operator of %s; add the records from swarmctl dnssec ds %1$s before you list this cluster's name servers"
-              .formatted(origin));
+              .formatted(id));
     } else if (isBroken()) {
       warnings.add(
           "validating resolvers reject %s, because %s match no key that signs its DNSKEY RRset; replace them at your registrar with the output of swarmctl dnssec ds %1$s, or remove them"
-              .formatted(origin, text()));
+              .formatted(id, text()));
     }
     zone.getParentKeysList().stream()
         .filter(tag -> tag >= NO_MATCH)
         .forEach(tag ->
             warnings.add(
                 "the parent zone's DS record for key %d of %s has a wrong digest, digest type or algorithm; replace it with the output of swarmctl dnssec ds %2$s"
-                    .formatted(tag - NO_MATCH, origin)));
+                    .formatted(tag - NO_MATCH, id)));
     return warnings;
   }
 
@@ -119,7 +120,7 @@ public record KnownDs(DomainName origin, SignedZone zone) {
   public static long brokenCount(Settings cluster) {
     return cluster.all(Kind.SIGNED_ZONE).stream()
         .map(setting ->
-            new KnownDs(DomainName.parse(setting.getKey().getName()), setting.getSignedZone()))
+            new KnownDs(ZoneId.parse(setting.getKey().getName()), setting.getSignedZone()))
         .filter(KnownDs::isBroken)
         .count();
   }

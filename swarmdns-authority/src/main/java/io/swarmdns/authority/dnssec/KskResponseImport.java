@@ -6,7 +6,7 @@ import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.SigningPolicy;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.offline.KeyRequest;
 import io.swarmdns.zone.offline.KeyRequest.Role;
 import io.swarmdns.zone.offline.KeyResponse;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /// Validates the response of an offline KSK to a signing request, and adds the signatures in the
 /// response to the zone's signing state.
-record KskResponseImport(DomainName origin, KeyResponse response, long nowMillis) {
+record KskResponseImport(ZoneId id, KeyResponse response, long nowMillis) {
   private KeyRequest request() {
     return response.request();
   }
@@ -34,18 +34,18 @@ record KskResponseImport(DomainName origin, KeyResponse response, long nowMillis
         next.addKeys(OfflineKsks.key(ksk, Stage.COMING, nowMillis));
       }
     }
-    if (!OfflineKsks.haveSigned(origin, next.build(), policy, nowMillis)) {
+    if (!OfflineKsks.haveSigned(id.origin(), next.build(), policy, nowMillis)) {
       throw new IllegalArgumentException(
           "does not cover the zone's current keys; create a new"
               + " request with: swarmctl dnssec request "
-              + origin
+              + id
               + " FILE");
     }
     return next.build();
   }
 
   private void requireCurrent(SignedZone zone) {
-    if (!request().zone().equals(origin)) {
+    if (!request().zone().equals(id.origin())) {
       throw new IllegalArgumentException("is for a different zone, " + request().zone());
     }
     if (request().untilSeconds() * 1_000 <= nowMillis) {
@@ -53,7 +53,7 @@ record KskResponseImport(DomainName origin, KeyResponse response, long nowMillis
           "expired at "
               + Instant.ofEpochSecond(request().untilSeconds())
               + "; create a new request with: swarmctl dnssec request "
-              + origin
+              + id
               + " FILE");
     }
     if (request().writtenSeconds() * 1_000 < zone.getOffline().getRequestedMillis()) {

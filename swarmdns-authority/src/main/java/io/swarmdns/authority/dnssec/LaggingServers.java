@@ -5,11 +5,11 @@ import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SignedZone;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 
 /// Identifies the nodes and secondary servers that can delay the key rollovers of a zone.
-record LaggingServers(Settings cluster, DomainName zone) {
+record LaggingServers(Settings cluster, ZoneId zone) {
   /// How long a reachable node may take to apply the log entries that are in flight.
   private static final long CATCH_UP_MILLIS_MAX = 2_000;
 

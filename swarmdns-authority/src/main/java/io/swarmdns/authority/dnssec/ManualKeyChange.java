@@ -11,7 +11,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.DnskeyPublicKey;
 import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.sign.SignatureEnds;
@@ -33,7 +33,7 @@ public final class ManualKeyChange {
   private final KeyStepCheck safety;
   private final GroupContext group;
   private final ZoneVersion zone;
-  private final DomainName origin;
+  private final ZoneId zoneId;
   private final KeyChange change;
 
   /// The key that the last attempt has added, changed or deleted.
@@ -51,7 +51,7 @@ public final class ManualKeyChange {
     this.zone = zone;
     this.change = change;
     keys = operations.keys();
-    origin = zone.origin();
+    zoneId = zone.id();
     safety = new KeyStepCheck(keys.cluster(), signer);
   }
 
@@ -60,14 +60,14 @@ public final class ManualKeyChange {
   /// @throws IllegalArgumentException if a new key is invalid
   public int commit(String author, ParentZones parents) throws InterruptedException {
     var cluster = keys.cluster().get();
-    var before = cluster.zoneKeys(origin).orElse(SignedZone.getDefaultInstance());
-    var ds = parents.ds(origin, cluster.signingPolicy(before).getParentsList()).agreed();
+    var before = cluster.zoneKeys(zoneId).orElse(SignedZone.getDefaultInstance());
+    var ds = parents.ds(zoneId, cluster.signingPolicy(before).getParentsList()).agreed();
     operations
         .settings()
         .change(
             author,
             now -> Optional.of(attempt(now, ds)),
-            rejected -> operations.deleteGeneratedKeys(origin, rejected));
+            rejected -> operations.deleteGeneratedKeys(zoneId, rejected));
     if (change.hasRemove()) {
       deleteFromHsmIfUnused();
     }
@@ -79,17 +79,17 @@ public final class ManualKeyChange {
     // If the zone has no signing state, DNSSEC was disabled, which keeps the keys in the HSM.
     var key = SignedZone.newBuilder().addKeys(changed).build();
     var kept =
-        cluster.zoneKeys(origin).orElse(change.hasAdd() ? SignedZone.getDefaultInstance() : key);
-    HsmZoneKeys.deleteRetired(origin, key, kept, cluster, keys.sealer().hsm());
+        cluster.zoneKeys(zoneId).orElse(change.hasAdd() ? SignedZone.getDefaultInstance() : key);
+    HsmZoneKeys.deleteRetired(zoneId, key, kept, cluster, keys.sealer().hsm());
   }
 
   private SettingsChange.Builder attempt(Settings now, Optional<RRsetClient.Result> ds) {
-    var stored = now.get(Kind.SIGNED_ZONE, origin.toString());
+    var stored = now.get(Kind.SIGNED_ZONE, zoneId.toString());
     var result = SettingsChange.newBuilder();
-    var settingKey = Settings.key(Kind.SIGNED_ZONE, origin.toString());
+    var settingKey = Settings.key(Kind.SIGNED_ZONE, zoneId.toString());
     stored.ifPresentOrElse(result::addExpected, () -> result.addAbsent(settingKey));
     var known =
-        now.zoneKeys(origin)
+        now.zoneKeys(zoneId)
             .orElse(SignedZone.newBuilder().setStripping(true).setDormant(true).build());
     var before = withDs(now, known, ds);
     if (before.getEnding()) {
@@ -108,18 +108,18 @@ public final class ManualKeyChange {
 
   private SignedZone withDs(Settings now, SignedZone state, Optional<RRsetClient.Result> ds) {
     return ds.filter(found -> ParentDsMonitor.isNews(state, found))
-        .map(found -> ParentDsMonitor.withDs(origin, state, found, now, keys.clock().millis()))
+        .map(found -> ParentDsMonitor.withDs(zoneId, state, found, now, keys.clock().millis()))
         .orElse(state);
   }
 
   /// Returns the state with which a zone starts again while DNSSEC is being disabled.
   private SignedZone withoutKeys(Settings now, SignedZone ending) {
     var timing = new RolloverTiming(ending, now.signingPolicy(ending), 0);
-    if (new ManualStepCheck(origin, timing, ending, keys.clock().millis()).isSecure()) {
+    if (new ManualStepCheck(zoneId, timing, ending, keys.clock().millis()).isSecure()) {
       throw ManualKeys.refusal(
           "DNSSEC is being disabled, but resolvers may still depend on the old keys; set the zone's"
               + " 'dnssec' field to true to use them again, or see swarmctl dnssec status "
-              + origin);
+              + zoneId);
     }
     return SignedZone.newBuilder().setStripping(true).setDormant(ending.getDormant()).build();
   }
@@ -146,7 +146,7 @@ public final class ManualKeyChange {
     return all.stream()
         .filter(key -> ZoneKeys.id(key) == id)
         .findFirst()
-        .orElseThrow(() -> GrpcError.of(Status.NOT_FOUND, origin + " has no DNSSEC key " + id));
+        .orElseThrow(() -> GrpcError.of(Status.NOT_FOUND, zoneId + " has no DNSSEC key " + id));
   }
 
   private SigningKey withState(SigningKey key) {
@@ -178,7 +178,7 @@ public final class ManualKeyChange {
                     "DNSSEC algorithm " + number + " is not supported for signing"));
     if (pair.getPrivateKey().isEmpty()) {
       return keys.generateManual(
-          origin,
+          zoneId,
           state,
           policy.setAlgorithm(number).build(),
           pair.getFlags(),
@@ -201,7 +201,7 @@ public final class ManualKeyChange {
         throw new IllegalArgumentException("an RSA key must have 1024 to 4096 bits");
       }
       return ZoneKeys.seal(
-          origin, algorithm, publicKey, privateKey, keys.sealer(), secret, keys.clock().millis());
+          zoneId, algorithm, publicKey, privateKey, keys.sealer(), secret, keys.clock().millis());
     } catch (GeneralSecurityException e) {
       throw new IllegalArgumentException("the private key is invalid: " + e.getMessage(), e);
     }
@@ -212,10 +212,10 @@ public final class ManualKeyChange {
       var unsigned = SignedZone.getDefaultInstance();
       return (after.getStripping()
               ? Optional.<String>empty()
-              : KeyStateCheck.problem(origin, unsigned, after))
+              : KeyStateCheck.problem(zoneId, unsigned, after))
           .map(reason -> reason + "; remove these records, or first import their key");
     }
-    var caches = new ManualStepCheck(origin, timing(now, before), after, keys.clock().millis());
+    var caches = new ManualStepCheck(zoneId, timing(now, before), after, keys.clock().millis());
     return caches.isSecure()
         ? caches.problem().or(() -> safety.problem(zone, before, after))
         : Optional.empty();
@@ -227,7 +227,7 @@ public final class ManualKeyChange {
     long nowMillis = keys.clock().millis();
     var policy = now.signingPolicy(state);
     int ttl = zone.isSigned() ? SignatureEnds.of(zone).ttlSeconds() : 0;
-    var lowered = LoweredTtls.of(group.state().replacedTtls(origin), ttl, state, now, nowMillis);
+    var lowered = LoweredTtls.of(group.state().replacedTtls(zoneId), ttl, state, now, nowMillis);
     var tags = state.getKeysList().stream().map(ZoneKeys::tag).collect(Collectors.toSet());
     var inputs =
         new KeyRollover.Inputs(

@@ -3,7 +3,7 @@ package io.swarmdns.authority.dnssec;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningKey.Stage;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// resolvers do not validate has no waiting periods.
 ///
 /// @param timing the timing of the zone's state before the change
-record ManualStepCheck(DomainName origin, RolloverTiming timing, SignedZone after, long nowMillis) {
+record ManualStepCheck(ZoneId id, RolloverTiming timing, SignedZone after, long nowMillis) {
   private static final long NEVER = RolloverTiming.NEVER;
 
   /// The time after which to retry a step whose name servers have not been checked yet.
@@ -37,7 +37,7 @@ record ManualStepCheck(DomainName origin, RolloverTiming timing, SignedZone afte
   }
 
   private boolean hasDs(SigningKey key) {
-    return new KnownDs(origin, before()).hasDs(key);
+    return new KnownDs(id, before()).hasDs(key);
   }
 
   /// Returns why the change would make a [secure][#isSecure] zone bogus, and what to do instead.

@@ -2,7 +2,7 @@ package io.swarmdns.authority.dnssec;
 
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -47,18 +47,18 @@ final class OfflineKskSteps {
   }
 
   /// Returns a warning if the offline KSK must sign a new request soon; otherwise empty.
-  static Optional<String> problem(DomainName origin, SignedZone zone, Instant now) {
+  static Optional<String> problem(ZoneId id, SignedZone zone, Instant now) {
     var until = Instant.ofEpochMilli(zone.getOffline().getUntilMillis());
     return !zone.hasOffline() || zone.getEnding() || now.isBefore(until.minus(WARNING_PERIOD))
         ? Optional.empty()
         : Optional.of(
             "the signatures from the offline KSK of "
-                + origin
+                + id
                 + " cover only the time until "
                 + until.truncatedTo(ChronoUnit.SECONDS)
                 + ", and DNSSEC validation will fail a few days later; create a new"
                 + " request for the KSK to sign with: swarmctl dnssec request "
-                + origin
+                + id
                 + " FILE");
   }
 

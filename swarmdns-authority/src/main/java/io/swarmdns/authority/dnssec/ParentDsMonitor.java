@@ -6,7 +6,7 @@ import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningPolicy;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -31,7 +31,7 @@ final class ParentDsMonitor {
   private final Supplier<Settings> cluster;
   private final ParentZones parents;
   private final InstantSource clock;
-  private final Map<DomainName, LastLookup> lastLookups = new ConcurrentHashMap<>();
+  private final Map<ZoneId, LastLookup> lastLookups = new ConcurrentHashMap<>();
 
   /// @param inputs a hash of the keys and the servers; new keys, as after a restore, need a new
   ///   lookup
@@ -46,9 +46,9 @@ final class ParentDsMonitor {
 
   /// Returns the signing state with the parent's current DS records. Returns `setting` itself if no
   /// lookup is due, or if the parent's servers fail or disagree. Blocks.
-  SignedZone update(DomainName origin, SignedZone setting, SigningPolicy policy) {
+  SignedZone update(ZoneId zone, SignedZone setting, SigningPolicy policy) {
     boolean waits = KeyRollover.waitsForParent(setting) || !setting.getRefusal().isEmpty();
-    var last = lastLookups.get(origin);
+    var last = lastLookups.get(zone);
     int inputs = Objects.hash(setting.getKeysList(), policy.getParentsList());
     if (!waits
         && last != null
@@ -56,14 +56,14 @@ final class ParentDsMonitor {
         && last.time().plus(INTERVAL).isAfter(clock.instant())) {
       return setting;
     }
-    var lookup = parents.ds(origin, policy.getParentsList());
+    var lookup = parents.ds(zone, policy.getParentsList());
     var ds = lookup.agreed();
     var next =
         ds.filter(found -> waits || isNews(setting, found))
-            .map(found -> withDs(origin, setting, found, cluster.get(), clock.millis()))
+            .map(found -> withDs(zone, setting, found, cluster.get(), clock.millis()))
             .orElse(setting);
-    var before = new KnownDs(origin, setting).warnings();
-    new KnownDs(origin, next)
+    var before = new KnownDs(zone, setting).warnings();
+    new KnownDs(zone, next)
         .warnings().stream()
             .filter(each -> !before.contains(each))
             .forEach(each -> LOG.error("{}", each));
@@ -71,12 +71,12 @@ final class ParentDsMonitor {
         && (last == null || !last.failures().equals(lookup.failures()))) {
       LOG.warn(
           "cannot query the parent zone for the DS records of {}: {}",
-          origin,
+          zone,
           String.join("; ", lookup.failures()));
     }
     // A change still has to be committed, so the next run must not skip the lookup.
     var time = next.equals(setting) ? clock.instant() : Instant.MIN;
-    lastLookups.put(origin, new LastLookup(time, inputs, lookup.failures()));
+    lastLookups.put(zone, new LastLookup(time, inputs, lookup.failures()));
     return next;
   }
 
@@ -90,12 +90,8 @@ final class ParentDsMonitor {
 
   /// Returns the signing state with the result of a lookup.
   static SignedZone withDs(
-      DomainName origin,
-      SignedZone setting,
-      RRsetClient.Result ds,
-      Settings cluster,
-      long nowMillis) {
-    var known = new KnownDs(origin, setting);
+      ZoneId zone, SignedZone setting, RRsetClient.Result ds, Settings cluster, long nowMillis) {
+    var known = new KnownDs(zone, setting);
     var next =
         KeyRollover.withParentDs(setting, known.tags(ds.records()), ds.ttlSeconds(), nowMillis)
             .toBuilder();

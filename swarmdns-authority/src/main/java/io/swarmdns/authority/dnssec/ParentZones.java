@@ -7,8 +7,8 @@ import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.OwnerNode;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /// @param nodes supplies the DNS addresses of the live nodes, which answer for the other groups
 public record ParentZones(
     ZoneLocator locator,
-    Function<DomainName, Optional<GroupContext>> heldGroup,
+    Function<ZoneId, Optional<GroupContext>> heldGroup,
     Supplier<Collection<ServerAddress>> nodes,
     RRsetClient client) {
 
@@ -63,7 +63,7 @@ public record ParentZones(
   /// The delegation of a child zone in the closest enclosing zone of this cluster.
   ///
   /// @param ds the child's DS RRset, which may be empty
-  private record LocalParent(DomainName origin, boolean isSigned, boolean delegates, Result ds) {}
+  private record LocalParent(ZoneId zone, boolean isSigned, boolean delegates, Result ds) {}
 
   /// Looks up the DS records of a zone. Blocks.
   ///
@@ -72,7 +72,7 @@ public record ParentZones(
   /// zone in this cluster may be only a private copy of the parent, so named servers override it.
   ///
   /// @param servers the addresses of the parent's name servers, or of resolvers
-  public Lookup ds(DomainName zone, List<String> servers) {
+  public Lookup ds(ZoneId zone, List<String> servers) {
     var local =
         localParent(zone)
             .filter(parent -> parent.delegates() && (parent.isSigned() || servers.isEmpty()));
@@ -83,7 +83,7 @@ public record ParentZones(
             ? nodeForRemoteParent(zone)
             : servers.stream().map(ServerAddress::parse).toList()) {
       try {
-        answers.add(client.query(server, zone));
+        answers.add(client.query(server, zone.origin()));
       } catch (TransferFailed e) {
         failures.add(String.valueOf(e.getMessage()));
       }
@@ -92,35 +92,41 @@ public record ParentZones(
   }
 
   /// Returns a node to query if the parent is in a placement group that this node does not hold.
-  private List<ServerAddress> nodeForRemoteParent(DomainName zone) {
+  private List<ServerAddress> nodeForRemoteParent(ZoneId zone) {
     return enclosing(zone).filter(parent -> heldGroup.apply(parent).isEmpty()).isPresent()
         ? nodes.get().stream().limit(1).toList()
         : List.of();
   }
 
-  private Optional<DomainName> enclosing(DomainName zone) {
-    return zone.parent().flatMap(locator::zoneOf);
+  private Optional<ZoneId> enclosing(ZoneId zone) {
+    return zone.origin()
+        .upwards()
+        .skip(1)
+        .map(zone::withOrigin)
+        .filter(above -> locator.groupOf(above).isPresent())
+        .findFirst();
   }
 
   /// Returns empty if this node holds no enclosing zone, or if that zone delegates a name between
   /// itself and the child to other servers.
-  private Optional<LocalParent> localParent(DomainName zone) {
-    var origin = enclosing(zone);
-    var group = origin.flatMap(heldGroup);
-    var lease = group.flatMap(each -> each.store().lease(origin.orElseThrow()));
+  private Optional<LocalParent> localParent(ZoneId zone) {
+    var parentId = enclosing(zone);
+    var group = parentId.flatMap(heldGroup);
+    var lease = group.flatMap(each -> each.store().lease(parentId.orElseThrow()));
     if (lease.isEmpty()) {
       return Optional.empty();
     }
     try (var held = lease.get()) {
       var parent = held.get();
       var lookup = new OwnerLookup(group.orElseThrow().store().hasher());
-      if (zone.upwards()
+      if (zone.origin()
+          .upwards()
           .skip(1)
           .takeWhile(name -> !name.equals(parent.origin()))
           .anyMatch(name -> isCut(lookup.find(parent, name)))) {
         return Optional.empty();
       }
-      long node = lookup.find(parent, zone);
+      long node = lookup.find(parent, zone.origin());
       var rrsets = new NodeRRsets(parent.origin());
       if (node != 0) {
         rrsets.read(node);
@@ -128,7 +134,7 @@ public record ParentZones(
       var ds = rrsets.ofType(RrType.DS);
       return Optional.of(
           new LocalParent(
-              parent.origin(),
+              parent.id(),
               parent.isSigned(),
               isCut(node),
               ds == null ? new Result(List.of(), 0) : new Result(ds.records(), ds.ttlSeconds())));
@@ -142,22 +148,22 @@ public record ParentZones(
   /// Returns a warning if the zone's parent is in this cluster, is signed or about to be signed,
   /// and has no NS records for the zone. The parent then proves that no delegation exists, so
   /// resolvers expect the parent's signatures on the child's records.
-  public Optional<String> missingDelegation(DomainName zone) {
+  public Optional<String> missingDelegation(ZoneId zone) {
     return localParent(zone)
         .filter(parent -> !parent.delegates())
         .filter(parent ->
-            parent.isSigned() || locator.settings().get().signedZone(parent.origin()).isPresent())
+            parent.isSigned() || locator.settings().get().signedZone(parent.zone()).isPresent())
         .map(parent ->
             ("the signed zone %s does not delegate %s, so validating resolvers reject that zone;"
                     + " add its name servers with: swarmctl record add %1$s %2$s NS NAME-SERVER")
-                .formatted(parent.origin(), zone));
+                .formatted(parent.zone(), zone.origin()));
   }
 
   /// Returns the warnings of [#missingDelegation] for all zones at or below a name.
-  public Stream<String> missingDelegations(DomainName top) {
+  public Stream<String> missingDelegations(ZoneId top) {
     return locator
         .names()
-        .filter(zone -> zone.isAtOrBelow(top))
+        .filter(zone -> zone.view().equals(top.view()) && zone.origin().isAtOrBelow(top.origin()))
         .flatMap(zone -> missingDelegation(zone).stream());
   }
 }

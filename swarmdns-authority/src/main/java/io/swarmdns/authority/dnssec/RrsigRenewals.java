@@ -3,6 +3,7 @@ package io.swarmdns.authority.dnssec;
 import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.DueSignatures;
 import io.swarmdns.zone.sign.SignatureEnds;
 import io.swarmdns.zone.sign.ValidityPeriod;
@@ -49,13 +50,13 @@ final class RrsigRenewals {
   /// @param pause the delay after each edit that re-signs these names
   record Batch(List<DomainName> names, Duration pause) {}
 
-  private final Map<DomainName, Long> expirySeconds = new ConcurrentHashMap<>();
-  private final Map<DomainName, Batch> waiting = new ConcurrentHashMap<>();
+  private final Map<ZoneId, Long> expirySeconds = new ConcurrentHashMap<>();
+  private final Map<ZoneId, Batch> waiting = new ConcurrentHashMap<>();
   private final Semaphore inFlightNames = new Semaphore(IN_FLIGHT_NAMES_MAX, /* fair= */ true);
 
   /// The time from which each zone fails validation, in seconds since 1970. A zone has no entry if
   /// it has changed since its last scan.
-  private final Map<DomainName, Long> deadlineSeconds = new ConcurrentHashMap<>();
+  private final Map<ZoneId, Long> deadlineSeconds = new ConcurrentHashMap<>();
 
   /// Waits until the leader has capacity for an edit that signs the given number of names, and then
   /// runs `edit`.
@@ -72,7 +73,7 @@ final class RrsigRenewals {
   /// Returns the position of a zone in the signer's queue: the time from which the zone fails
   /// validation. A zone that has changed comes after the zones that already fail, and before all
   /// others.
-  long rank(DomainName zone, Instant now) {
+  long rank(ZoneId zone, Instant now) {
     return deadlineSeconds.getOrDefault(zone, now.getEpochSecond());
   }
 
@@ -80,21 +81,21 @@ final class RrsigRenewals {
   void recordValidity(ZoneVersion zone, Instant now) {
     ValidityPeriod.of(zone, now)
         .ifPresent(period ->
-            deadlineSeconds.put(zone.origin(), now.getEpochSecond() + period.secondsLeft(now)));
+            deadlineSeconds.put(zone.id(), now.getEpochSecond() + period.secondsLeft(now)));
   }
 
   /// Moves a zone ahead of all zones with valid signatures, because an operator may be waiting.
-  void prioritize(DomainName zone, Instant now) {
+  void prioritize(ZoneId zone, Instant now) {
     deadlineSeconds.computeIfPresent(zone, (_, end) -> end < now.getEpochSecond() ? end : null);
   }
 
   /// @param firstEndSeconds the earliest RRSIG expiration, in seconds since the Unix epoch
   void recordScan(ZoneVersion zone, long firstEndSeconds, DueSignatures due, SigningPolicy policy) {
-    expirySeconds.put(zone.origin(), firstEndSeconds);
+    expirySeconds.put(zone.id(), firstEndSeconds);
     if (due.isRoutine()) {
-      deadlineSeconds.put(zone.origin(), due.firstEndSeconds());
+      deadlineSeconds.put(zone.id(), due.firstEndSeconds());
     } else {
-      deadlineSeconds.computeIfPresent(zone.origin(), (_, end) -> Math.min(end, firstEndSeconds));
+      deadlineSeconds.computeIfPresent(zone.id(), (_, end) -> Math.min(end, firstEndSeconds));
     }
     // With ZONEMD, use the shortest pause. A large zone has no ZONEMD record until the edits have
     // stopped, and some secondary servers require that record.
@@ -104,23 +105,23 @@ final class RrsigRenewals {
             : 0;
     var pause =
         Duration.ofMillis(Math.clamp(millis, URGENT_PAUSE.toMillis(), ROUTINE_PAUSE.toMillis()));
-    waiting.put(zone.origin(), new Batch(due.names(), due.hasInvalid() ? Duration.ZERO : pause));
+    waiting.put(zone.id(), new Batch(due.names(), due.hasInvalid() ? Duration.ZERO : pause));
   }
 
   /// Discards the names queued for a zone after its keys or policy have changed, which forces a new
   /// scan.
-  void invalidate(DomainName zone) {
+  void invalidate(ZoneId zone) {
     waiting.remove(zone);
   }
 
   /// Records the earliest RRSIG expiration of a zone that cannot currently be signed.
   void recordExpiry(ZoneVersion zone) {
-    expirySeconds.computeIfAbsent(zone.origin(), _ -> SignatureEnds.of(zone).firstEndSeconds());
+    expirySeconds.computeIfAbsent(zone.id(), _ -> SignatureEnds.of(zone).firstEndSeconds());
   }
 
   /// Removes and returns the names for the next re-signing edit. If that edit fails, the next scan
   /// finds the names again.
-  Batch next(DomainName zone) {
+  Batch next(ZoneId zone) {
     var due = Objects.requireNonNullElse(waiting.remove(zone), new Batch(List.of(), URGENT_PAUSE));
     var names = due.names();
     if (names.size() <= BATCH_SIZE) {
@@ -137,7 +138,7 @@ final class RrsigRenewals {
     return expirySeconds.values().stream().mapToLong(Long::longValue).min();
   }
 
-  void forget(DomainName zone) {
+  void forget(ZoneId zone) {
     expirySeconds.remove(zone);
     deadlineSeconds.remove(zone);
     waiting.remove(zone);

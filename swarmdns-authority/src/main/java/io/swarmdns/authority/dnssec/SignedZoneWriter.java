@@ -6,7 +6,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SignedZone;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -32,30 +32,30 @@ final class SignedZoneWriter {
     FAILED
   }
 
-  boolean change(DomainName origin, SignedZone before, Optional<SignedZone> after)
+  boolean change(ZoneId zone, SignedZone before, Optional<SignedZone> after)
       throws InterruptedException {
-    return tryChange(origin, before, after) != Attempt.FAILED;
+    return tryChange(zone, before, after) != Attempt.FAILED;
   }
 
-  Attempt tryChange(DomainName origin, SignedZone before, Optional<SignedZone> after)
+  Attempt tryChange(ZoneId zone, SignedZone before, Optional<SignedZone> after)
       throws InterruptedException {
     commits.acquire();
     try {
-      return commit(origin, before, after);
+      return commit(zone, before, after);
     } finally {
       commits.release();
     }
   }
 
-  private Attempt commit(DomainName origin, SignedZone before, Optional<SignedZone> after)
+  private Attempt commit(ZoneId zone, SignedZone before, Optional<SignedZone> after)
       throws InterruptedException {
     var superseded = new AtomicBoolean();
-    var key = Settings.key(Kind.SIGNED_ZONE, origin.toString());
+    var key = Settings.key(Kind.SIGNED_ZONE, zone.toString());
     var outcome =
         settings.tryChange(
             "signer",
             now -> {
-              if (!now.zoneKeys(origin).equals(Optional.of(before))) {
+              if (!now.zoneKeys(zone).equals(Optional.of(before))) {
                 superseded.set(true);
                 return Optional.empty();
               }

@@ -8,7 +8,7 @@ import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SigningSubmitter;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.DueSignatures;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.NodeNames;
@@ -87,27 +87,24 @@ record SigningJob(
   /// cluster.
   ///
   /// @param group the zone's placement group
-  Result sign(DomainName origin, GroupContext group) throws InterruptedException {
-    var setting = cluster.get().signedZone(origin);
+  Result sign(ZoneId zone, GroupContext group) throws InterruptedException {
+    var setting = cluster.get().signedZone(zone);
     if (setting.isEmpty()) {
-      renewals.forget(origin);
+      renewals.forget(zone);
       var discarded =
-          cluster
-              .get()
-              .zoneKeys(origin)
-              .filter(unused -> unused.getDormant() && unused.getEnding());
+          cluster.get().zoneKeys(zone).filter(unused -> unused.getDormant() && unused.getEnding());
       boolean isDone =
-          discarded.isEmpty() || writer.change(origin, discarded.get(), Optional.empty());
+          discarded.isEmpty() || writer.change(zone, discarded.get(), Optional.empty());
       return new Pending(isDone ? JobScheduler.NEVER : RETRY);
     }
-    var lease = group.store().lease(origin);
+    var lease = group.store().lease(zone);
     if (lease.isEmpty()) {
       return new Pending(RETRY); // The zone has not arrived yet, or is being deleted.
     }
     var submitter = new SigningSubmitter(group, keys.random());
     try (var held = lease.get()) {
       if (setting.get().getStripping()) {
-        renewals.forget(origin);
+        renewals.forget(zone);
         bootstrapping.updateSignals(
             held.get(), setting.get(), cluster.get().signingPolicy(setting.get()));
         return new Pending(strip(held.get(), setting.get(), submitter));
@@ -140,18 +137,18 @@ record SigningJob(
           renewals.withCapacity(
               zone.recordCount(),
               () ->
-                  zone.isSigned() || rollovers.restartTimers(zone.origin(), setting)
+                  zone.isSigned() || rollovers.restartTimers(zone.id(), setting)
                       ? signZone(zone, submitter)
                       : RETRY));
     }
-    var batch = renewals.next(zone.origin());
+    var batch = renewals.next(zone.id());
     if (!batch.names().isEmpty()) {
       return new Pending(renew(zone, batch, submitter));
     }
     var due = DueSignatures.in(zone, plan, RrsigRenewals.LISTED_MAX);
     long end = Math.min(due.firstEndSeconds(), OfflineKsks.untilSeconds(setting));
     renewals.recordScan(zone, end, due, cluster.get().signingPolicy(setting));
-    batch = renewals.next(zone.origin());
+    batch = renewals.next(zone.id());
     if (!batch.names().isEmpty() || !plan.hasKeys(zone)) {
       return new Pending(renew(zone, batch, submitter));
     }
@@ -164,20 +161,19 @@ record SigningJob(
       throws InterruptedException {
     var delay = renewals.withCapacity(zone.recordCount(), () -> signZone(zone, submitter));
     var rebuilt = Optional.of(setting.toBuilder().clearImportedChain().build());
-    return delay.equals(SOON) && writer.change(zone.origin(), setting, rebuilt) ? SOON : RETRY;
+    return delay.equals(SOON) && writer.change(zone.id(), setting, rebuilt) ? SOON : RETRY;
   }
 
   /// Takes the rollover steps that are due. Can run concurrently with [#sign].
   ///
   /// @return the delay until the next call; empty if [#sign] must run first
-  Optional<Duration> maintainKeys(DomainName origin, GroupContext group)
-      throws InterruptedException {
+  Optional<Duration> maintainKeys(ZoneId id, GroupContext group) throws InterruptedException {
     var setting =
         cluster
             .get()
-            .signedZone(origin)
+            .signedZone(id)
             .filter(signed -> !signed.getImportedChain() && !lacksHsm(signed));
-    try (var lease = group.store().lease(origin).orElse(null)) {
+    try (var lease = group.store().lease(id).orElse(null)) {
       if (setting.isEmpty() || lease == null) {
         return Optional.empty();
       }
@@ -206,8 +202,7 @@ record SigningJob(
         renewals.withCapacity(
             batch.names().size(),
             () ->
-                submitter.sign(
-                    zone.origin(), "signatures renewed", batch.names(), /* full= */ false));
+                submitter.sign(zone.id(), "signatures renewed", batch.names(), /* full= */ false));
     return outcome instanceof EditOutcome.Committed ? batch.pause() : delayAfter(outcome, zone);
   }
 
@@ -215,7 +210,7 @@ record SigningJob(
     if (outcome instanceof EditOutcome.Committed) {
       return SOON;
     }
-    LOG.warn("signing {} failed and will be retried: {}", zone.origin(), outcome.text());
+    LOG.warn("signing {} failed and will be retried: {}", zone.id(), outcome.text());
     return RETRY;
   }
 
@@ -223,8 +218,7 @@ record SigningJob(
       throws InterruptedException {
     if (zone.recordCount() <= RECORDS_SMALL) {
       var outcome =
-          submitter.sign(
-              zone.origin(), Resigning.FULL_SIGNING_COMMENT, List.of(), /* full= */ true);
+          submitter.sign(zone.id(), Resigning.FULL_SIGNING_COMMENT, List.of(), /* full= */ true);
       if (!outcome.isTooLarge()) { // The variants of steered names do not count as records.
         return delayAfter(outcome, zone);
       }
@@ -232,7 +226,7 @@ record SigningJob(
     try {
       return delayAfter(submitter.signZone(zone, signer::plan, signer, workers), zone);
     } catch (IOException e) {
-      LOG.warn("signing {} failed and will be retried: {}", zone.origin(), ExceptionText.of(e));
+      LOG.warn("signing {} failed and will be retried: {}", zone.id(), ExceptionText.of(e));
       return RETRY;
     }
   }
@@ -257,12 +251,12 @@ record SigningJob(
       }
     }
     if (changes.isEmpty()) {
-      LOG.info("{} is now unsigned: all its DNSSEC records have been removed", zone.origin());
+      LOG.info("{} is now unsigned: all its DNSSEC records have been removed", zone.id());
       var kept =
           Optional.of(setting.toBuilder().setDormant(true).build())
               .filter(_ -> setting.getManual() && !setting.getEnding());
-      return writer.change(zone.origin(), setting, kept) ? JobScheduler.NEVER : RETRY;
+      return writer.change(zone.id(), setting, kept) ? JobScheduler.NEVER : RETRY;
     }
-    return delayAfter(submitter.strip(zone.origin(), changes), zone);
+    return delayAfter(submitter.strip(zone.id(), changes), zone);
   }
 }

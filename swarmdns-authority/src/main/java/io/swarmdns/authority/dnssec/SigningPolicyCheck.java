@@ -4,6 +4,7 @@ import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
 import java.util.Optional;
 
@@ -16,7 +17,7 @@ public final class SigningPolicyCheck {
   private SigningPolicyCheck() {}
 
   /// Returns the reason why the zone cannot be signed with the policy, if any.
-  public static Optional<String> problem(DomainName zone, SigningPolicy policy) {
+  public static Optional<String> problem(ZoneId zone, SigningPolicy policy) {
     return cause(zone, policy)
         .map(cause ->
             "cannot sign %s: %s; change the policy with swarmctl dnssec policy"
@@ -30,7 +31,7 @@ public final class SigningPolicyCheck {
     for (var setting : cluster.all(Kind.SIGNED_ZONE)) {
       var signed = setting.getSignedZone();
       var used = signed.getPolicy().isEmpty() ? Settings.DEFAULT_POLICY : signed.getPolicy();
-      var zone = DomainName.parse(setting.getKey().getName());
+      var zone = ZoneId.parse(setting.getKey().getName());
       var cause = cause(zone, next).filter(_ -> used.equals(name) && !signed.hasOwnPolicy());
       if (cause.isPresent()) {
         return Optional.of("the policy could no longer sign " + zone + ": " + cause.get());
@@ -39,10 +40,10 @@ public final class SigningPolicyCheck {
     return Optional.empty();
   }
 
-  private static Optional<String> cause(DomainName zone, SigningPolicy policy) {
+  private static Optional<String> cause(ZoneId zone, SigningPolicy policy) {
 
     if (ClusterSigner.denial(policy) != SigningPlan.Denial.NSEC
-        && zone.wireLength() > NSEC3_ORIGIN_BYTES_MAX) {
+        && zone.origin().wireLength() > NSEC3_ORIGIN_BYTES_MAX) {
       return Optional.of(
           "NSEC3 requires a zone name of at most " + NSEC3_ORIGIN_BYTES_MAX + " octets");
     }

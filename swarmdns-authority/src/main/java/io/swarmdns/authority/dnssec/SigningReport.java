@@ -8,6 +8,7 @@ import io.swarmdns.proto.ZoneKeyInfo;
 import io.swarmdns.proto.ZoneSigning;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.sign.SignatureEnds;
 import io.swarmdns.zone.sign.SigningAlgorithm;
@@ -25,8 +26,8 @@ public record SigningReport(Settings cluster) {
   /// @param zone a version on which the caller holds a lease; empty if this node does not have the
   ///   zone
   /// @return empty if the cluster does not sign the zone
-  public Optional<ZoneSigning> of(DomainName origin, Optional<ZoneVersion> zone) {
-    return cluster.zoneKeys(origin).map(signed -> of(origin, signed, zone));
+  public Optional<ZoneSigning> of(ZoneId id, Optional<ZoneVersion> zone) {
+    return cluster.zoneKeys(id).map(signed -> of(id, signed, zone));
   }
 
   /// Returns a warning for each zone that fails validation because of its DS records, whose key
@@ -34,55 +35,55 @@ public record SigningReport(Settings cluster) {
   /// request.
   public List<String> problems(Instant now) {
     var problems = new ArrayList<String>();
-    var delayed = new TreeMap<String, List<DomainName>>();
+    var delayed = new TreeMap<String, List<ZoneId>>();
     for (var setting : cluster.all(Kind.SIGNED_ZONE)) {
-      var origin = DomainName.parse(setting.getKey().getName());
+      var zone = ZoneId.parse(setting.getKey().getName());
       var signed = setting.getSignedZone();
-      problems.addAll(safetyWarnings(origin, signed));
-      OfflineKskSteps.problem(origin, signed, now).ifPresent(problems::add);
+      problems.addAll(safetyWarnings(zone, signed));
+      OfflineKskSteps.problem(zone, signed, now).ifPresent(problems::add);
       MultiSignerKeys.awaitedStep(signed)
-          .ifPresent(step -> problems.add("the key rollover of " + origin + " is " + step));
-      for (var server : new LaggingServers(cluster, origin).recorded(signed)) {
-        delayed.computeIfAbsent(server, _ -> new ArrayList<>()).add(origin);
+          .ifPresent(step -> problems.add("the key rollover of " + zone + " is " + step));
+      for (var server : new LaggingServers(cluster, zone).recorded(signed)) {
+        delayed.computeIfAbsent(server, _ -> new ArrayList<>()).add(zone);
       }
     }
     delayed.forEach((server, zones) -> problems.add(delayWarning(server, zones)));
     return problems;
   }
 
-  private static List<String> safetyWarnings(DomainName origin, SignedZone signed) {
-    var warnings = new ArrayList<>(new KnownDs(origin, signed).warnings());
+  private static List<String> safetyWarnings(ZoneId zone, SignedZone signed) {
+    var warnings = new ArrayList<>(new KnownDs(zone, signed).warnings());
     if (!signed.getRefusal().isEmpty()) {
-      warnings.add(KeyStepCheck.warning(origin, signed.getRefusal()));
+      warnings.add(KeyStepCheck.warning(zone, signed.getRefusal()));
     }
     return warnings;
   }
 
-  private String delayWarning(String server, List<DomainName> zones) {
+  private String delayWarning(String server, List<ZoneId> zones) {
     var more = zones.size() > 1 ? " (and of " + (zones.size() - 1) + " more)" : "";
     return "the key rollover of %s%s is waiting for %s"
         .formatted(zones.getFirst(), more, LaggingServers.advice(cluster, server));
   }
 
-  private ZoneSigning of(DomainName origin, SignedZone signed, Optional<ZoneVersion> zone) {
+  private ZoneSigning of(ZoneId id, SignedZone signed, Optional<ZoneVersion> zone) {
     var report =
         ZoneSigning.newBuilder()
-            .setOrigin(origin.toString())
+            .setOrigin(id.toString())
             .setPolicy(signed.getPolicy())
             .setManual(signed.getManual())
             .setEnding(signed.getEnding() || signed.getStripping() && !signed.getManual())
-            .addAllWarnings(safetyWarnings(origin, signed))
+            .addAllWarnings(safetyWarnings(id, signed))
             .addAllForeignServers(signed.getForeignServersList())
-            .addAllWarnings(exposedKeyWarnings(origin, signed));
-    for (var server : new LaggingServers(cluster, origin).recorded(signed)) {
-      report.addWarnings(delayWarning(server, List.of(origin)));
+            .addAllWarnings(exposedKeyWarnings(id, signed));
+    for (var server : new LaggingServers(cluster, id).recorded(signed)) {
+      report.addWarnings(delayWarning(server, List.of(id)));
     }
     report.addAllWarnings(ManualKeys.warnings(signed));
-    CdsMetadata.stored(cluster, origin)
-        .problem(cluster, origin)
+    CdsMetadata.stored(cluster, id)
+        .problem(cluster, id)
         .ifPresent(problem -> report.addWarnings("the zone's metadata has no effect: " + problem));
     for (var key : signed.getKeysList()) {
-      var info = info(origin, key);
+      var info = info(id.origin(), key);
       report.addKeys(info);
       if (ZoneKeys.needsDs(key) && !signed.getEnding()) {
         report.addDelegation(info.getDs());
@@ -92,7 +93,7 @@ public record SigningReport(Settings cluster) {
     ends.ifPresent(known -> report.setValidMillis(1_000L * known.firstEndSeconds()));
     report.setOfflineUntilMillis(signed.getOffline().getUntilMillis());
     for (var foreign : signed.getForeignKeysList()) {
-      var info = info(origin, foreign.toByteArray()).build();
+      var info = info(id.origin(), foreign.toByteArray()).build();
       report.addForeignKeys(info);
       if (report.getDelegationCount() > 0 && KeyData.isEntryPoint(foreign.toByteArray())) {
         report.addDelegation(info.getDs());
@@ -108,7 +109,7 @@ public record SigningReport(Settings cluster) {
 
   /// Returns a warning for each removed primary node that had copies of the zone's private keys.
   /// The warning persists until the keys are replaced or an operator decides to keep them.
-  private List<String> exposedKeyWarnings(DomainName zone, SignedZone signed) {
+  private List<String> exposedKeyWarnings(ZoneId zone, SignedZone signed) {
     var warnings = new ArrayList<String>();
     for (var setting : cluster.all(Kind.REVOCATION)) {
       var removed = setting.getRevocation();

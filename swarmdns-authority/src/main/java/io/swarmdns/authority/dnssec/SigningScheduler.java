@@ -8,7 +8,7 @@ import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -47,18 +47,18 @@ public final class SigningScheduler {
   private final JobContext context;
   private final SigningJob job;
   private final Job poll;
-  private final KeyedJob<DomainName> signing;
-  private final KeyedJob<DomainName> keyMaintenance;
+  private final KeyedJob<ZoneId> signing;
+  private final KeyedJob<ZoneId> keyMaintenance;
   private final Job intake;
   private final RrsigRenewals renewals = new RrsigRenewals();
 
   /// Zones that have had a change of keys, policy or leader since their last run began.
-  private final Set<DomainName> changed = ConcurrentHashMap.newKeySet();
+  private final Set<ZoneId> changed = ConcurrentHashMap.newKeySet();
 
   /// When the keys of a zone last changed, until key maintenance has seen the change. The latest
   /// change is handled first, so that an emergency rollover does not queue behind the DS queries of
   /// other zones.
-  private final Map<DomainName, Instant> keyChanges = new ConcurrentHashMap<>();
+  private final Map<ZoneId, Instant> keyChanges = new ConcurrentHashMap<>();
 
   /// The placement groups whose zones have been scheduled. Written only by [#intake].
   private volatile Set<Integer> ledGroups = Set.of();
@@ -128,7 +128,7 @@ public final class SigningScheduler {
       if (key.getKind() == Kind.SIGNED_ZONE
           || (key.getKind() == Kind.PLACED_ZONE || key.getKind() == Kind.ZONE_METADATA)
               && context.cluster().get(Kind.SIGNED_ZONE, key.getName()).isPresent()) {
-        var zone = DomainName.parse(key.getName());
+        var zone = ZoneId.parse(key.getName());
         renewals.prioritize(zone, now());
         keyChanges.put(zone, now());
         changed.add(zone);
@@ -171,7 +171,7 @@ public final class SigningScheduler {
       zones.forEach(this::recordValidity);
       changed.addAll(zones);
     }
-    var due = new ArrayList<Map.Entry<DomainName, Long>>();
+    var due = new ArrayList<Map.Entry<ZoneId, Long>>();
     for (var zone : List.copyOf(changed)) {
       // If the zone's signing job is running, leave the zone in `changed` until the next poll,
       // because the running job could still queue names based on the old keys.
@@ -194,12 +194,12 @@ public final class SigningScheduler {
   /// Returns the zone's placement group if this node led it at the last poll. This avoids reading
   /// the log's status for each zone. A signing edit is harmless on a former leader, because the
   /// current leader computes the signatures.
-  private Optional<GroupContext> scheduledGroup(DomainName zone) {
+  private Optional<GroupContext> scheduledGroup(ZoneId zone) {
     return context.heldGroup(zone).filter(group -> ledGroups.contains(group.number()));
   }
 
-  private void recordValidity(DomainName origin) {
-    var lease = scheduledGroup(origin).flatMap(group -> group.store().lease(origin));
+  private void recordValidity(ZoneId id) {
+    var lease = scheduledGroup(id).flatMap(group -> group.store().lease(id));
     try (var zone = lease.orElse(null)) {
       if (zone != null) {
         renewals.recordValidity(zone.get(), now());
@@ -207,7 +207,7 @@ public final class SigningScheduler {
     }
   }
 
-  private Duration sign(DomainName zone) throws InterruptedException {
+  private Duration sign(ZoneId zone) throws InterruptedException {
     if (changed.remove(zone)) {
       renewals.invalidate(zone);
     }
@@ -222,13 +222,13 @@ public final class SigningScheduler {
     return result.delay();
   }
 
-  private long keyMaintenanceRank(DomainName zone) {
+  private long keyMaintenanceRank(ZoneId zone) {
     var change = keyChanges.get(zone);
     return change == null ? now().toEpochMilli() : -change.toEpochMilli();
   }
 
   /// Runs without the zone's lock, which would block the zone's renewals during network calls.
-  private Duration maintainKeys(DomainName zone) throws InterruptedException {
+  private Duration maintainKeys(ZoneId zone) throws InterruptedException {
     var group = context.ledGroup(zone);
     if (group.isEmpty() && scheduledGroup(zone).isPresent()) {
       return POLL_INTERVAL; // The next poll detects the loss of leadership, unless it is brief.
@@ -247,7 +247,7 @@ public final class SigningScheduler {
   /// Forgets a zone that this node does not sign, and returns the delay until its next check. A
   /// zone without a placement group is being created or deleted, and is checked again later. Any
   /// other zone is signed by its group's leader and needs no further check.
-  private Duration stopSigning(DomainName zone) {
+  private Duration stopSigning(ZoneId zone) {
     renewals.forget(zone);
     keyChanges.remove(zone);
     return context.locator().groupOf(zone).isEmpty() ? MISSING_ZONE_RETRY : JobScheduler.NEVER;

@@ -5,7 +5,7 @@ import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.ZoneKeyPair;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 
 /// Exports the DNSSEC keys of a zone, so that another signer can continue to sign it.
@@ -13,7 +13,7 @@ public record ZoneKeyExport(ZoneKeyGenerator keys) {
   /// Returns the zone's key pairs with their private keys, omitting offline KSKs.
   ///
   /// @throws IllegalStateException if this node is not a primary node
-  public List<ZoneKeyPair> of(DomainName zone) {
+  public List<ZoneKeyPair> of(ZoneId zone) {
     byte[] secret = keys.secret(keys.seal());
     return keys.cluster().get().zoneKeys(zone).stream()
         .flatMap(signed ->
@@ -32,8 +32,7 @@ public record ZoneKeyExport(ZoneKeyGenerator keys) {
     return stage == Stage.ACTIVE && lacksDs ? Stage.WANTED : stage;
   }
 
-  private static ZoneKeyPair pair(
-      DomainName zone, SignedZone signed, SigningKey key, byte[] secret) {
+  private static ZoneKeyPair pair(ZoneId zone, SignedZone signed, SigningKey key, byte[] secret) {
     var pair =
         ZoneKeyPair.newBuilder()
             .setFlags(ZoneKeys.flags(key))

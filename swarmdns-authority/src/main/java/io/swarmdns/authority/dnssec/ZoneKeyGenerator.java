@@ -14,7 +14,7 @@ import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningKey.Duty;
 import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.SigningPolicy;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.KeyData;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -53,7 +53,7 @@ public record ZoneKeyGenerator(
   ///
   /// @param seal the cluster's key seal setting, or a new one that is about to be stored
   /// @throws IllegalStateException if this node is not a primary node
-  SignedZone initialKeys(DomainName zone, String policy, Optional<Setting> seal) {
+  SignedZone initialKeys(ZoneId zone, String policy, Optional<Setting> seal) {
     var signingPolicy = cluster.get().signingPolicy(policy);
     var signed = SignedZone.newBuilder().setPolicy(policy);
     if (signingPolicy.getTwoKeys()) {
@@ -68,8 +68,7 @@ public record ZoneKeyGenerator(
   /// Imports the keys with which a zone is already signed.
   ///
   /// @throws IllegalArgumentException if a key cannot be used
-  SignedZone importKeys(
-      DomainName zone, String policy, ImportedKeys imported, Optional<Setting> seal) {
+  SignedZone importKeys(ZoneId zone, String policy, ImportedKeys imported, Optional<Setting> seal) {
     long now = clock.millis();
     var signed = imported.cachedTtls().setPolicy(policy);
     if (policy.isEmpty()) {
@@ -126,7 +125,7 @@ public record ZoneKeyGenerator(
   ///
   /// @param stage the initial state of the key's ZSK role
   SigningKey generate(
-      DomainName zone,
+      ZoneId zone,
       SignedZoneOrBuilder known,
       SigningPolicy policy,
       KeyRole role,
@@ -140,7 +139,7 @@ public record ZoneKeyGenerator(
   /// @param bits the key size; 0 for the algorithm's default
   /// @throws IllegalArgumentException if keys of this size cannot be generated
   SigningKey generateManual(
-      DomainName zone,
+      ZoneId zone,
       SignedZone known,
       SigningPolicy policy,
       int flags,
@@ -174,7 +173,7 @@ public record ZoneKeyGenerator(
   }
 
   private SigningKey generateAny(
-      DomainName zone, SigningPolicy policy, KeyRole role, Optional<Setting> seal, Stage stage) {
+      ZoneId zone, SigningPolicy policy, KeyRole role, Optional<Setting> seal, Stage stage) {
     int bits = SigningPolicyValues.algorithm(policy).defaultBits();
     var key = generatePair(zone, policy, bits, seal).toBuilder();
     if (role != KeyRole.KSK) {
@@ -187,7 +186,7 @@ public record ZoneKeyGenerator(
   }
 
   private SigningKey generatePair(
-      DomainName zone, SigningPolicy policy, int bits, Optional<Setting> seal) {
+      ZoneId zone, SigningPolicy policy, int bits, Optional<Setting> seal) {
     var algorithm = SigningPolicyValues.algorithm(policy);
     if (policy.getDevice()) {
       return HsmZoneKeys.generate(zone, algorithm, sealer.hsm(), random, clock.millis());
@@ -209,7 +208,7 @@ public record ZoneKeyGenerator(
 
   /// Starts a rollover if a key has reached the lifetime set in the policy, or if the policy's
   /// algorithm has changed. Otherwise returns `setting` unchanged.
-  SignedZone rollIfDue(DomainName zone, SignedZone setting, SigningPolicy policy) {
+  SignedZone rollIfDue(ZoneId zone, SignedZone setting, SigningPolicy policy) {
     if (setting.getManual() || setting.getEnding() || KeyRollover.isRolling(setting)) {
       return setting;
     }
@@ -241,7 +240,7 @@ public record ZoneKeyGenerator(
   /// @param atOnce whether to replace pre-published successors too, because they might be
   ///   compromised
   SignedZone startRollover(
-      DomainName zone, SignedZone setting, SigningPolicy policy, KeyRole role, boolean atOnce) {
+      ZoneId zone, SignedZone setting, SigningPolicy policy, KeyRole role, boolean atOnce) {
     int algorithm = SigningPolicyValues.algorithm(policy).number();
     var alike =
         setting.getKeysList().stream().filter(key -> key.getAlgorithm() == algorithm).toList();
@@ -270,7 +269,7 @@ public record ZoneKeyGenerator(
   }
 
   private void add(
-      SignedZone.Builder to, DomainName zone, SigningPolicy policy, KeyRole role, Stage stage) {
+      SignedZone.Builder to, ZoneId zone, SigningPolicy policy, KeyRole role, Stage stage) {
     to.addKeys(generate(zone, to, policy, role, seal(), stage));
   }
 }

@@ -5,7 +5,7 @@ import io.swarmdns.authority.dnssec.hsm.Hsm;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.ZoneKeyPair;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.JavaSignatures;
 import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.sign.SigningAlgorithm;
@@ -27,7 +27,7 @@ public final class ZoneKeys {
 
   /// Creates a stored key with an encrypted private key. The key has no role yet.
   static SigningKey seal(
-      DomainName zone,
+      ZoneId zone,
       SigningAlgorithm algorithm,
       byte[] publicKey,
       PrivateKey privateKey,
@@ -47,7 +47,7 @@ public final class ZoneKeys {
   ///
   /// @throws IllegalArgumentException if the algorithm is unsupported or the private key is invalid
   static SigningKey importKey(
-      DomainName zone, ZoneKeyPair pair, ZoneKeySealer sealer, byte[] secret, long nowMillis) {
+      ZoneId zone, ZoneKeyPair pair, ZoneKeySealer sealer, byte[] secret, long nowMillis) {
     var algorithm =
         SigningAlgorithm.of(pair.getAlgorithm())
             .orElseThrow(() ->
@@ -72,14 +72,16 @@ public final class ZoneKeys {
     }
   }
 
-  private static ByteString context(DomainName zone, ByteString publicKey) {
-    return ByteString.copyFrom(zone.wire()).concat(publicKey);
+  /// Returns the associated data that binds an encrypted private key to its zone and public key.
+  /// These bytes are part of the stored format: if they change, existing keys cannot be decrypted.
+  private static ByteString context(ZoneId zone, ByteString publicKey) {
+    return ByteString.copyFrom(zone.encode()).concat(publicKey);
   }
 
   /// Decrypts the private key.
   ///
   /// @throws IllegalStateException if the key cannot be decrypted or parsed
-  static PrivateKey open(DomainName zone, SigningKey key, byte[] secret) {
+  static PrivateKey open(ZoneId zone, SigningKey key, byte[] secret) {
     byte[] encoded =
         ZoneKeySealer.open(
                 secret,
@@ -98,7 +100,7 @@ public final class ZoneKeys {
 
   /// Returns an object that signs with the key, either in the HSM or with the decrypted private
   /// key.
-  static ZoneKey signer(DomainName zone, SigningKey key, byte[] secret, Hsm hsm) {
+  static ZoneKey signer(ZoneId zone, SigningKey key, byte[] secret, Hsm hsm) {
     return new ZoneKey(
         dnskeyRdata(key),
         HsmZoneKeys.isInHsm(key)

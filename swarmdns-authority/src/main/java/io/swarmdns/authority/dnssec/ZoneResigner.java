@@ -46,7 +46,7 @@ public record ZoneResigner(Supplier<Settings> cluster, ZoneKeyGenerator keys, Ex
       }
       if (outcome instanceof EditOutcome.Committed) {
         // Adds the ZONEMD record, if the policy requires one. Otherwise this edit changes nothing.
-        outcome = submitter.sign(zone.origin(), "digest of the zone", List.of(), /* full= */ false);
+        outcome = submitter.sign(zone.id(), "digest of the zone", List.of(), /* full= */ false);
       }
       return outcome instanceof EditOutcome.Committed
           ? Optional.empty()

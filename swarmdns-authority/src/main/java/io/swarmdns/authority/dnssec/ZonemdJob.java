@@ -5,8 +5,8 @@ import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
 import io.swarmdns.authority.submit.SigningSubmitter;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Duration;
@@ -23,7 +23,7 @@ final class ZonemdJob {
   private static final int CONCURRENT_MAX = 16;
 
   private final JobContext context;
-  private final KeyedJob<DomainName> job;
+  private final KeyedJob<ZoneId> job;
 
   ZonemdJob(JobContext context) {
     this.context = context;
@@ -32,7 +32,7 @@ final class ZonemdJob {
 
   /// Schedules the update of the zone's ZONEMD record after the quiet period, replacing any earlier
   /// schedule.
-  void schedule(DomainName zone) {
+  void schedule(ZoneId zone) {
     job.schedule(zone, QUIET_PERIOD);
   }
 
@@ -42,35 +42,33 @@ final class ZonemdJob {
   /// @param zone a zone that this node signs; the caller holds a lease
   void check(ZoneVersion zone) {
     if (!matchesPolicy(zone)) {
-      schedule(zone.origin());
+      schedule(zone.id());
     }
   }
 
   private boolean matchesPolicy(ZoneVersion zone) {
     boolean hasDigest = OwnerNode.rrset(zone.apex(), RrType.ZONEMD) != 0;
     var now = context.cluster();
-    return now.signedZone(zone.origin())
+    return now.signedZone(zone.id())
         .map(setting ->
             setting.getStripping() || now.signingPolicy(setting).getZonemd() == hasDigest)
         .orElse(true);
   }
 
-  private Duration run(DomainName origin) throws InterruptedException {
-    var group = context.ledGroup(origin);
-    try (var zone = group.flatMap(led -> led.store().lease(origin)).orElse(null)) {
+  private Duration run(ZoneId id) throws InterruptedException {
+    var group = context.ledGroup(id);
+    try (var zone = group.flatMap(led -> led.store().lease(id)).orElse(null)) {
       if (zone == null || matchesPolicy(zone.get())) {
         return JobScheduler.NEVER;
       }
       var outcome =
           new SigningSubmitter(group.orElseThrow(), context.random())
-              .sign(origin, "digest of the zone", List.of(), /* full= */ false);
+              .sign(id, "digest of the zone", List.of(), /* full= */ false);
       if (outcome instanceof EditOutcome.Committed) {
         return JobScheduler.NEVER;
       }
       LOG.debug(
-          "updating the ZONEMD record of {} failed and will be retried: {}",
-          origin,
-          outcome.text());
+          "updating the ZONEMD record of {} failed and will be retried: {}", id, outcome.text());
       return QUIET_PERIOD;
     }
   }

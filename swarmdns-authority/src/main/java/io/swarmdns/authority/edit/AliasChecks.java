@@ -7,6 +7,7 @@ import io.swarmdns.authority.state.ZoneTargetLookup;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.SourceRecord;
@@ -36,7 +37,7 @@ record AliasChecks(GroupView state, EditRequest request, Proposal proposal) {
     }
     return proposal.results().stream()
         .filter(AliasChecks::mayWriteAlias)
-        .flatMap(result -> rejection(result.origin()).stream())
+        .flatMap(result -> rejection(result.zone()).stream())
         .findFirst();
   }
 
@@ -49,34 +50,34 @@ record AliasChecks(GroupView state, EditRequest request, Proposal proposal) {
     };
   }
 
-  private Optional<Refused> rejection(DomainName origin) {
-    var after = aliases(proposal.version(origin));
+  private Optional<Refused> rejection(ZoneId id) {
+    var after = aliases(proposal.version(id));
     Set<SourceRecord> before;
-    try (var zone = state.lease(origin).orElse(null)) {
+    try (var zone = state.lease(id).orElse(null)) {
       before = Set.copyOf(aliases(zone == null ? null : zone.get()));
     }
     long allowed = Math.max(RESTRICTED_TARGETS_MAX, restrictedTargets(before));
     if (!request.scope().all() && restrictedTargets(after) > allowed) {
       return refusal(
-          origin,
+          id,
           "the change would exceed the zone's quota of %d ALIAS targets for restricted credentials"
               .formatted(RESTRICTED_TARGETS_MAX),
           "delete unused ALIAS records, or use CNAME records");
     }
     return after.stream()
-        .filter(alias -> !before.contains(alias) && isLoop(alias.target()))
+        .filter(alias -> !before.contains(alias) && isLoop(id, alias.target()))
         .findFirst()
         .flatMap(alias ->
             refusal(
-                origin,
+                id,
                 "%s: the ALIAS record forms a loop, because its target %s leads back to itself"
                     .formatted(alias.owner(), alias.target()),
                 "choose another target, or first change the target's ALIAS or CNAME record"));
   }
 
-  private static Optional<Refused> refusal(DomainName origin, String problem, String advice) {
+  private static Optional<Refused> refusal(ZoneId zone, String problem, String advice) {
     return Optional.of(
-        ZoneMessages.refused(Refused.Kind.INVALID, origin.toString(), problem, advice));
+        ZoneMessages.refused(Refused.Kind.INVALID, zone.toString(), problem, advice));
   }
 
   private static List<SourceRecord> aliases(@Nullable ZoneVersion zone) {
@@ -94,10 +95,10 @@ record AliasChecks(GroupView state, EditRequest request, Proposal proposal) {
   }
 
   /// Compares with the target instead of the owner, because the owner can be a wildcard.
-  private boolean isLoop(DomainName target) {
+  private boolean isLoop(ZoneId zone, DomainName target) {
     var name = target;
     for (int hops = 0; hops < HOPS_MAX; hops++) {
-      if (!(lookUp(name).orElse(null) instanceof AliasStep.Redirect next)) {
+      if (!(lookUp(zone, name).orElse(null) instanceof AliasStep.Redirect next)) {
         return false;
       }
       name = next.target();
@@ -109,21 +110,21 @@ record AliasChecks(GroupView state, EditRequest request, Proposal proposal) {
   }
 
   /// Returns empty if this node does not hold the zone that is authoritative for the name.
-  private Optional<AliasStep> lookUp(DomainName name) {
-    for (var origin : name.upwards().toList()) {
-      var proposed = proposal.version(origin);
+  private Optional<AliasStep> lookUp(ZoneId from, DomainName name) {
+    for (var id : name.upwards().map(from::withOrigin).toList()) {
+      var proposed = proposal.version(id);
       if (proposed != null) {
         return new ZoneTargetLookup(proposed, state.hasher()).find(name);
       }
-      if (proposal.results().stream().anyMatch(result -> result.origin().equals(origin))) {
+      if (proposal.results().stream().anyMatch(result -> result.zone().equals(id))) {
         continue; // The edit deletes this zone.
       }
-      try (var zone = state.leaseInAnyGroup(origin).orElse(null)) {
+      try (var zone = state.leaseInAnyGroup(id).orElse(null)) {
         if (zone != null) {
           return new ZoneTargetLookup(zone.get(), state.hasher()).find(name);
         }
       }
-      if (state.clusterSettings().placedZone(origin).getGroup() != 0) {
+      if (state.clusterSettings().placedZone(id).getGroup() != 0) {
         break;
       }
     }

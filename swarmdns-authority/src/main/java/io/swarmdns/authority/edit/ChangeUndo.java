@@ -5,8 +5,8 @@ import io.swarmdns.authority.state.GroupView;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.Refused;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SerialArithmetic;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /// Computes the inverse of one change in a zone's history, so that the change can be undone while
 /// later changes are kept.
-record ChangeUndo(GroupView state, DomainName origin) {
+record ChangeUndo(GroupView state, ZoneId zone) {
 
   /// Returns the RRset changes that undo one change.
   ///
@@ -31,7 +31,7 @@ record ChangeUndo(GroupView state, DomainName origin) {
   List<RRsetChange> inverseOf(int serial) throws ChangesetRefused {
     var later = new HashMap<UpdatedRRsets.Key, HistoryRecord>();
     var marksThen = new HashMap<UpdatedRRsets.Key, RRsetChange>();
-    var steps = state.history(origin).orElse(List.of());
+    var steps = state.history(zone).orElse(List.of());
     for (var step : steps.stream().takeWhile(HistoryRecord::hasChanges).toList()) {
       var changes = data(step);
       changes.stream()
@@ -41,7 +41,7 @@ record ChangeUndo(GroupView state, DomainName origin) {
         if (step.getAutomatic()) {
           throw new ChangesetRefused(
               Refused.Kind.INVALID,
-              origin,
+              zone,
               "cannot undo serial "
                   + Integer.toUnsignedString(serial)
                   + ": it is an automatic change of derived records; change the pool or the"
@@ -65,7 +65,7 @@ record ChangeUndo(GroupView state, DomainName origin) {
     }
     throw new ChangesetRefused(
         Refused.Kind.NO_SUCH_SERIAL,
-        origin,
+        zone,
         "cannot undo serial "
             + Integer.toUnsignedString(serial)
             + ": it is not in the zone's history, or the whole"
@@ -73,9 +73,7 @@ record ChangeUndo(GroupView state, DomainName origin) {
   }
 
   private List<RRsetChange> data(HistoryRecord step) {
-    return state
-        .withoutDnssec(origin, ZoneMessages.changes(AutomaticChanges.authored(step)))
-        .stream()
+    return state.withoutDnssec(zone, ZoneMessages.changes(AutomaticChanges.authored(step))).stream()
         .filter(change -> !Soa.isOfSerialAlone(change))
         .toList();
   }
@@ -91,7 +89,7 @@ record ChangeUndo(GroupView state, DomainName origin) {
       if (step != null && data(step).stream().noneMatch(newer -> hasSameResult(newer, change))) {
         throw new ChangesetRefused(
             Refused.Kind.PRECONDITION,
-            origin,
+            zone,
             "%s %s was changed again by %s at serial %s: undo that change first"
                 .formatted(
                     change.owner(),

@@ -1,8 +1,9 @@
 package io.swarmdns.authority.edit;
 
 import static io.swarmdns.authority.edit.ChangesetRefused.malformed;
-import static io.swarmdns.authority.edit.OperationParser.origin;
+import static io.swarmdns.authority.edit.OperationParser.absoluteName;
 import static io.swarmdns.authority.edit.OperationParser.preconditions;
+import static io.swarmdns.authority.edit.OperationParser.zoneId;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.ZoneMessages;
@@ -16,6 +17,7 @@ import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.zone.canonical.BadZoneStream;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Derivation;
 import io.swarmdns.zone.store.Precondition;
 import io.swarmdns.zone.store.SourceRecord;
@@ -50,7 +52,7 @@ public final class ChangesetParser {
   public static final int TEXT_BYTES_MAX = 1 << 20;
 
   private final ZoneTextLoader loader;
-  private final Function<DomainName, Optional<Integer>> deletedSerial;
+  private final Function<ZoneId, Optional<Integer>> deletedSerial;
   private final IntBinaryOperator serialAfter;
 
   /// Creates a parser.
@@ -62,7 +64,7 @@ public final class ChangesetParser {
   ///   the deleted zone's serial and the serial in the zone file text
   public ChangesetParser(
       ZoneTextLoader loader,
-      Function<DomainName, Optional<Integer>> deletedSerial,
+      Function<ZoneId, Optional<Integer>> deletedSerial,
       IntBinaryOperator serialAfter) {
     this.loader = loader;
     this.deletedSerial = deletedSerial;
@@ -153,14 +155,14 @@ public final class ChangesetParser {
               + DIFFERENCE_MAX,
           "upload the whole zone instead");
     }
-    var origin = origin(edit.getOrigin());
+    var id = zoneId(edit.getOrigin());
     try {
       var preconditions = preconditions(changeset);
       var zone =
-          new ZoneEditRequest.Difference(origin, ZoneMessages.changes(request.getDifferenceList()));
+          new ZoneEditRequest.Difference(id, ZoneMessages.changes(request.getDifferenceList()));
       return request(request, ZoneScope.of(request), preconditions, List.of(zone));
     } catch (IllegalArgumentException e) {
-      throw malformed(origin.toString(), "invalid zone difference: " + e.getMessage());
+      throw malformed(id.toString(), "invalid zone difference: " + e.getMessage());
     }
   }
 
@@ -177,26 +179,26 @@ public final class ChangesetParser {
   }
 
   private static EditRequest derived(SubmitRequest request) throws ChangesetRefused {
-    var origin = origin(request.getChangeset().getZones(0).getOrigin());
+    var id = zoneId(request.getChangeset().getZones(0).getOrigin());
     try {
       var derivations = Derivation.decode(ZoneMessages.changes(request.getDerivedList()));
       var zone =
           new ZoneEditRequest.Incremental(
-              origin, derivations.stream().map(Derivation::operation).toList());
+              id, derivations.stream().map(Derivation::operation).toList());
       return request(request, ZoneScope.of(request), List.of(), List.of(zone));
     } catch (IllegalArgumentException e) {
-      throw malformed(origin.toString(), "invalid derived data: " + e.getMessage());
+      throw malformed(id.toString(), "invalid derived data: " + e.getMessage());
     }
   }
 
   private static EditRequest signing(SubmitRequest request) throws ChangesetRefused {
     var changeset = request.getChangeset();
-    var origin = origin(changeset.getZones(0).getOrigin());
+    var id = zoneId(changeset.getZones(0).getOrigin());
     var names = new ArrayList<DomainName>();
     for (var name : request.getSigning().getNamesList()) {
-      names.add(origin(name));
+      names.add(absoluteName(name));
     }
-    var zone = new ZoneEditRequest.Signing(origin, names, request.getSigning().getAnew());
+    var zone = new ZoneEditRequest.Signing(id, names, request.getSigning().getAnew());
     return request(request, ZoneScope.of(request), preconditions(changeset), List.of(zone));
   }
 
@@ -265,21 +267,20 @@ public final class ChangesetParser {
   }
 
   private ZoneEditRequest zone(ZoneEdit edit) throws ChangesetRefused {
-    var origin = origin(edit.getOrigin());
+    var zone = zoneId(edit.getOrigin());
     return switch (edit.getEditCase()) {
       case OPERATIONS ->
           new ZoneEditRequest.Incremental(
-              origin,
-              new OperationParser(origin).operations(edit.getOperations().getOperationsList()));
+              zone, new OperationParser(zone).operations(edit.getOperations().getOperationsList()));
       case CREATE ->
           new ZoneEditRequest.FullZone(
-              version(edit.getCreate().getTextBytes(), origin), true, ByteString.EMPTY);
+              version(edit.getCreate().getTextBytes(), zone), true, ByteString.EMPTY);
       case REPLACE ->
           new ZoneEditRequest.FullZone(
-              version(edit.getReplace().getTextBytes(), origin), false, ByteString.EMPTY);
-      case REMOVE -> new ZoneEditRequest.Removal(origin);
-      case ROLL_BACK_TO -> new ZoneEditRequest.RollBack(origin, edit.getRollBackTo());
-      case UNDO -> new ZoneEditRequest.Undo(origin, edit.getUndo());
+              version(edit.getReplace().getTextBytes(), zone), false, ByteString.EMPTY);
+      case REMOVE -> new ZoneEditRequest.Removal(zone);
+      case ROLL_BACK_TO -> new ZoneEditRequest.RollBack(zone, edit.getRollBackTo());
+      case UNDO -> new ZoneEditRequest.Undo(zone, edit.getUndo());
       // The node that receives an undelete request converts it to a zone creation, so the leader
       // never sees UNDELETE.
       case UNDELETE, EDIT_NOT_SET ->
@@ -287,44 +288,44 @@ public final class ChangesetParser {
     };
   }
 
-  private ZoneVersion version(ByteString text, DomainName origin) throws ChangesetRefused {
+  private ZoneVersion version(ByteString text, ZoneId zone) throws ChangesetRefused {
     if (text.size() > TEXT_BYTES_MAX) {
       throw new ChangesetRefused(
           Refused.Kind.TOO_LARGE,
-          origin.toString(),
+          zone.toString(),
           "the zone file text has " + text.size() + " bytes, but the limit is " + TEXT_BYTES_MAX,
           "import the zone instead");
     }
     var source = new TextSource("text", TEXT_BYTES_MAX, text::newInput);
-    var last = deletedSerial.apply(origin);
+    var last = deletedSerial.apply(zone);
     var loaded =
         loader.load(
             source,
-            origin,
+            zone,
             _ -> {},
             ofText -> last.map(serial -> serialAfter.applyAsInt(serial, ofText)).orElse(ofText));
     if (last.isPresent() && loaded.version().filter(ZoneVersion::isSigned).isPresent()) {
       // For a signed zone, keep the serial from the zone file text, because the SOA record's
       // signature covers that serial.
       loaded.version().get().release();
-      loaded = loader.load(source, origin, _ -> {});
+      loaded = loader.load(source, zone, _ -> {});
     }
     if (loaded.version().isEmpty()) {
-      throw new ChangesetRefused(refusedText(origin, loaded.problems()));
+      throw new ChangesetRefused(refusedText(zone, loaded.problems()));
     }
     var version = loaded.version().get();
     if (version.isSigned() && SourceRecord.anyIn(version)) {
       version.release();
-      throw new ChangesetRefused(Refused.Kind.INVALID, origin, SourceRecord.SIGNED_EXTERNALLY);
+      throw new ChangesetRefused(Refused.Kind.INVALID, zone, SourceRecord.SIGNED_EXTERNALLY);
     }
     return version;
   }
 
   /// Builds the rejection for an invalid zone file text, listing each error with its line number.
-  public static Refused refusedText(DomainName origin, Problems problems) {
+  public static Refused refusedText(ZoneId zone, Problems problems) {
     return Refused.newBuilder()
         .setKind(Refused.Kind.INVALID)
-        .setOrigin(origin.toString())
+        .setOrigin(zone.toString())
         .addAllProblems(texts(problems, Problem.Severity.ERROR))
         .build();
   }

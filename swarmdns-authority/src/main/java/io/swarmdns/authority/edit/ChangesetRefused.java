@@ -2,7 +2,7 @@ package io.swarmdns.authority.edit;
 
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.Refused;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 
 /// Thrown when a changeset is malformed, too large or not permitted. The exception has no stack
 /// trace, because hostile clients can cause it at a high rate.
@@ -18,17 +18,17 @@ public final class ChangesetRefused extends Exception {
 
   /// Creates a rejection with one problem.
   ///
-  /// @param origin the zone's name; empty if the rejection does not concern a single zone
-  ChangesetRefused(Refused.Kind kind, String origin, String problem, String advice) {
-    this(ZoneMessages.refused(kind, origin, problem, advice));
+  /// @param zone the zone's name; empty if the rejection does not concern a single zone
+  ChangesetRefused(Refused.Kind kind, String zone, String problem, String advice) {
+    this(ZoneMessages.refused(kind, zone, problem, advice));
   }
 
-  public ChangesetRefused(Refused.Kind kind, DomainName origin, String problem) {
-    this(kind, origin.toString(), problem, "");
+  public ChangesetRefused(Refused.Kind kind, ZoneId zone, String problem) {
+    this(kind, zone.toString(), problem, "");
   }
 
-  static ChangesetRefused malformed(String origin, String problem) {
-    return new ChangesetRefused(Refused.Kind.MALFORMED, origin, problem, "");
+  static ChangesetRefused malformed(String zone, String problem) {
+    return new ChangesetRefused(Refused.Kind.MALFORMED, zone, problem, "");
   }
 
   @Override

@@ -9,7 +9,7 @@ import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneSerial;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -64,8 +64,8 @@ public sealed interface EditOutcome {
   /// Creates a rejection that concerns one zone.
   ///
   /// @param advice how to resolve the problem; can be empty
-  static EditOutcome rejected(Refused.Kind kind, DomainName origin, String problem, String advice) {
-    return new Rejected(ZoneMessages.refused(kind, origin.toString(), problem, advice));
+  static EditOutcome rejected(Refused.Kind kind, ZoneId zone, String problem, String advice) {
+    return new Rejected(ZoneMessages.refused(kind, zone.toString(), problem, advice));
   }
 
   /// Converts a failure of the replicated log into the outcome of the affected request.

@@ -9,6 +9,7 @@ import io.swarmdns.proto.RRsetPatch;
 import io.swarmdns.proto.RRsetText;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.Precondition;
 import io.swarmdns.zone.text.OwnerText;
@@ -21,24 +22,29 @@ import java.util.List;
 
 /// Parses the operations and preconditions of one zone in a changeset. Names and record data are in
 /// presentation format, relative to the zone's origin.
-record OperationParser(DomainName origin) {
+record OperationParser(ZoneId zone) {
   private static final int TTL_MAX = Integer.MAX_VALUE;
 
-  /// Parses an absolute domain name.
-  static DomainName origin(String text) throws ChangesetRefused {
+  /// Parses an absolute domain name as the ID of a zone in the default view.
+  static ZoneId zoneId(String text) throws ChangesetRefused {
+    return ZoneId.of(absoluteName(text));
+  }
+
+  static DomainName absoluteName(String text) throws ChangesetRefused {
     return parseName(text, DomainName.ROOT, "");
   }
 
   static List<Precondition> preconditions(Changeset changeset) throws ChangesetRefused {
     var preconditions = new ArrayList<Precondition>(changeset.getPreconditionsCount());
     for (var message : changeset.getPreconditionsList()) {
-      preconditions.add(new OperationParser(origin(message.getOrigin())).precondition(message));
+      preconditions.add(new OperationParser(zoneId(message.getOrigin())).precondition(message));
     }
     return preconditions;
   }
 
   private Precondition precondition(io.swarmdns.proto.Precondition message)
       throws ChangesetRefused {
+    var origin = zone.requireDefaultView();
     return switch (message.getConditionCase()) {
       case SERIAL_IS -> new Precondition.SerialIs(origin, message.getSerialIs());
       case ZONE_EXISTS ->
@@ -53,7 +59,7 @@ record OperationParser(DomainName origin) {
               origin, name(message.getRrsetAbsent().getOwner()), type(message.getRrsetAbsent()));
       case RRSET_EQUALS -> {
         var rrset = message.getRrsetEquals();
-        int type = type(rrset.getType(), origin);
+        int type = type(rrset.getType(), zone);
         var owner = name(rrset.getOwner());
         int ttl =
             rrset.hasTtlSeconds() ? ttl(rrset.getTtlSeconds()) : Precondition.RRsetEquals.ANY_TTL;
@@ -82,19 +88,19 @@ record OperationParser(DomainName origin) {
     return switch (operation.getOperationCase()) {
       case SET -> {
         var rrset = operation.getSet();
-        int type = type(rrset.getType(), origin);
+        int type = type(rrset.getType(), zone);
         yield new EditOperation.SetRRset(
             name(rrset.getOwner()), type, ttlOrKept(rrset), records(rrset, type, true));
       }
       case ADD -> {
         var rrset = operation.getAdd();
-        int type = type(rrset.getType(), origin);
+        int type = type(rrset.getType(), zone);
         yield new EditOperation.AddRecords(
             name(rrset.getOwner()), type, ttlOrKept(rrset), records(rrset, type, true));
       }
       case REMOVE_RECORDS -> {
         var rrset = operation.getRemoveRecords();
-        int type = type(rrset.getType(), origin);
+        int type = type(rrset.getType(), zone);
         yield new EditOperation.RemoveRecords(
             name(rrset.getOwner()), type, records(rrset, type, false));
       }
@@ -103,13 +109,13 @@ record OperationParser(DomainName origin) {
               name(operation.getRemoveRrset().getOwner()), type(operation.getRemoveRrset()));
       case REMOVE_NAME -> new EditOperation.DeleteName(name(operation.getRemoveName()));
       case PATCH, OPERATION_NOT_SET ->
-          throw malformed(origin.toString(), "an operation in the request is empty");
+          throw malformed(zone.toString(), "an operation in the request is empty");
     };
   }
 
   private List<EditOperation> patch(RRsetPatch patch) throws ChangesetRefused {
     var rrset = patch.getRrset();
-    int type = type(rrset.getType(), origin);
+    int type = type(rrset.getType(), zone);
     var all =
         RRsetText.newBuilder()
             .setOwner(rrset.getOwner())
@@ -134,7 +140,7 @@ record OperationParser(DomainName origin) {
   private int ttl(int seconds) throws ChangesetRefused {
     if (seconds < 0) {
       throw malformed(
-          origin.toString(),
+          zone.toString(),
           "TTL "
               + Integer.toUnsignedString(seconds)
               + " exceeds the maximum of "
@@ -156,7 +162,7 @@ record OperationParser(DomainName origin) {
     for (var text : rrset.getRecordsList()) {
       var warnings = new ArrayList<String>();
       try {
-        records.add(RecordTexts.parse(type, text, origin, warnings::add));
+        records.add(RecordTexts.parse(type, text, zone.origin(), warnings::add));
       } catch (TextRefused e) {
         throw invalid(rrset, ": " + e.getMessage(), e.advice());
       }
@@ -172,14 +178,14 @@ record OperationParser(DomainName origin) {
 
   private ChangesetRefused invalid(RRsetText rrset, String problem, String advice) {
     var message = rrset.getOwner() + " " + rrset.getType() + problem;
-    return new ChangesetRefused(Refused.Kind.MALFORMED, origin.toString(), message, advice);
+    return new ChangesetRefused(Refused.Kind.MALFORMED, zone.toString(), message, advice);
   }
 
   private static int type(RRsetKey key) throws ChangesetRefused {
-    return type(key.getType(), DomainName.ROOT);
+    return type(key.getType(), ZoneId.of(DomainName.ROOT));
   }
 
-  private static int type(String text, DomainName zone) throws ChangesetRefused {
+  private static int type(String text, ZoneId zone) throws ChangesetRefused {
     var type = RecordTypes.parse(text);
     if (type.isEmpty() || RecordTypes.isMeta(type.getAsInt())) {
       var shortened = text.length() <= 50 ? text : text.substring(0, 50) + "…";
@@ -193,7 +199,7 @@ record OperationParser(DomainName origin) {
   }
 
   private DomainName name(String text) throws ChangesetRefused {
-    return parseName(text, origin, origin.toString());
+    return parseName(text, zone.origin(), zone.toString());
   }
 
   private static DomainName parseName(String text, DomainName origin, String zone)

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.edit;
 
 import io.swarmdns.proto.PrimarySource;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 
 /// Builds user-facing messages about the primary servers of a secondary zone.
 public final class PrimaryServerText {
@@ -12,11 +12,11 @@ public final class PrimaryServerText {
 
   /// Returns a message that explains why a secondary zone cannot be edited, and how to make it
   /// editable.
-  public static String readOnlyReason(DomainName origin, PrimarySource source) {
+  public static String readOnlyReason(ZoneId zone, PrimarySource source) {
     return "the zone is a secondary zone of primary server "
         + addresses(source)
         + ": edit it there, or make this cluster its primary with: swarmctl zone release "
-        + origin;
+        + zone;
   }
 
   /// Lists the addresses of the primary servers, for example `192.0.2.1:53 or 192.0.2.2:53`.

@@ -10,6 +10,7 @@ import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.Precondition;
 import io.swarmdns.zone.store.Proposal;
@@ -43,29 +44,30 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
   ///   kept
   List<ZoneChange> translate(EditRequest request) throws ChangesetRefused {
     var changes = new ArrayList<ZoneChange>();
-    for (var zone : request.zones()) {
-      policy.check(request, zone);
-      changes.add(change(request, zone));
+    for (var edit : request.zones()) {
+      policy.check(request, edit);
+      changes.add(change(request, edit));
     }
     return changes;
   }
 
-  private ZoneChange change(EditRequest request, ZoneEditRequest zone) throws ChangesetRefused {
-    var origin = zone.origin();
-    return switch (zone) {
+  private ZoneChange change(EditRequest request, ZoneEditRequest edit) throws ChangesetRefused {
+    var zone = edit.zone();
+    var origin = zone.requireDefaultView();
+    return switch (edit) {
       case ZoneEditRequest.Incremental(var _, var operations) ->
-          new ZoneChange.Authored(origin, withSteering(request, zone, operations));
+          new ZoneChange.Authored(origin, withSteering(request, edit, operations));
       case ZoneEditRequest.DnsUpdate(var _, var operations) ->
           new ZoneChange.Dynamic(origin, operations);
       case ZoneEditRequest.Difference(var _, var difference) ->
           new ZoneChange.Update(
               origin,
-              withSteering(request, zone, operations(adjustSerial(request, origin, difference))),
-              policy.isReadOnly(origin)
+              withSteering(request, edit, operations(adjustSerial(request, zone, difference))),
+              policy.isReadOnly(zone)
                   ? ZoneChange.Unsigning.NOT_OURS
                   : ZoneChange.Unsigning.ALLOWED);
       case ZoneEditRequest.FullZone whole -> {
-        new SteeringDerivations(state, zone).checkWholeZone(request.source());
+        new SteeringDerivations(state, edit).checkWholeZone(request.source());
         yield fullZoneChange(whole);
       }
       case ZoneEditRequest.Signing(var _, var names, boolean full) ->
@@ -75,33 +77,33 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
           new ZoneChange.Update(
               origin,
               withSteering(
-                  request, zone, operations(new ChangeUndo(state, origin).inverseOf(serial))));
+                  request, edit, operations(new ChangeUndo(state, zone).inverseOf(serial))));
       case ZoneEditRequest.RollBack(var _, int serial) ->
           new ZoneChange.Update(
-              origin, withSteering(request, zone, operations(rollBack(origin, serial))));
+              origin, withSteering(request, edit, operations(rollBack(zone, serial))));
     };
   }
 
   /// Adds the operations that accompany a change of POOL, STEER, ALIAS or LUA records.
   private List<EditOperation> withSteering(
-      EditRequest request, ZoneEditRequest zone, List<EditOperation> operations) {
-    return new SteeringDerivations(state, zone)
-        .appendTo(RestrictedSources.mark(request.scope(), zone, operations));
+      EditRequest request, ZoneEditRequest edit, List<EditOperation> operations) {
+    return new SteeringDerivations(state, edit)
+        .appendTo(RestrictedSources.mark(request.scope(), edit, operations));
   }
 
   /// Whether the result of the request depends on a zone's history.
   boolean readsHistory(EditRequest request) {
     return request.zones().stream()
-            .anyMatch(zone ->
-                zone instanceof ZoneEditRequest.RollBack || zone instanceof ZoneEditRequest.Undo)
+            .anyMatch(edit ->
+                edit instanceof ZoneEditRequest.RollBack || edit instanceof ZoneEditRequest.Undo)
         || request.preconditions().stream().anyMatch(each -> survivesResigning(request, each));
   }
 
   /// Raises the SOA serial in a zone difference if necessary. The sender chose the new serial in
   /// advance, but the cluster might have used that serial in the meantime to re-sign the zone.
   private List<RRsetChange> adjustSerial(
-      EditRequest request, DomainName origin, List<RRsetChange> difference) {
-    var last = state.lastChange(origin);
+      EditRequest request, ZoneId zone, List<RRsetChange> difference) {
+    var last = state.lastChange(zone);
     if (last.isEmpty() || preconditions(request).equals(request.preconditions())) {
       return difference;
     }
@@ -125,7 +127,7 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
             each instanceof Precondition.SerialIs(var origin, int serial)
                     && survivesResigning(request, each)
                 ? new Precondition.SerialIs(
-                    origin, Resigning.equivalentSerial(state, origin, serial))
+                    origin, Resigning.equivalentSerial(state, each.zone(), serial))
                 : each)
         .toList();
   }
@@ -134,20 +136,20 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
   /// re-signed. Always false for a request that replaces the whole zone, because the serial in the
   /// new zone is already signed and cannot be raised. The sender must then build the zone again.
   private boolean survivesResigning(EditRequest request, Precondition precondition) {
-    return precondition instanceof Precondition.SerialIs(var origin, int _)
-        && AutomaticChanges.occurIn(state, origin)
+    return precondition instanceof Precondition.SerialIs
+        && AutomaticChanges.occurIn(state, precondition.zone())
         && request.zones().stream().noneMatch(ZoneEditRequest.FullZone.class::isInstance);
   }
 
-  private ZoneChange fullZoneChange(ZoneEditRequest.FullZone zone) {
-    var version = zone.version();
-    if (policy.isReadOnly(zone.origin())) {
+  private ZoneChange fullZoneChange(ZoneEditRequest.FullZone edit) {
+    var version = edit.version();
+    if (policy.isReadOnly(edit.zone())) {
       return new ZoneChange.Restore(version);
     }
-    if (state.isFromFile(zone.origin())) {
+    if (state.isFromFile(edit.zone())) {
       return new ZoneChange.Replace(version);
     }
-    return zone.mustBeNew() ? new ZoneChange.Create(version) : new ZoneChange.Succeed(version);
+    return edit.mustBeNew() ? new ZoneChange.Create(version) : new ZoneChange.Succeed(version);
   }
 
   /// Converts RRset changes to edit operations. RRSIG operations come last, because an operation on
@@ -186,41 +188,41 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
         && signatures.records().stream().anyMatch(data -> RRsetData.covered(data) == RrType.SOA);
   }
 
-  private static String signedRollbackError(DomainName origin, int serial) {
+  private static String signedRollbackError(ZoneId zone, int serial) {
     var then = Integer.toUnsignedString(serial);
     return "cannot roll back: the zone is signed externally, now or at serial "
         + then
         + ", and a rollback assigns a new serial that only the"
         + " external signer can sign; run swarmctl zone export "
-        + origin
+        + zone
         + " --serial "
         + then
         + " --file FILE; then raise the serial in FILE above the zone's current"
         + " serial, and sign FILE with your keys; then run swarmctl zone import "
-        + origin
+        + zone
         + " SIGNED-FILE";
   }
 
   /// Returns the changes that restore the content that the zone had at the given serial. Must not
   /// be called while an uncommitted edit is in flight.
-  private Collection<RRsetChange> rollBack(DomainName origin, int serial) throws ChangesetRefused {
-    var newest = state.lastChange(origin);
+  private Collection<RRsetChange> rollBack(ZoneId zone, int serial) throws ChangesetRefused {
+    var newest = state.lastChange(zone);
     if (newest.isEmpty()) {
       throw new ChangesetRefused(
-          Refused.Kind.NO_SUCH_ZONE, origin, "zone " + origin + " does not exist");
+          Refused.Kind.NO_SUCH_ZONE, zone, "zone " + zone + " does not exist");
     }
-    var steps = state.changesBackTo(origin, serial).map(ZoneMessages::changes);
+    var steps = state.changesBackTo(zone, serial).map(ZoneMessages::changes);
     if (steps.isEmpty()) {
       throw new ChangesetRefused(
           Refused.Kind.NO_SUCH_SERIAL,
-          origin,
+          zone,
           "serial "
               + Integer.toUnsignedString(serial)
               + " cannot be restored from the zone's history; see swarmctl zone history "
-              + origin);
+              + zone);
     }
-    if (!state.isSignedHere(origin) && isSigned(origin, steps.get())) {
-      throw new ChangesetRefused(Refused.Kind.INVALID, origin, signedRollbackError(origin, serial));
+    if (!state.isSignedHere(zone) && isSigned(zone.origin(), steps.get())) {
+      throw new ChangesetRefused(Refused.Kind.INVALID, zone, signedRollbackError(zone, serial));
     }
     var last = new LinkedHashMap<UpdatedRRsets.Key, RRsetChange>();
     for (var change : steps.get()) {
@@ -243,11 +245,11 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
             .setAutomatic(request.source() instanceof EditSource.Automatic);
     for (var result : proposal.results()) {
       var message = ZoneMessages.message(result);
-      if (state.isFromFile(result.origin())) {
+      if (state.isFromFile(result.zone())) {
         message.clearBefore(); // the zone is not in the replicated log yet
       }
       if (result instanceof ZoneResult.Replaced replaced) {
-        var whole = findFullZone(request, replaced.origin());
+        var whole = findFullZone(request, replaced.zone());
         whole.ifPresent(asked -> message.addAllHistory(asked.history()));
         var upload = whole.map(ZoneEditRequest.FullZone::upload).orElse(ByteString.EMPTY);
         if (upload.isEmpty()) {
@@ -261,12 +263,11 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
     return finished.build();
   }
 
-  private static Optional<ZoneEditRequest.FullZone> findFullZone(
-      EditRequest request, DomainName origin) {
+  private static Optional<ZoneEditRequest.FullZone> findFullZone(EditRequest request, ZoneId zone) {
     return request.zones().stream()
         .filter(ZoneEditRequest.FullZone.class::isInstance)
         .map(ZoneEditRequest.FullZone.class::cast)
-        .filter(whole -> whole.origin().equals(origin))
+        .filter(whole -> whole.zone().equals(zone))
         .findFirst();
   }
 

@@ -17,24 +17,24 @@ import java.util.stream.Stream;
 /// unknown pool or policy. Each instance handles one change of one zone.
 final class SteeringDerivations {
   private final GroupView state;
-  private final ZoneEditRequest zone;
+  private final ZoneEditRequest edit;
   private final SourcePlans plans;
   private final StoredPlans stored;
 
-  SteeringDerivations(GroupView state, ZoneEditRequest zone) {
+  SteeringDerivations(GroupView state, ZoneEditRequest edit) {
     this.state = state;
-    this.zone = zone;
-    plans = new SourcePlans(state.clusterSettings(), zone.origin());
-    stored = new StoredPlans(state, zone);
+    this.edit = edit;
+    plans = new SourcePlans(state.clusterSettings(), edit.zone());
+    stored = new StoredPlans(state, edit);
   }
 
   /// Checks the records of a whole zone, which already has its derived data.
   void checkWholeZone(EditSource source) throws ChangesetRefused {
-    if (zone instanceof ZoneEditRequest.FullZone whole
+    if (edit instanceof ZoneEditRequest.FullZone whole
         && (source instanceof EditSource.User || source instanceof EditSource.File)) {
       var error = plans.unknownNames(whole.version()).values().stream().findFirst();
       if (error.isPresent()) {
-        throw new ChangesetRefused(Refused.Kind.INVALID, zone.origin(), error.get());
+        throw new ChangesetRefused(Refused.Kind.INVALID, edit.zone(), error.get());
       }
     }
   }
@@ -56,7 +56,7 @@ final class SteeringDerivations {
       return Optional.empty();
     }
     var healthy = state.healthyChecks();
-    try (var current = state.lease(zone.origin()).orElse(null)) {
+    try (var current = state.lease(edit.zone()).orElse(null)) {
       if (current != null) {
         var stored = SteeredRRset.at(current.get(), source.owner());
         healthy = healthy.or(SteeredRRset.inheritedHealth(stored, wanted)::contains);

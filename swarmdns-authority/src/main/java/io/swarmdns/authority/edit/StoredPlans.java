@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 /// Each instance handles one change of one zone.
 final class StoredPlans {
   private final GroupView state;
-  private final ZoneEditRequest zone;
+  private final ZoneEditRequest edit;
 
   /// For each name, the notes that the records of the history replaced, newest first.
   private @Nullable Map<DomainName, List<Map<Integer, RRsetData>>> formerNotes;
 
-  StoredPlans(GroupView state, ZoneEditRequest zone) {
+  StoredPlans(GroupView state, ZoneEditRequest edit) {
     this.state = state;
-    this.zone = zone;
+    this.edit = edit;
   }
 
   /// Returns the plans that the settings define for a record, or else its stored plans.
@@ -43,7 +43,7 @@ final class StoredPlans {
   }
 
   private Optional<List<SteeringPlan>> current(SourceRecord source) {
-    try (var version = state.lease(zone.origin()).orElse(null)) {
+    try (var version = state.lease(edit.zone()).orElse(null)) {
       return version == null
           ? Optional.empty()
           : plans(version.get().notes().at(source.owner()), source);
@@ -51,7 +51,7 @@ final class StoredPlans {
   }
 
   private Optional<List<SteeringPlan>> former(SourceRecord source) {
-    if (!(zone instanceof ZoneEditRequest.RollBack || zone instanceof ZoneEditRequest.Undo)) {
+    if (!(edit instanceof ZoneEditRequest.RollBack || edit instanceof ZoneEditRequest.Undo)) {
       return Optional.empty();
     }
     if (formerNotes == null) {
@@ -64,7 +64,7 @@ final class StoredPlans {
 
   private Map<DomainName, List<Map<Integer, RRsetData>>> readHistory() {
     var all = new HashMap<DomainName, List<Map<Integer, RRsetData>>>();
-    for (var record : state.history(zone.origin()).orElse(List.of())) {
+    for (var record : state.history(edit.zone()).orElse(List.of())) {
       var byOwner = new HashMap<DomainName, Map<Integer, RRsetData>>();
       for (var change : ZoneMessages.changes(record.getChanges().getChangesList())) {
         var before = change.before();

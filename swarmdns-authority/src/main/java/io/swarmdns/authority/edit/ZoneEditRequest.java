@@ -3,6 +3,7 @@ package io.swarmdns.authority.edit;
 import com.google.protobuf.ByteString;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -10,17 +11,17 @@ import java.util.List;
 
 /// The change that a changeset requests for one zone.
 public sealed interface ZoneEditRequest {
-  DomainName origin();
+  ZoneId zone();
 
   /// Applies operations to the zone's current content.
-  record Incremental(DomainName origin, List<EditOperation> operations) implements ZoneEditRequest {
+  record Incremental(ZoneId zone, List<EditOperation> operations) implements ZoneEditRequest {
     public Incremental {
       operations = List.copyOf(operations);
     }
   }
 
   /// Applies the operations of a dynamic update (RFC 2136).
-  record DnsUpdate(DomainName origin, List<EditOperation> operations) implements ZoneEditRequest {
+  record DnsUpdate(ZoneId zone, List<EditOperation> operations) implements ZoneEditRequest {
     public DnsUpdate {
       operations = List.copyOf(operations);
     }
@@ -28,7 +29,7 @@ public sealed interface ZoneEditRequest {
 
   /// Applies a precomputed difference between two versions of the zone. The new serial is higher
   /// than the current one.
-  record Difference(DomainName origin, List<RRsetChange> changes) implements ZoneEditRequest {
+  record Difference(ZoneId zone, List<RRsetChange> changes) implements ZoneEditRequest {
     public Difference {
       changes = List.copyOf(changes);
     }
@@ -56,8 +57,8 @@ public sealed interface ZoneEditRequest {
     }
 
     @Override
-    public DomainName origin() {
-      return version.origin();
+    public ZoneId zone() {
+      return version.id();
     }
   }
 
@@ -65,19 +66,18 @@ public sealed interface ZoneEditRequest {
   ///
   /// @param names the names to check in addition to the apex
   /// @param full whether to sign the whole zone and build a new NSEC or NSEC3 chain
-  record Signing(DomainName origin, List<DomainName> names, boolean full)
-      implements ZoneEditRequest {
+  record Signing(ZoneId zone, List<DomainName> names, boolean full) implements ZoneEditRequest {
     public Signing {
       names = List.copyOf(names);
     }
   }
 
   /// Deletes the zone.
-  record Removal(DomainName origin) implements ZoneEditRequest {}
+  record Removal(ZoneId zone) implements ZoneEditRequest {}
 
   /// Restores the content that the zone had at the given serial, under a new serial.
-  record RollBack(DomainName origin, int serial) implements ZoneEditRequest {}
+  record RollBack(ZoneId zone, int serial) implements ZoneEditRequest {}
 
   /// Reverts the one change that produced the given serial, and keeps later changes.
-  record Undo(DomainName origin, int serial) implements ZoneEditRequest {}
+  record Undo(ZoneId zone, int serial) implements ZoneEditRequest {}
 }

@@ -2,6 +2,7 @@ package io.swarmdns.authority.edit;
 
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -41,7 +42,8 @@ public record ZoneScope(boolean all, List<DomainName> zones) {
     return all ? new ZoneScope(false, List.of(DomainName.ROOT)) : this;
   }
 
-  public boolean allows(DomainName origin) {
-    return all || zones.stream().anyMatch(origin::isAtOrBelow);
+  /// A list of zones covers only the default view.
+  public boolean allows(ZoneId zone) {
+    return all || (zone.isInDefaultView() && zones.stream().anyMatch(zone.origin()::isAtOrBelow));
   }
 }

@@ -6,7 +6,7 @@ import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.submit.ZoneNameRegistry;
 import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,9 +35,9 @@ public record JobContext(
   }
 
   /// The zones that have a setting of the given kind.
-  public List<DomainName> zonesWith(Kind kind) {
+  public List<ZoneId> zonesWith(Kind kind) {
     return cluster().all(kind).stream()
-        .map(setting -> DomainName.parse(setting.getKey().getName()))
+        .map(setting -> ZoneId.parse(setting.getKey().getName()))
         .toList();
   }
 
@@ -50,13 +50,13 @@ public record JobContext(
   }
 
   /// The placement group of a zone, if this node holds it.
-  public Optional<GroupContext> heldGroup(DomainName zone) {
+  public Optional<GroupContext> heldGroup(ZoneId zone) {
     var number = locator().groupOf(zone);
     return number.isEmpty() ? Optional.empty() : groups.apply(number.getAsInt());
   }
 
   /// The placement group of a zone, if this node leads it.
-  public Optional<GroupContext> ledGroup(DomainName zone) {
+  public Optional<GroupContext> ledGroup(ZoneId zone) {
     return heldGroup(zone).filter(JobContext::isLed);
   }
 

@@ -1,13 +1,13 @@
 package io.swarmdns.authority.jobs;
 
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.HashSet;
 import java.util.Set;
 
 /// Per-zone locks for the background jobs of this node. While a job holds a zone's lock, no other
 /// job changes the zone between that job's read and its edit. Thread-safe.
 public final class ZoneLocks {
-  private final Set<DomainName> locked = new HashSet<>();
+  private final Set<ZoneId> locked = new HashSet<>();
 
   /// An action that runs while a zone's lock is held.
   @FunctionalInterface
@@ -16,7 +16,7 @@ public final class ZoneLocks {
   }
 
   /// Blocks until the zone's lock is free, and runs `work` while holding the lock.
-  public <T> T withLock(DomainName zone, Work<T> work) throws InterruptedException {
+  public <T> T withLock(ZoneId zone, Work<T> work) throws InterruptedException {
     lock(zone);
     try {
       return work.run();
@@ -25,13 +25,13 @@ public final class ZoneLocks {
     }
   }
 
-  private synchronized void lock(DomainName zone) throws InterruptedException {
+  private synchronized void lock(ZoneId zone) throws InterruptedException {
     while (!locked.add(zone)) {
       wait();
     }
   }
 
-  private synchronized void unlock(DomainName zone) {
+  private synchronized void unlock(ZoneId zone) {
     locked.remove(zone);
     notifyAll();
   }

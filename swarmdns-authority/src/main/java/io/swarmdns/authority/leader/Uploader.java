@@ -18,8 +18,8 @@ import io.swarmdns.proto.UploadPart;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.canonical.CanonicalZoneReader;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -197,7 +197,7 @@ public final class Uploader {
     try {
       return !needsNoSigning(request)
           && request.getChangeset().getZonesCount() == 1
-          && state.isSignedHere(DomainName.parse(request.getChangeset().getZones(0).getOrigin()));
+          && state.isSignedHere(ZoneId.ofOrigin(request.getChangeset().getZones(0).getOrigin()));
     } catch (IllegalArgumentException e) {
       return false; // the parser rejects the invalid name later
     }
@@ -247,12 +247,12 @@ public final class Uploader {
     if (needsNoSigning(request)) {
       return edit;
     }
-    for (var zone : edit.zones()) {
-      if (zone instanceof ZoneEditRequest.FullZone && hasUnexpectedKeys(request, zone.origin())) {
+    for (var change : edit.zones()) {
+      if (change instanceof ZoneEditRequest.FullZone && hasUnexpectedKeys(request, change.zone())) {
         edit.release();
         throw new ChangesetRefused(
             Refused.Kind.MOVING,
-            zone.origin(),
+            change.zone(),
             "the DNSSEC keys of a deleted zone of this name are being reassigned: retry in a moment");
       }
     }
@@ -263,10 +263,10 @@ public final class Uploader {
 
   /// The sender assigns or detaches a deleted zone's keys in the log of group 0 before it creates
   /// the zone, but this node might not have applied that entry yet. Older nodes omit that step.
-  private boolean hasUnexpectedKeys(SubmitRequest request, DomainName origin) {
-    var keys = state.deletedZoneKeys(origin);
+  private boolean hasUnexpectedKeys(SubmitRequest request, ZoneId zone) {
+    var keys = state.deletedZoneKeys(zone);
     return state.featureLevel() >= FeatureLevel.DNSSEC_SAFETY
-        && !state.has(origin)
+        && !state.has(zone)
         && !keys.belongToSecondaryZone()
         && keys.areAssigned() != request.getRestoresKeys();
   }
@@ -347,7 +347,7 @@ public final class Uploader {
       SubmitRequest header, SpoolFile stream, EditRequest edit) {
     var upload = header.getChangeset().getRequestId();
     var zone = version(edit);
-    boolean isCompleted = state.isSignedHere(zone.origin()) || SourceRecord.anyIn(zone);
+    boolean isCompleted = state.isSignedHere(zone.id()) || SourceRecord.anyIn(zone);
     if (!isCompleted || needsNoSigning(header)) {
       return sendParts(upload, stream.open());
     }

@@ -1,6 +1,6 @@
 package io.swarmdns.authority.notify;
 
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 
 /// A zone version that secondary servers might not have yet.
 ///
@@ -8,4 +8,4 @@ import io.swarmdns.zone.name.DomainName;
 /// @param serial the serial that the cluster's nodes serve
 /// @param knownChanged whether the zone is known to have changed. If false, a secondary server
 ///   might already be up to date, so its SOA is queried before any NOTIFY is sent.
-public record ChangedZone(DomainName name, int group, int serial, boolean knownChanged) {}
+public record ChangedZone(ZoneId id, int group, int serial, boolean knownChanged) {}

@@ -2,6 +2,7 @@ package io.swarmdns.authority.notify;
 
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.RRsetData;
@@ -15,14 +16,14 @@ import java.util.function.Supplier;
 /// @param stores supplies the zone stores of the placement groups that this node holds
 public record LocalRRsetLookup(Supplier<List<ZoneStore>> stores) {
   /// Returns a zone's current SOA record; empty if this node does not have the zone.
-  public Optional<RRsetData> soa(DomainName zone) {
-    return find(zone, zone, RrType.SOA);
+  public Optional<RRsetData> soa(ZoneId zone) {
+    return find(zone, zone.origin(), RrType.SOA);
   }
 
-  /// Looks up an RRset in the closest enclosing zone on this node.
+  /// Looks up an RRset in the closest enclosing zone of the default view on this node.
   Optional<RRsetData> find(DomainName owner, int type) {
     for (var zone = Optional.of(owner); zone.isPresent(); zone = zone.get().parent()) {
-      var enclosing = zone.get();
+      var enclosing = ZoneId.of(zone.get());
       if (stores.get().stream().anyMatch(store -> store.current().get(enclosing) != null)) {
         return find(enclosing, owner, type);
       }
@@ -30,7 +31,7 @@ public record LocalRRsetLookup(Supplier<List<ZoneStore>> stores) {
     return Optional.empty();
   }
 
-  Optional<RRsetData> find(DomainName zone, DomainName owner, int type) {
+  Optional<RRsetData> find(ZoneId zone, DomainName owner, int type) {
     for (var store : stores.get()) {
       var lease = store.lease(zone);
       if (lease.isPresent()) {
@@ -39,7 +40,7 @@ public record LocalRRsetLookup(Supplier<List<ZoneStore>> stores) {
           if (node == 0) {
             return Optional.empty();
           }
-          var rrsets = new NodeRRsets(zone);
+          var rrsets = new NodeRRsets(zone.origin());
           rrsets.read(node);
           return Optional.ofNullable(rrsets.ofType(type));
         }

@@ -3,6 +3,7 @@ package io.swarmdns.authority.notify;
 import io.swarmdns.proto.Secondary;
 import io.swarmdns.proto.Secondary.KeyOverride;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -15,25 +16,24 @@ import java.util.stream.Stream;
 /// means that the messages are unsigned.
 ///
 /// @param key the name of the TSIG key for zones without an override
-/// @param zones the zones to notify about, including all zones below them; empty for all zones
+/// @param zones the zones to notify about, including all zones below them; empty for all zones of
+///   the default view
 /// @param overrides the keys for certain zones and all zones below them
 public record NotifyOptions(
-    Optional<DomainName> key,
-    List<DomainName> zones,
-    Map<DomainName, Optional<DomainName>> overrides) {
+    Optional<DomainName> key, List<ZoneId> zones, Map<ZoneId, Optional<DomainName>> overrides) {
   public NotifyOptions {
     zones = List.copyOf(zones);
     overrides = Map.copyOf(overrides);
   }
 
   public static NotifyOptions of(Secondary setting) {
-    var overrides = new HashMap<DomainName, Optional<DomainName>>();
+    var overrides = new HashMap<ZoneId, Optional<DomainName>>();
     setting
         .getKeyOverridesList()
-        .forEach(each -> overrides.put(DomainName.parse(each.getZone()), keyName(each.getKey())));
+        .forEach(each -> overrides.put(ZoneId.parse(each.getZone()), keyName(each.getKey())));
     return new NotifyOptions(
         keyName(setting.getKey()),
-        setting.getZonesList().stream().map(DomainName::parse).toList(),
+        setting.getZonesList().stream().map(ZoneId::parse).toList(),
         overrides);
   }
 
@@ -50,37 +50,42 @@ public record NotifyOptions(
   }
 
   /// Returns the name of the TSIG key for messages about a zone.
-  public Optional<DomainName> keyFor(DomainName zone) {
-    return closest(overrides, zone.upwards());
+  public Optional<DomainName> keyFor(ZoneId zone) {
+    return closest(overrides, zone.origin().upwards().map(zone::withOrigin));
   }
 
   private Optional<DomainName> closest(
-      Map<DomainName, Optional<DomainName>> keys, Stream<DomainName> names) {
+      Map<ZoneId, Optional<DomainName>> keys, Stream<ZoneId> names) {
     return names.filter(keys::containsKey).map(keys::get).findFirst().orElse(key);
   }
 
-  public boolean covers(DomainName zone) {
-    return zones.isEmpty() || zones.stream().anyMatch(zone::isAtOrBelow);
+  public boolean covers(ZoneId zone) {
+    if (zones.isEmpty()) {
+      return zone.isInDefaultView();
+    }
+    return zones.stream()
+        .anyMatch(it -> it.view().equals(zone.view()) && zone.origin().isAtOrBelow(it.origin()));
   }
 
   /// Whether the options mention exactly this zone.
-  boolean names(DomainName zone) {
+  boolean names(ZoneId zone) {
     return zones.contains(zone) || overrides.containsKey(zone);
   }
 
   /// Returns the setting with additional zones, which use the given key. All other zones that the
   /// options mention keep their keys.
-  public Secondary append(Collection<DomainName> more, Optional<DomainName> theirKey) {
+  public Secondary append(Collection<ZoneId> more, Optional<DomainName> theirKey) {
     var keys = new TreeMap<>(overrides);
     zones.forEach(zone -> keys.put(zone, keyFor(zone)));
     more.forEach(zone -> keys.put(zone, theirKey));
     var setting = Secondary.newBuilder().setKey(text(key));
     if (!zones.isEmpty()) {
-      keys.keySet().stream().map(DomainName::toString).sorted().forEach(setting::addZones);
+      keys.keySet().stream().map(ZoneId::toString).sorted().forEach(setting::addZones);
     }
     keys.forEach((zone, own) -> {
       // Without a list of zones, only an override records that the zone was named.
-      if (zones.isEmpty() || !own.equals(closest(keys, zone.upwards().skip(1)))) {
+      if (zones.isEmpty()
+          || !own.equals(closest(keys, zone.origin().upwards().map(zone::withOrigin).skip(1)))) {
         setting.addKeyOverrides(
             KeyOverride.newBuilder().setZone(zone.toString()).setKey(text(own)));
       }

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.notify;
 
 import io.swarmdns.authority.notify.SecondaryState.Reachability;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -37,7 +37,7 @@ final class NotifyQueue {
 
   private static final int EXAMPLES_MAX = 5;
 
-  private final Map<DomainName, PendingNotify> pending = new HashMap<>();
+  private final Map<ZoneId, PendingNotify> pending = new HashMap<>();
 
   /// The pending zones, ordered by due time. An entry is stale and is skipped if its time differs
   /// from the zone's current due time.
@@ -45,7 +45,7 @@ final class NotifyQueue {
 
   /// The zones for which a NOTIFY was sent within the last second, with the time of that NOTIFY,
   /// oldest first.
-  private final LinkedHashMap<DomainName, Long> lastNotified = new LinkedHashMap<>();
+  private final LinkedHashMap<ZoneId, Long> lastNotified = new LinkedHashMap<>();
 
   private SecondaryServer server;
   private Reachability contact = Reachability.UNKNOWN;
@@ -79,17 +79,17 @@ final class NotifyQueue {
   /// Applies a change to the server's zones or TSIG key, and retries all pending zones immediately.
   void server(SecondaryServer next, long nowMillis) {
     server = next;
-    forgetIf(zone -> !next.options().covers(zone.name()));
+    forgetIf(zone -> !next.options().covers(zone.id()));
     unanswered = 0;
     retryNow(nowMillis);
   }
 
   /// Queues a zone because the secondary server might not have the current version.
   void changed(ChangedZone zone, long nowMillis) {
-    var known = pending.get(zone.name());
+    var known = pending.get(zone.id());
     if (known == null) {
       known = new PendingNotify(zone, nowMillis);
-      pending.put(zone.name(), known);
+      pending.put(zone.id(), known);
     } else {
       known.changed(zone, nowMillis);
     }
@@ -118,11 +118,11 @@ final class NotifyQueue {
 
   @SuppressWarnings("ReferenceEquality") // a dropped zone may have been added again
   private boolean isPending(PendingNotify zone) {
-    return pending.get(zone.zone().name()) == zone;
+    return pending.get(zone.zone().id()) == zone;
   }
 
   /// Whether the server was last seen with a higher serial for the zone than this cluster.
-  boolean isAhead(DomainName zone) {
+  boolean isAhead(ZoneId zone) {
     return Optional.ofNullable(pending.get(zone)).flatMap(PendingNotify::ahead).isPresent();
   }
 
@@ -155,13 +155,13 @@ final class NotifyQueue {
   private void send(PendingNotify zone, long nowMillis, List<Task> tasks) {
     var action = zone.nextMessage();
     if (action == NotifyAction.NOTIFY) {
-      var last = lastNotified.get(zone.zone().name());
+      var last = lastNotified.get(zone.zone().id());
       if (last != null) {
         zone.postpone(last + NOTIFY_PAUSE_MILLIS);
         enqueue(zone);
         return;
       }
-      lastNotified.put(zone.zone().name(), nowMillis);
+      lastNotified.put(zone.zone().id(), nowMillis);
     }
     zone.sent();
     inFlight++;
@@ -188,12 +188,12 @@ final class NotifyQueue {
     // previous queue.
     inFlight = Math.max(0, inFlight - 1);
     updateContact(reply, nowMillis);
-    var zone = pending.get(task.zone().name());
+    var zone = pending.get(task.zone().id());
     if (zone == null || !zone.isInFlight()) {
       return; // The zone was dropped while the message was in flight.
     }
     if (zone.onReply(task, reply, nowMillis)) {
-      pending.remove(task.zone().name());
+      pending.remove(task.zone().id());
       if (pending.isEmpty()) {
         problem = "";
       }
@@ -207,7 +207,7 @@ final class NotifyQueue {
     // Never go below zero: if this server was removed and added again, the task might come from its
     // previous queue.
     inFlight = Math.max(0, inFlight - 1);
-    pending.remove(task.zone().name());
+    pending.remove(task.zone().id());
   }
 
   private void updateContact(SecondaryReply reply, long nowMillis) {
@@ -271,7 +271,7 @@ final class NotifyQueue {
     var aheadReason =
         ahead.stream()
             .findFirst()
-            .flatMap(zone -> zone.ahead().map(it -> it.reason(zone.zone().name())));
+            .flatMap(zone -> zone.ahead().map(it -> it.reason(zone.zone().id())));
     return new SecondaryState(
         server,
         contact,
@@ -279,7 +279,7 @@ final class NotifyQueue {
         ahead.size(),
         nowMillis - since,
         Stream.concat(ahead.stream(), pending.values().stream())
-            .map(zone -> zone.zone().name())
+            .map(zone -> zone.zone().id())
             .distinct()
             .limit(EXAMPLES_MAX)
             .toList(),

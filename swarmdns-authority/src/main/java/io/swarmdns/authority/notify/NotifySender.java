@@ -15,6 +15,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.RateLimitedLogger;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.Soa;
 import java.io.IOException;
@@ -124,7 +125,7 @@ final class NotifySender {
 
   /// Queues zones for all of their secondary servers. Blocks while names are resolved.
   void changed(List<ChangedZone> zones) {
-    zones.forEach(zone -> notifySet(zone.name()).forEach(server -> enqueue(server, zone)));
+    zones.forEach(zone -> notifySet(zone.id()).forEach(server -> enqueue(server, zone)));
     job.wake();
   }
 
@@ -134,9 +135,9 @@ final class NotifySender {
     var now = notifySet;
     zones.stream()
         .filter(zone ->
-            now.of(zone.name()).stream()
+            now.of(zone.id()).stream()
                 .anyMatch(
-                    it -> it.address().equals(server.address()) && isAnnounced(it, zone.name())))
+                    it -> it.address().equals(server.address()) && isAnnounced(it, zone.id())))
         .forEach(zone -> enqueue(server, zone));
     job.wake();
   }
@@ -164,7 +165,7 @@ final class NotifySender {
 
   /// Returns the notify set of a zone, which is the list of its secondary servers. Blocks while
   /// names are resolved.
-  List<SecondaryServer> notifySet(DomainName zone) {
+  List<SecondaryServer> notifySet(ZoneId zone) {
     var now = notifySet;
     var targets = new ArrayList<>(now.of(zone));
     var options = now.nameServers().filter(it -> it.covers(zone));
@@ -180,7 +181,7 @@ final class NotifySender {
 
   /// A catalog zone that the cluster consumes is announced only to a server that was added for
   /// exactly that zone. Other servers do not have the catalog, and would always count as lagging.
-  private boolean isAnnounced(SecondaryServer server, DomainName zone) {
+  private boolean isAnnounced(SecondaryServer server, ZoneId zone) {
     return cluster.get().get(Kind.FOLLOWED_CATALOG, zone.toString()).isEmpty()
         || server.options().names(zone);
   }
@@ -209,8 +210,8 @@ final class NotifySender {
     // A server has one queue, but the source of its options can differ from zone to zone.
     var reply =
         notifySet
-            .find(task.server().address(), task.zone().name())
-            .filter(server -> isAnnounced(server, task.zone().name()))
+            .find(task.server().address(), task.zone().id())
+            .filter(server -> isAnnounced(server, task.zone().id()))
             .flatMap(server -> send(server, task.type(), task.zone()));
     if (reply.isEmpty()) {
       withQueue(task.server(), queue -> queue.onZoneGone(task));
@@ -223,23 +224,23 @@ final class NotifySender {
   }
 
   private int localSerial(ChangedZone zone) {
-    return records.soa(zone.name()).map(Soa::serial).orElse(zone.serial());
+    return records.soa(zone.id()).map(Soa::serial).orElse(zone.serial());
   }
 
   private void onReply(
       NotifyQueue queue, NotifyQueue.Task task, SecondaryReply reply, int localSerial) {
     var zone = task.zone();
-    if (reply instanceof SecondaryReply.Ahead ahead && !queue.isAhead(zone.name())) {
+    if (reply instanceof SecondaryReply.Ahead ahead && !queue.isAhead(zone.id())) {
       AHEAD_LOG.warn(
           "secondary server {} {}; raise the zone's serial above the server's serial,"
               + " or force a transfer on that server",
           task.server().address(),
-          ahead.reason(zone.name()));
+          ahead.reason(zone.id()));
     }
     if (SerialArithmetic.isAbove(zone.serial(), localSerial)) {
       // The zone was created again with a lower serial, so the queued serial is no longer served.
       queue.changed(
-          new ChangedZone(zone.name(), zone.group(), localSerial, true), scheduler.nowMillis());
+          new ChangedZone(zone.id(), zone.group(), localSerial, true), scheduler.nowMillis());
     }
     queue.onReply(task, reply, scheduler.nowMillis());
   }
@@ -248,13 +249,13 @@ final class NotifySender {
   ///
   /// @return empty if the zone no longer exists
   Optional<SecondaryReply> send(SecondaryServer server, NotifyAction action, ChangedZone zone) {
-    var soa = records.soa(zone.name());
+    var soa = records.soa(zone.id());
     if (soa.isEmpty()) {
       return Optional.empty();
     }
-    var key = server.options().keyFor(zone.name());
+    var key = server.options().keyFor(zone.id());
     if (action == NotifyAction.SOA_QUERY) {
-      var reply = exchange(server, key, action, OutboundQuery.soa(zone.name()));
+      var reply = exchange(server, key, action, OutboundQuery.soa(zone.id().origin()));
       int local = localSerial(zone); // The zone might have changed while the query was in flight.
       return Optional.of(
           reply instanceof SecondaryReply.Serial(int serial)
@@ -263,7 +264,8 @@ final class NotifySender {
               ? new SecondaryReply.Ahead(serial, local)
               : reply);
     }
-    var notify = OutboundQuery.notification(zone.name(), Soa.withSerial(soa.get(), zone.serial()));
+    var notify =
+        OutboundQuery.notification(zone.id().origin(), Soa.withSerial(soa.get(), zone.serial()));
     var reply = exchange(server, key, action, notify);
     sent.increment();
     if (!(reply instanceof SecondaryReply.Acknowledged)) {

@@ -10,7 +10,7 @@ import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -147,10 +147,10 @@ public final class NotifyService {
     }
   }
 
-  private synchronized Set<DomainName> reloadAlsoNotify(List<SettingKey> metadata) {
-    var changed = new HashSet<DomainName>();
+  private synchronized Set<ZoneId> reloadAlsoNotify(List<SettingKey> metadata) {
+    var changed = new HashSet<ZoneId>();
     for (var key : metadata) {
-      var zone = DomainName.parse(key.getName());
+      var zone = ZoneId.parse(key.getName());
       if (alsoNotify.update(rootState.settings(), zone)) {
         changed.add(zone);
       }
@@ -158,7 +158,7 @@ public final class NotifyService {
     return changed;
   }
 
-  private List<ChangedZone> zones(Predicate<DomainName> wanted) {
+  private List<ChangedZone> zones(Predicate<ZoneId> wanted) {
     return triggers().stream().flatMap(group -> group.zones(wanted).stream()).toList();
   }
 
@@ -241,7 +241,7 @@ public final class NotifyService {
 
   /// Returns the addresses of the external servers in a zone's NS records; none if this node does
   /// not hold the zone. Blocks while names are resolved.
-  public List<InetAddress> nameServerAddresses(DomainName zone) {
+  public List<InetAddress> nameServerAddresses(ZoneId zone) {
     return nameServers.of(zone).stream().map(ServerAddress::ip).toList();
   }
 
@@ -260,7 +260,7 @@ public final class NotifyService {
   ///
   /// @param serial the zone's current serial
   public Map<SecondaryServer, SecondaryReply> send(
-      NotifyAction action, DomainName zone, int group, int serial) {
+      NotifyAction action, ZoneId zone, int group, int serial) {
     var changed = new ChangedZone(zone, group, serial, true);
     var gone = new SecondaryReply.NoResponse("was not contacted because the zone no longer exists");
     var replies = new LinkedHashMap<SecondaryServer, CompletableFuture<SecondaryReply>>();

@@ -6,6 +6,7 @@ import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,7 @@ public record NotifySet(
 
   /// Returns the servers in a zone's ALSO-NOTIFY metadata. As in PowerDNS, their messages are
   /// signed with the zone's first TSIG-ALLOW-AXFR key.
-  public static List<SecondaryServer> alsoNotify(Settings settings, DomainName zone) {
+  public static List<SecondaryServer> alsoNotify(Settings settings, ZoneId zone) {
     var metadata = ZoneMetadataView.of(settings, zone.toString());
     var key =
         metadata.values(ZoneMetadataView.TRANSFER_KEYS).stream().findFirst().map(DomainName::parse);
@@ -77,7 +78,7 @@ public record NotifySet(
 
   /// Returns the explicitly configured secondary servers of a zone, without those from NS records.
   /// A server's own setting takes precedence over the zone's metadata.
-  public List<SecondaryServer> of(DomainName zone) {
+  public List<SecondaryServer> of(ZoneId zone) {
     var byAddress = new LinkedHashMap<ServerAddress, SecondaryServer>();
     Stream.concat(
             servers.stream().filter(server -> server.options().covers(zone)),
@@ -88,7 +89,7 @@ public record NotifySet(
 
   /// Returns the options with which a server is notified of a zone, without resolving the zone's NS
   /// records. Empty if the server must not be notified of that zone.
-  Optional<SecondaryServer> find(ServerAddress address, DomainName zone) {
+  Optional<SecondaryServer> find(ServerAddress address, ZoneId zone) {
     return of(zone).stream()
         .filter(server -> server.address().equals(address))
         .findFirst()

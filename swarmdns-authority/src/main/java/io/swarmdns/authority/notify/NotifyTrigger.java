@@ -3,7 +3,7 @@ package io.swarmdns.authority.notify;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.gossip.log.LogListener;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -45,7 +45,7 @@ final class NotifyTrigger {
   private final Consumer<List<ChangedZone>> listener;
   private final InstantSource clock;
   private final JobScheduler scheduler;
-  private Map<DomainName, ChangedZone> changed = new HashMap<>();
+  private Map<ZoneId, ChangedZone> changed = new HashMap<>();
   private boolean batchScheduled;
 
   /// Completes when the most recent batch has been reported. Batches are chained, because a zone's
@@ -72,7 +72,7 @@ final class NotifyTrigger {
 
   void start() {
     isLeader = group.log().status().isLeader();
-    group.store().subscribe(this::changed);
+    group.store().addListener(this::changed);
     group.state().subscribe((_, _) -> scheduleBatch());
     group
         .log()
@@ -106,8 +106,7 @@ final class NotifyTrigger {
     isLeader = false;
   }
 
-  private void changed(
-      DomainName origin, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
+  private void changed(ZoneId zone, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
     if (!isLeader
         || !hasSecondaries.getAsBoolean()
         || after == null
@@ -117,9 +116,9 @@ final class NotifyTrigger {
     boolean isFirst;
     synchronized (this) {
       isFirst = changed.isEmpty();
-      changed.put(origin, new ChangedZone(origin, group.number(), after.serial(), before != null));
+      changed.put(zone, new ChangedZone(zone, group.number(), after.serial(), before != null));
     }
-    if (group.state().isFromFile(origin)) {
+    if (group.state().isFromFile(zone)) {
       scheduleBatch(); // A zone file change has no log entry to trigger the batch.
     } else if (isFirst) {
       // The first load of a zone file has no log entry to trigger the batch either.
@@ -175,14 +174,14 @@ final class NotifyTrigger {
 
   /// Returns the group's matching zones, marked so that secondary servers get an SOA query before
   /// any NOTIFY. Empty unless this node is the leader.
-  List<ChangedZone> zones(Predicate<DomainName> wanted) {
+  List<ChangedZone> zones(Predicate<ZoneId> wanted) {
     var zones = new ArrayList<ChangedZone>();
     if (isLeader) {
       for (var zone : group.store().current().zones()) {
-        var lease = wanted.test(zone.origin()) ? group.store().lease(zone.origin()) : null;
+        var lease = wanted.test(zone.id()) ? group.store().lease(zone.id()) : null;
         if (lease != null && lease.isPresent()) {
           try (var held = lease.get()) {
-            zones.add(new ChangedZone(zone.origin(), group.number(), held.get().serial(), false));
+            zones.add(new ChangedZone(zone.id(), group.number(), held.get().serial(), false));
           }
         }
       }
@@ -193,7 +192,7 @@ final class NotifyTrigger {
   /// Whether a new leader queries the zone's secondary servers. That is the case if the zone
   /// changed within [#RECENT_WINDOW], if its time of change is unknown because it is loaded from a
   /// file, or if its serial has fallen, so that secondary servers might be ahead of the cluster.
-  private boolean needsCheck(DomainName zone) {
+  private boolean needsCheck(ZoneId zone) {
     var last = group.state().lastChange(zone);
     return group.state().isFromFile(zone)
         || last.filter(step ->

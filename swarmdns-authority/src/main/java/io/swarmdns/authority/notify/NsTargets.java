@@ -3,6 +3,7 @@ package io.swarmdns.authority.notify;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -53,8 +54,8 @@ public final class NsTargets {
   }
 
   /// Returns the addresses of a zone's name servers. Blocks while their names are resolved.
-  List<ServerAddress> of(DomainName zone) {
-    return records.find(zone, zone, RrType.NS).stream()
+  List<ServerAddress> of(ZoneId zone) {
+    return records.find(zone, zone.origin(), RrType.NS).stream()
         .flatMap(servers -> servers.records().stream())
         .flatMap(data -> addresses(DomainName.ofWire(data, 0, data.length)).stream())
         .filter(address -> !address.isAnyLocalAddress() && !address.isMulticastAddress())

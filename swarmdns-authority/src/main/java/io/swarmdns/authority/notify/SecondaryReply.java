@@ -2,9 +2,9 @@ package io.swarmdns.authority.notify;
 
 import io.swarmdns.authority.client.DnsResponseReader;
 import io.swarmdns.authority.client.TransferFailed;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Rcode;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 
 /// The result of a message to a secondary server.
 public sealed interface SecondaryReply {
@@ -17,7 +17,7 @@ public sealed interface SecondaryReply {
   /// The server has a higher serial than this cluster, and therefore transfers no change.
   record Ahead(int serial, int localSerial) implements SecondaryReply {
     /// Completes a sentence about the server.
-    String reason(DomainName zone) {
+    String reason(ZoneId zone) {
       return "is ahead of this cluster on %s (serial %s, here %s) and does not transfer changes"
           .formatted(zone, Integer.toUnsignedString(serial), Integer.toUnsignedString(localSerial));
     }

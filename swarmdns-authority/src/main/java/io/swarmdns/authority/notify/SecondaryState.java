@@ -1,6 +1,6 @@
 package io.swarmdns.authority.notify;
 
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 
 /// The state of a secondary server, for the zones that this node sends NOTIFY for.
@@ -18,7 +18,7 @@ public record SecondaryState(
     int zonesBehind,
     int zonesAhead,
     long behindMillis,
-    List<DomainName> examples,
+    List<ZoneId> examples,
     String problem) {
   /// Whether the server responded to the most recent message.
   public enum Reachability {

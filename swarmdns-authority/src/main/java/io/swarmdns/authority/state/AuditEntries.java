@@ -47,7 +47,7 @@ final class AuditEntries {
 
   private static AuditedZone zone(ZoneResult result) {
     return AuditedZone.newBuilder()
-        .setOrigin(ZoneMessages.name(result.getOrigin()).toString())
+        .setOrigin(ZoneMessages.zone(result.getOrigin()).toString())
         .setSerialBefore(result.getBefore().getSerial())
         .setSerial(result.getAfter().getSerial())
         .setRrsetsChanged(result.getChanges().getChangesCount())

@@ -4,8 +4,8 @@ import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.RRsetChange;
 import io.swarmdns.proto.RRsetChanges;
 import io.swarmdns.zone.memory.Lease;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
 import io.swarmdns.zone.steer.SteeringPlan;
 import io.swarmdns.zone.store.Derivation;
@@ -26,9 +26,9 @@ public final class AutomaticChanges {
   private AutomaticChanges() {}
 
   /// Whether the cluster raises the zone's serial on its own, to sign or to update derived data.
-  public static boolean occurIn(GroupView state, DomainName origin) {
-    var zone = state.store.current().get(origin);
-    return state.isSignedHere(origin) || zone != null && SourceRecord.anyIn(zone.current());
+  public static boolean occurIn(GroupView state, ZoneId id) {
+    var zone = state.store.current().get(id);
+    return state.isSignedHere(id) || zone != null && SourceRecord.anyIn(zone.current());
   }
 
   /// Copies the derived data of the current zone into the content that is about to replace it, and
@@ -37,10 +37,10 @@ public final class AutomaticChanges {
   /// @param text the new content; the caller's reference is exchanged for one to the result
   /// @param reach the reach of the source records that are new or changed
   public static ZoneVersion carryOver(GroupView state, ZoneVersion text, Reach reach) {
-    try (var zone = state.store.lease(text.origin()).orElse(null)) {
+    try (var zone = state.store.lease(text.id()).orElse(null)) {
       var current = Optional.ofNullable(zone).map(Lease::get);
       var next = DerivedData.carryOver(text, current, reach, state.store.hasher());
-      if (next.isSigned() && !state.isSignedHere(next.origin())) {
+      if (next.isSigned() && !state.isSignedHere(next.id())) {
         return next; // The cluster could not sign the derived records.
       }
       return Derivations.apply(next, derive(state, next, current), state.store.hasher());
@@ -51,7 +51,7 @@ public final class AutomaticChanges {
   /// they keep their stored plans and the leader's job reports them.
   private static List<Derivation> derive(
       GroupView state, ZoneVersion next, Optional<ZoneVersion> current) {
-    var plans = new SourcePlans(state.clusterSettings(), next.origin());
+    var plans = new SourcePlans(state.clusterSettings(), next.id());
     var derivations = new ArrayList<Derivation>();
     for (var source : SourceRecord.in(next)) {
       List<SteeringPlan> wanted;

@@ -8,7 +8,7 @@ import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.ZoneSerial;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.canonical.CanonicalZoneReader;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Commit;
 import io.swarmdns.zone.store.ZoneResult;
 import io.swarmdns.zone.store.ZoneStore;
@@ -36,10 +36,10 @@ final class ChangesetApplier {
   /// The last versions of the zones that the current log entry deletes. This map holds a reference
   /// to each version, because the zone store releases its own reference before this class decides
   /// whether to keep the version for undeletion.
-  private final Map<DomainName, Deque<ZoneVersion>> removed = new HashMap<>();
+  private final Map<ZoneId, Deque<ZoneVersion>> removed = new HashMap<>();
 
   /// The TTLs of the zone versions that the current log entry replaces or deletes as a whole.
-  private final Map<DomainName, ReplacedTtls.Longest> replacedVersions = new HashMap<>();
+  private final Map<ZoneId, ReplacedTtls.Longest> replacedVersions = new HashMap<>();
 
   private boolean keepsDeleted;
   private boolean recordsSummaries;
@@ -56,7 +56,7 @@ final class ChangesetApplier {
     this.proposedVersions = proposedVersions;
     this.zones = zones;
     this.uploads = uploads;
-    store.subscribe(this::retainRemoved);
+    store.addListener(this::retainRemoved);
   }
 
   /// Sets the receiver of the history of zones that leave this group. Thread-safe.
@@ -81,10 +81,10 @@ final class ChangesetApplier {
 
   private void scanReplacedVersion(io.swarmdns.proto.ZoneResult result) {
     if (result.hasBefore() && !result.hasChanges()) {
-      var origin = ZoneMessages.name(result.getOrigin());
-      try (var zone = store.lease(origin).orElse(null)) {
+      var id = ZoneMessages.zone(result.getOrigin());
+      try (var zone = store.lease(id).orElse(null)) {
         if (zone != null) {
-          replacedVersions.put(origin, ReplacedTtls.Longest.in(zone.get()));
+          replacedVersions.put(id, ReplacedTtls.Longest.in(zone.get()));
         }
       }
     }
@@ -95,19 +95,19 @@ final class ChangesetApplier {
     if (!recordsSummaries) {
       return step;
     }
-    var origin = ZoneMessages.name(result.getOrigin());
+    var zone = ZoneMessages.zone(result.getOrigin());
     var earlier =
         result.getHistoryCount() > 0 // The zone has moved here from another placement group.
             ? result.getHistoryList().getLast().getReplacedTtlsList()
-            : zones.carriedTtls(origin);
+            : zones.carriedTtls(zone);
     var replaced =
         result.hasChanges()
             ? ReplacedTtls.Longest.replacedBy(step)
-            : replacedVersions.getOrDefault(origin, ReplacedTtls.Longest.NONE);
+            : replacedVersions.getOrDefault(zone, ReplacedTtls.Longest.NONE);
     var summary = new ReplacedTtls(earlier).add(replaced, step.getTimeMillis());
     return step.toBuilder()
         .addAllReplacedTtls(summary.entries())
-        .addAllReusedSerials(zones.reusedSerials(origin).marks())
+        .addAllReusedSerials(zones.reusedSerials(zone).marks())
         .build();
   }
 
@@ -120,13 +120,13 @@ final class ChangesetApplier {
   }
 
   private void retainRemoved(
-      DomainName origin, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
+      ZoneId zone, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
     if (keepsDeleted
         && after == null
         && before != null
         && before.recordCount() <= DeletedZoneStore.RECORDS_MAX) {
       before.retain();
-      removed.computeIfAbsent(origin, _ -> new ArrayDeque<>()).addLast(before);
+      removed.computeIfAbsent(zone, _ -> new ArrayDeque<>()).addLast(before);
     }
   }
 
@@ -190,7 +190,8 @@ final class ChangesetApplier {
   private ZoneResult decode(io.swarmdns.proto.ZoneResult message) throws IOException {
     if (!message.hasAfter()) {
       return new ZoneResult.Removed(
-          ZoneMessages.name(message.getOrigin()), ZoneMessages.stamp(message.getBefore()));
+          ZoneMessages.zone(message.getOrigin()).requireDefaultView(),
+          ZoneMessages.stamp(message.getBefore()));
     }
     return switch (message.getContentCase()) {
       case CHANGES -> ZoneMessages.edited(message);
@@ -212,11 +213,11 @@ final class ChangesetApplier {
   private ZoneResult readZone(io.swarmdns.proto.ZoneResult message, InputStream stream)
       throws IOException {
     var version = CanonicalZoneReader.read(stream, store.hasher(), GroupState.ZONE_BYTES_MAX);
-    if (!version.origin().equals(ZoneMessages.name(message.getOrigin()))) {
+    if (!version.id().equals(ZoneMessages.zone(message.getOrigin()))) {
       version.release();
       throw new IOException(
           "the zone stream contains zone "
-              + version.origin()
+              + version.id()
               + ", which is not the zone named in the change");
     }
     return new ZoneResult.Replaced(
@@ -228,23 +229,23 @@ final class ChangesetApplier {
   /// Records a change or a deletion in the zone's history.
   private ZoneSerial record(
       io.swarmdns.proto.ZoneResult result, HistoryRecord step, Settings settings) {
-    var origin = ZoneMessages.name(result.getOrigin());
-    var serial = ZoneSerial.newBuilder().setOrigin(origin.toString());
-    boolean kept = keepsDeleted && !settings.isMoveCopy(origin);
+    var zone = ZoneMessages.zone(result.getOrigin());
+    var serial = ZoneSerial.newBuilder().setOrigin(zone.toString());
+    boolean kept = keepsDeleted && !settings.isMoveCopy(zone);
     if (result.hasAfter()) {
       if (!kept) {
-        zones.forgetDeleted(origin);
+        zones.forgetDeleted(zone);
       }
-      zones.recordChange(origin, keepsDeleted ? result.getHistoryList() : List.of(), step);
+      zones.recordChange(zone, keepsDeleted ? result.getHistoryList() : List.of(), step);
       return serial.setSerial(result.getAfter().getSerial()).build();
     }
     if (kept) {
-      var versions = removed.get(origin);
+      var versions = removed.get(zone);
       var content = versions == null ? null : versions.pollFirst();
-      serial.setRecoverable(zones.deleted(origin, step, content));
+      serial.setRecoverable(zones.deleted(zone, step, content));
     } else {
-      historyReceiver.accept(origin, zones.packedSteps(origin));
-      zones.forget(origin);
+      historyReceiver.accept(zone, zones.packedSteps(zone));
+      zones.forget(zone);
     }
     return serial.setRemoved(true).build();
   }

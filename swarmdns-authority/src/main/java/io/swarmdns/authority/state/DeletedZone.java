@@ -2,7 +2,7 @@ package io.swarmdns.authority.state;
 
 import io.swarmdns.authority.state.DeletedZoneStore.Tombstone;
 import io.swarmdns.proto.HistoryRecord;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.OptionalInt;
 
 /// A deleted zone for which the history, and possibly the content, is still kept.
@@ -11,11 +11,11 @@ import java.util.OptionalInt;
 ///   zone's last serial
 /// @param records the number of records in the kept content; empty if only the history and the
 ///   serial are kept
-public record DeletedZone(DomainName origin, HistoryRecord deletion, OptionalInt records) {
-  static DeletedZone of(DomainName origin, Tombstone left) {
+public record DeletedZone(ZoneId zone, HistoryRecord deletion, OptionalInt records) {
+  static DeletedZone of(ZoneId zone, Tombstone left) {
     var content = left.content();
     return new DeletedZone(
-        origin,
+        zone,
         left.deletion(),
         content == null ? OptionalInt.empty() : OptionalInt.of(content.recordCount()));
   }

@@ -4,7 +4,7 @@ import io.swarmdns.proto.DeletedZoneSerial;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -22,24 +22,24 @@ public record DeletedZoneSerials(Settings cluster) {
   /// Returns the last serials that a name had in groups other than the given one.
   ///
   /// @param others the other groups that this node holds
-  public IntStream outside(int group, DomainName origin, Stream<? extends GroupView> others) {
+  public IntStream outside(int group, ZoneId zone, Stream<? extends GroupView> others) {
     var stored =
-        cluster.get(Kind.DELETED_ZONE_SERIAL, origin.toString()).stream()
+        cluster.get(Kind.DELETED_ZONE_SERIAL, zone.toString()).stream()
             .map(Setting::getDeletedZoneSerial)
             .filter(last -> last.getGroup() != group);
     return IntStream.concat(
         stored.mapToInt(DeletedZoneSerial::getSerial),
-        others.flatMap(other -> other.deletedZone(origin).stream()).mapToInt(DeletedZone::serial));
+        others.flatMap(other -> other.deletedZone(zone).stream()).mapToInt(DeletedZone::serial));
   }
 
   /// Returns the setting that stores a zone's last serial; empty if older nodes do not support it.
-  public Optional<Setting> setting(int group, DeletedZone zone) {
+  public Optional<Setting> setting(int group, DeletedZone deleted) {
     var last =
         DeletedZoneSerial.newBuilder()
-            .setSerial(zone.serial())
+            .setSerial(deleted.serial())
             .setGroup(group)
-            .setDeletedMillis(zone.deletion().getTimeMillis());
-    var key = Settings.key(Kind.DELETED_ZONE_SERIAL, zone.origin().toString());
+            .setDeletedMillis(deleted.deletion().getTimeMillis());
+    var key = Settings.key(Kind.DELETED_ZONE_SERIAL, deleted.zone().toString());
     return Optional.of(Setting.newBuilder().setKey(key).setDeletedZoneSerial(last).build())
         .filter(_ -> cluster.featureLevel() >= FeatureLevel.DNSSEC_SAFETY);
   }

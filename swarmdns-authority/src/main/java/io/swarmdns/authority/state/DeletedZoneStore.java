@@ -1,7 +1,7 @@
 package io.swarmdns.authority.state;
 
 import io.swarmdns.proto.HistoryRecord;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.VersionStamp;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Duration;
@@ -31,7 +31,7 @@ final class DeletedZoneStore {
 
   static final long RETENTION_MILLIS = Duration.ofDays(30).toMillis();
 
-  private final Map<DomainName, Tombstone> zones = new LinkedHashMap<>();
+  private final Map<ZoneId, Tombstone> zones = new LinkedHashMap<>();
   private long records;
   private long historyBytes;
 
@@ -71,9 +71,9 @@ final class DeletedZoneStore {
 
   /// Adds a deleted zone. If a limit is exceeded, the oldest deleted zones or their contents are
   /// dropped.
-  void add(DomainName origin, Tombstone remains) {
-    take(origin).ifPresent(Tombstone::release);
-    zones.put(origin, remains);
+  void add(ZoneId zone, Tombstone remains) {
+    take(zone).ifPresent(Tombstone::release);
+    zones.put(zone, remains);
     records += remains.records();
     historyBytes += remains.history().bytes();
     while (zones.size() > ZONES_MAX || (historyBytes > HISTORY_BYTES_MAX && zones.size() > 1)) {
@@ -89,7 +89,7 @@ final class DeletedZoneStore {
   }
 
   private void dropContents() {
-    Iterator<Map.Entry<DomainName, Tombstone>> oldestFirst = zones.entrySet().iterator();
+    Iterator<Map.Entry<ZoneId, Tombstone>> oldestFirst = zones.entrySet().iterator();
     while (records > RECORDS_MAX && oldestFirst.hasNext()) {
       var zone = oldestFirst.next();
       var whole = zone.getValue();
@@ -113,8 +113,8 @@ final class DeletedZoneStore {
   }
 
   /// Removes and returns the tombstone of a zone. The caller must release the tombstone.
-  Optional<Tombstone> take(DomainName origin) {
-    var remains = Optional.ofNullable(zones.remove(origin));
+  Optional<Tombstone> take(ZoneId zone) {
+    var remains = Optional.ofNullable(zones.remove(zone));
     remains.ifPresent(left -> {
       records -= left.records();
       historyBytes -= left.history().bytes();
@@ -122,12 +122,12 @@ final class DeletedZoneStore {
     return remains;
   }
 
-  Optional<Tombstone> get(DomainName origin) {
-    return Optional.ofNullable(zones.get(origin));
+  Optional<Tombstone> get(ZoneId zone) {
+    return Optional.ofNullable(zones.get(zone));
   }
 
   /// Returns all tombstones, oldest deletion first.
-  Map<DomainName, Tombstone> all() {
+  Map<ZoneId, Tombstone> all() {
     return zones;
   }
 

@@ -34,11 +34,11 @@ final class EarlyZonePublisher {
 
   /// Announces the zones that the snapshot contains.
   ///
-  /// @param origins the names of all zones in the snapshot; empty if the snapshot's header does not
+  /// @param zones the IDs of all zones in the snapshot; empty if the snapshot's header does not
   ///   list them
-  void expect(List<ByteString> origins) {
-    if (!origins.isEmpty()) {
-      served.expect(origins.stream().map(ZoneMessages::name).collect(Collectors.toSet()));
+  void expect(List<ByteString> zones) {
+    if (!zones.isEmpty()) {
+      served.expectZones(zones.stream().map(ZoneMessages::zone).collect(Collectors.toSet()));
       allKnown = true;
     }
   }
@@ -56,13 +56,13 @@ final class EarlyZonePublisher {
     versions.clear();
     if (store.commit(changes) instanceof Commit.Refused refused) {
       throw new IllegalStateException(
-          "cannot restore zone " + refused.origin() + " from the snapshot: " + refused.errors());
+          "cannot restore zone " + refused.zone() + " from the snapshot: " + refused.errors());
     }
     nextNanos = System.nanoTime() + INTERVAL_NANOS;
   }
 
   /// Ends early publishing, after all zones have been restored or the restore has failed.
   void end() {
-    served.expect(Set.of());
+    served.expectZones(Set.of());
   }
 }

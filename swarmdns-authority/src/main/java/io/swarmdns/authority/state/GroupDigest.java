@@ -1,14 +1,14 @@
 package io.swarmdns.authority.state;
 
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.VersionStamp;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /// A digest of all zones of a placement group. The digest is the XOR of one SHA-256 hash per zone,
-/// computed over the zone's origin, serial and content digest, so an edit updates it in constant
-/// time. Nodes compare their digests at the same log index to detect divergence. Not thread-safe.
+/// computed over the zone's ID, serial and content digest, so an edit updates it in constant time.
+/// Nodes compare their digests at the same log index to detect divergence. Not thread-safe.
 final class GroupDigest {
   private static final int BYTES = 32;
 
@@ -26,8 +26,8 @@ final class GroupDigest {
 
   /// Adds a zone version to the digest. A second call with the same arguments removes that version
   /// again.
-  void toggle(DomainName origin, VersionStamp stamp) {
-    sha256.update(origin.wire());
+  void toggle(ZoneId zone, VersionStamp stamp) {
+    sha256.update(zone.encode());
     int serial = stamp.serial();
     for (int shift = 24; shift >= 0; shift -= 8) {
       sha256.update((byte) (serial >>> shift));

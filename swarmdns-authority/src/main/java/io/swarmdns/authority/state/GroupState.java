@@ -10,7 +10,7 @@ import io.swarmdns.proto.LogEntry;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.ReplacedTtl;
 import io.swarmdns.proto.SettingKey;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Commit;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneChange;
@@ -102,7 +102,7 @@ public final class GroupState extends GroupView implements LogStateMachine {
   /// Called by the thread that applies log entries, just before this group discards the history.
   @FunctionalInterface
   public interface HistoryReceiver {
-    void accept(DomainName origin, List<byte[]> steps);
+    void accept(ZoneId zone, List<byte[]> steps);
   }
 
   /// Signs whole zones that are submitted as zone file text.
@@ -186,8 +186,8 @@ public final class GroupState extends GroupView implements LogStateMachine {
   }
 
   /// Returns the longest TTLs of the RRsets that a zone no longer serves, oldest first.
-  public List<ReplacedTtl> replacedTtls(DomainName origin) {
-    return zones.replacedTtls(origin);
+  public List<ReplacedTtl> replacedTtls(ZoneId zone) {
+    return zones.replacedTtls(zone);
   }
 
   public void setHistoryReceiver(HistoryReceiver receiver) {
@@ -197,8 +197,8 @@ public final class GroupState extends GroupView implements LogStateMachine {
   /// Adds to the IXFR journal the history records that a moved zone had in its previous placement
   /// group. The records are added only if the zone's history in this group continues them without a
   /// gap.
-  public void inheritHistory(DomainName origin, List<byte[]> steps) {
-    zones.restoreJournal(Map.of(origin, steps));
+  public void inheritHistory(ZoneId zone, List<byte[]> steps) {
+    zones.restoreJournal(Map.of(zone, steps));
   }
 
   private void setSettings(Settings next, Set<SettingKey> changed) {
@@ -417,7 +417,7 @@ public final class GroupState extends GroupView implements LogStateMachine {
       applyingIndex = last.index();
       if (store.commit(changes) instanceof Commit.Refused refused) {
         throw new IOException(
-            "cannot restore zone " + refused.origin() + " from the snapshot: " + refused.errors());
+            "cannot restore zone " + refused.zone() + " from the snapshot: " + refused.errors());
       }
       restored.moveHistoriesTo(zones);
       ixfrJournal.ifPresent(file -> zones.restoreJournal(file.read()));
@@ -435,11 +435,11 @@ public final class GroupState extends GroupView implements LogStateMachine {
 
   /// Returns the changes that remove all zones from the store, except those that match `kept` and
   /// those that are loaded from zone files.
-  private List<ZoneChange> removalsExcept(Predicate<DomainName> kept) {
+  private List<ZoneChange> removalsExcept(Predicate<ZoneId> kept) {
     var removals = new ArrayList<ZoneChange>();
     for (var zone : store.current().zones()) {
-      if (!kept.test(zone.origin()) && !isFromFile(zone.origin())) {
-        removals.add(new ZoneChange.Remove(zone.origin()));
+      if (!kept.test(zone.id()) && !isFromFile(zone.id())) {
+        removals.add(new ZoneChange.Remove(zone.id().requireDefaultView()));
       }
     }
     return removals;

@@ -6,8 +6,8 @@ import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.RRsetChange;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.zone.memory.Lease;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.SerialArithmetic;
@@ -34,11 +34,11 @@ public abstract sealed class GroupView permits GroupState {
   final ZoneStore store;
   final ZoneLedger zones = new ZoneLedger(this::recordCount);
   final Uploads uploads = new Uploads();
-  private final Set<DomainName> beingSigned = ConcurrentHashMap.newKeySet();
+  private final Set<ZoneId> beingSigned = ConcurrentHashMap.newKeySet();
   private volatile Optional<ZoneFiles> files = Optional.empty();
   private volatile Supplier<ZoneFileInventory> inventory = () -> ZoneFileInventory.NONE;
   private volatile Supplier<Settings> cluster = this::settings;
-  private volatile Function<DomainName, IntStream> deletedElsewhere = _ -> IntStream.empty();
+  private volatile Function<ZoneId, IntStream> deletedElsewhere = _ -> IntStream.empty();
   private volatile IntFunction<Optional<GroupView>> heldGroups = _ -> Optional.empty();
   private volatile LongPredicate healthyChecks = _ -> false;
 
@@ -47,7 +47,7 @@ public abstract sealed class GroupView permits GroupState {
   ///
   /// @param node the node's name
   /// @param read tests whether the node has loaded the named zone from a file
-  public record ZoneFiles(String node, Predicate<DomainName> read) {}
+  public record ZoneFiles(String node, Predicate<ZoneId> read) {}
 
   GroupView(ZoneStore store) {
     this.store = store;
@@ -77,7 +77,7 @@ public abstract sealed class GroupView permits GroupState {
   }
 
   /// Sets the source of the last serials of the zones that other placement groups have deleted.
-  public void setDeletedElsewhere(Function<DomainName, IntStream> serials) {
+  public void setDeletedElsewhere(Function<ZoneId, IntStream> serials) {
     deletedElsewhere = serials;
   }
 
@@ -97,8 +97,8 @@ public abstract sealed class GroupView permits GroupState {
   }
 
   /// See [ZoneStore#lease].
-  public Optional<Lease<ZoneVersion>> lease(DomainName origin) {
-    return store.lease(origin);
+  public Optional<Lease<ZoneVersion>> lease(ZoneId zone) {
+    return store.lease(zone);
   }
 
   /// Sets the source of the placement groups that this node holds, by number.
@@ -107,9 +107,9 @@ public abstract sealed class GroupView permits GroupState {
   }
 
   /// Leases a zone of any placement group; empty if this node does not hold the zone.
-  public Optional<Lease<ZoneVersion>> leaseInAnyGroup(DomainName origin) {
-    int group = cluster.get().placedZone(origin).getGroup();
-    return lease(origin).or(() -> heldGroups.apply(group).flatMap(held -> held.lease(origin)));
+  public Optional<Lease<ZoneVersion>> leaseInAnyGroup(ZoneId zone) {
+    int group = cluster.get().placedZone(zone).getGroup();
+    return lease(zone).or(() -> heldGroups.apply(group).flatMap(held -> held.lease(zone)));
   }
 
   public NameHash hasher() {
@@ -122,108 +122,104 @@ public abstract sealed class GroupView permits GroupState {
   }
 
   /// Whether the zone is stored in the replicated log.
-  public boolean has(DomainName origin) {
-    return zones.has(origin);
+  public boolean has(ZoneId zone) {
+    return zones.has(zone);
   }
 
   /// Whether the zone is loaded from a zone file and is not stored in the replicated log.
-  public boolean isFromFile(DomainName origin) {
-    return files.filter(others -> others.read.test(origin) && !zones.has(origin)).isPresent();
+  public boolean isFromFile(ZoneId zone) {
+    return files.filter(others -> others.read.test(zone) && !zones.has(zone)).isPresent();
   }
 
   /// If the zone's data is loaded from a zone file, returns the name of the node that has the file.
-  public Optional<String> followedAt(DomainName origin) {
-    return isFromFile(origin)
-        ? files.map(ZoneFiles::node)
-        : settings().zoneFileNode(origin.toString());
+  public Optional<String> followedAt(ZoneId zone) {
+    return isFromFile(zone) ? files.map(ZoneFiles::node) : settings().zoneFileNode(zone.toString());
   }
 
   /// The primary servers of a secondary zone; empty for other zones.
-  public Optional<PrimarySource> primarySource(DomainName origin) {
-    return cluster.get().primarySource(origin);
+  public Optional<PrimarySource> primarySource(ZoneId zone) {
+    return cluster.get().primarySource(zone);
   }
 
   /// Whether the zone is a catalog that the cluster maintains itself.
-  public boolean isOfferedCatalog(DomainName origin) {
-    return cluster.get().get(SettingKey.Kind.OFFERED_CATALOG, origin.toString()).isPresent();
+  public boolean isOfferedCatalog(ZoneId zone) {
+    return cluster.get().get(SettingKey.Kind.OFFERED_CATALOG, zone.toString()).isPresent();
   }
 
   /// Whether the zone is a catalog whose SOA and NS records belong to the API client that created
   /// it.
-  public boolean isCatalogByMetadata(DomainName origin) {
+  public boolean isCatalogByMetadata(ZoneId zone) {
     return cluster
         .get()
-        .get(SettingKey.Kind.OFFERED_CATALOG, origin.toString())
+        .get(SettingKey.Kind.OFFERED_CATALOG, zone.toString())
         .filter(setting -> setting.getOfferedCatalog().getByMetadata())
         .isPresent();
   }
 
   /// Whether the cluster signs the zone itself.
-  public boolean isSignedHere(DomainName origin) {
-    return cluster.get().signedZone(origin).filter(zone -> !zone.getStripping()).isPresent();
+  public boolean isSignedHere(ZoneId id) {
+    return cluster.get().signedZone(id).filter(zone -> !zone.getStripping()).isPresent();
   }
 
   /// Like [#isSignedHere], but also true until the cluster has removed its DNSSEC records.
-  public boolean ownsDnssecRecords(DomainName origin) {
-    return cluster.get().signedZone(origin).isPresent();
+  public boolean ownsDnssecRecords(ZoneId zone) {
+    return cluster.get().signedZone(zone).isPresent();
   }
 
-  public DeletedZoneKeys deletedZoneKeys(DomainName origin) {
-    return new DeletedZoneKeys(cluster.get(), origin);
+  public DeletedZoneKeys deletedZoneKeys(ZoneId zone) {
+    return new DeletedZoneKeys(cluster.get(), zone);
   }
 
   /// The mutable set of zones that this node is currently signing in full. The set is not
   /// replicated, because only this node's editor uses it.
-  public Set<DomainName> beingSigned() {
+  public Set<ZoneId> beingSigned() {
     return beingSigned;
   }
 
   /// Returns the given changes without those that affect DNSSEC records generated by the cluster.
   public List<io.swarmdns.zone.store.RRsetChange> withoutDnssec(
-      DomainName origin, List<io.swarmdns.zone.store.RRsetChange> changes) {
-    return isSignedHere(origin)
-        ? changes.stream().filter(change -> !SigningPlan.isOurs(change, origin)).toList()
+      ZoneId zone, List<io.swarmdns.zone.store.RRsetChange> changes) {
+    return isSignedHere(zone)
+        ? changes.stream().filter(change -> !SigningPlan.isOurs(change, zone.origin())).toList()
         : changes;
   }
 
   /// Returns the history of an existing or deleted zone, newest record first, or empty for an
   /// unknown zone.
-  public Optional<List<HistoryRecord>> history(DomainName origin) {
-    return zones.history(origin);
+  public Optional<List<HistoryRecord>> history(ZoneId zone) {
+    return zones.history(zone);
   }
 
   /// Returns the newest record in a zone's history, or empty if the zone does not exist.
-  public Optional<HistoryRecord> lastChange(DomainName origin) {
-    return zones.lastChange(origin);
+  public Optional<HistoryRecord> lastChange(ZoneId zone) {
+    return zones.lastChange(zone);
   }
 
   /// Returns the changes that revert the newest committed version to the given serial; see
   /// [ZoneHistory#backTo].
-  public Optional<List<RRsetChange>> changesBackTo(DomainName origin, int serial) {
-    return zones.changesBackTo(origin, serial);
+  public Optional<List<RRsetChange>> changesBackTo(ZoneId zone, int serial) {
+    return zones.changesBackTo(zone, serial);
   }
 
   /// Returns the RRsets that differ between two versions of a zone, including the SOA. Returns
   /// empty if this node lacks the necessary history, if the whole zone was replaced between the two
   /// versions, or if a serial may identify several versions ([ReusedSerials]).
   public Optional<List<io.swarmdns.zone.store.RRsetChange>> changesBetween(
-      DomainName origin, int fromSerial, int toSerial) throws InterruptedException {
-    if (isFalling(origin)
-        || deletedElsewhere
-            .apply(origin)
-            .anyMatch(last -> ReusedSerials.covers(last, fromSerial))) {
+      ZoneId zone, int fromSerial, int toSerial) throws InterruptedException {
+    if (isFalling(zone)
+        || deletedElsewhere.apply(zone).anyMatch(last -> ReusedSerials.covers(last, fromSerial))) {
       return Optional.empty();
     }
     return zones
-        .changesBetween(origin, fromSerial, toSerial, recordCount(origin))
+        .changesBetween(zone, fromSerial, toSerial, recordCount(zone))
         .map(ZoneMessages::changes)
         .map(NoteKind::without);
   }
 
   /// Whether a version with a lower serial is published, but is not in the history yet.
-  private boolean isFalling(DomainName origin) {
-    var recorded = lastChange(origin).map(step -> step.getAfter().getSerial());
-    var zone = store.current().get(origin);
+  private boolean isFalling(ZoneId id) {
+    var recorded = lastChange(id).map(step -> step.getAfter().getSerial());
+    var zone = store.current().get(id);
     return zone != null
         && recorded
             .filter(serial -> SerialArithmetic.isAbove(serial, zone.current().serial()))
@@ -231,22 +227,22 @@ public abstract sealed class GroupView permits GroupState {
   }
 
   /// Whether the zone is known to have been served with a serial that is higher than the given one.
-  public boolean hadHigherSerial(DomainName origin, int serial) {
-    return zones.reusedSerials(origin).hasAbove(serial)
-        || deletedElsewhere.apply(origin).anyMatch(last -> SerialArithmetic.isAbove(last, serial));
+  public boolean hadHigherSerial(ZoneId zone, int serial) {
+    return zones.reusedSerials(zone).hasAbove(serial)
+        || deletedElsewhere.apply(zone).anyMatch(last -> SerialArithmetic.isAbove(last, serial));
   }
 
   /// Returns the serial that a new zone must exceed, because a zone of the same name was deleted
   /// from any placement group. Empty if the zone exists, or if no such zone is known.
-  public Optional<Integer> deletedSerial(DomainName origin) {
-    var here = deletedZone(origin).stream().map(DeletedZone::serial);
-    return Stream.concat(here, deletedElsewhere.apply(origin).boxed())
+  public Optional<Integer> deletedSerial(ZoneId zone) {
+    var here = deletedZone(zone).stream().map(DeletedZone::serial);
+    return Stream.concat(here, deletedElsewhere.apply(zone).boxed())
         .reduce(SerialArithmetic::higher)
-        .filter(_ -> !has(origin));
+        .filter(_ -> !has(zone));
   }
 
-  private int recordCount(DomainName origin) {
-    var zone = store.current().get(origin);
+  private int recordCount(ZoneId id) {
+    var zone = store.current().get(id);
     return zone == null ? 0 : zone.current().recordCount();
   }
 
@@ -256,13 +252,13 @@ public abstract sealed class GroupView permits GroupState {
   }
 
   /// Returns a deleted zone, or empty if the zone is no longer kept or its name is in use again.
-  public Optional<DeletedZone> deletedZone(DomainName origin) {
-    return zones.deletedZone(origin);
+  public Optional<DeletedZone> deletedZone(ZoneId zone) {
+    return zones.deletedZone(zone);
   }
 
   /// Leases the last content of a deleted zone; empty if the content is not kept.
-  public Optional<Lease<ZoneVersion>> leaseDeleted(DomainName origin) {
-    return zones.leaseDeleted(origin, store.epochs());
+  public Optional<Lease<ZoneVersion>> leaseDeleted(ZoneId zone) {
+    return zones.leaseDeleted(zone, store.epochs());
   }
 
   /// Sets the directory in which the parts of large zone uploads are stored. The default is the

@@ -1,6 +1,6 @@
 package io.swarmdns.authority.state;
 
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -28,10 +28,10 @@ final class IxfrJournal {
   /// A zone's journal is limited to that size, because AXFR is used instead of a larger difference.
   private static final long RECORD_BYTES = 32;
 
-  private final ToIntFunction<DomainName> recordCount;
+  private final ToIntFunction<ZoneId> recordCount;
 
   /// The journal of each zone, least recently changed zone first.
-  private final LinkedHashMap<DomainName, Steps> zones = new LinkedHashMap<>();
+  private final LinkedHashMap<ZoneId, Steps> zones = new LinkedHashMap<>();
 
   private long bytes;
 
@@ -44,18 +44,18 @@ final class IxfrJournal {
   /// Creates an empty journal.
   ///
   /// @param recordCount returns the current number of resource records in a zone
-  IxfrJournal(ToIntFunction<DomainName> recordCount) {
+  IxfrJournal(ToIntFunction<ZoneId> recordCount) {
     this.recordCount = recordCount;
   }
 
   /// Appends a history record, which must directly follow the zone's last record in the journal.
-  void add(DomainName origin, byte[] step) {
-    var zone = zones.getOrDefault(origin, new Steps());
-    zones.putLast(origin, zone);
+  void add(ZoneId id, byte[] step) {
+    var zone = zones.getOrDefault(id, new Steps());
+    zones.putLast(id, zone);
     zone.steps.addLast(step);
     zone.bytes += step.length;
     bytes += step.length;
-    long most = Math.max(ZONE_BYTES_MIN, RECORD_BYTES * recordCount.applyAsInt(origin));
+    long most = Math.max(ZONE_BYTES_MIN, RECORD_BYTES * recordCount.applyAsInt(id));
     while (zone.bytes > most) {
       removeFirst(zone);
     }
@@ -75,21 +75,21 @@ final class IxfrJournal {
   }
 
   /// Returns the serialized history records of a zone, oldest first.
-  List<byte[]> of(DomainName origin) {
-    var zone = zones.get(origin);
+  List<byte[]> of(ZoneId id) {
+    var zone = zones.get(id);
     return zone == null ? List.of() : List.copyOf(zone.steps);
   }
 
   /// Returns the history records of all zones. The least recently changed zone is first, and each
   /// zone's records are oldest first.
-  Map<DomainName, List<byte[]>> all() {
-    var all = new LinkedHashMap<DomainName, List<byte[]>>();
-    zones.forEach((origin, zone) -> all.put(origin, List.copyOf(zone.steps)));
+  Map<ZoneId, List<byte[]>> all() {
+    var all = new LinkedHashMap<ZoneId, List<byte[]>>();
+    zones.forEach((id, zone) -> all.put(id, List.copyOf(zone.steps)));
     return all;
   }
 
-  void forget(DomainName origin) {
-    var zone = zones.remove(origin);
+  void forget(ZoneId id) {
+    var zone = zones.remove(id);
     if (zone != null) {
       bytes -= zone.bytes;
     }

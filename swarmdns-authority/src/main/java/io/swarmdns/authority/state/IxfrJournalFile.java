@@ -2,7 +2,7 @@ package io.swarmdns.authority.state;
 
 import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -35,7 +35,7 @@ record IxfrJournalFile(Path path) {
   ///
   /// @param steps the serialized history records of each zone, oldest first
   record SnapshotWithJournal(
-      LogSnapshot snapshot, IxfrJournalFile file, Map<DomainName, List<byte[]>> steps)
+      LogSnapshot snapshot, IxfrJournalFile file, Map<ZoneId, List<byte[]>> steps)
       implements LogSnapshot {
     @Override
     public void writeTo(OutputStream out) throws IOException {
@@ -53,7 +53,7 @@ record IxfrJournalFile(Path path) {
     }
   }
 
-  void write(Map<DomainName, List<byte[]>> steps) throws IOException {
+  void write(Map<ZoneId, List<byte[]>> steps) throws IOException {
     var next = path.resolveSibling(path.getFileName() + ".new");
     var checked =
         new CheckedOutputStream(new BufferedOutputStream(Files.newOutputStream(next)), new CRC32());
@@ -61,7 +61,7 @@ record IxfrJournalFile(Path path) {
       out.writeInt(FORMAT);
       out.writeInt(steps.size());
       for (var zone : steps.entrySet()) {
-        writeBytes(out, zone.getKey().wire());
+        writeBytes(out, zone.getKey().encode());
         out.writeInt(zone.getValue().size());
         for (var step : zone.getValue()) {
           writeBytes(out, step);
@@ -79,21 +79,21 @@ record IxfrJournalFile(Path path) {
 
   /// Reads the history records of each zone, oldest first. Returns an empty map if the file is
   /// missing or damaged.
-  Map<DomainName, List<byte[]>> read() {
+  Map<ZoneId, List<byte[]>> read() {
     try (var file = Files.newInputStream(path)) {
       var checked = new CheckedInputStream(new BufferedInputStream(file), new CRC32());
       var in = new DataInputStream(checked);
       if (in.readInt() != FORMAT) {
         throw new IOException("unsupported file format version");
       }
-      var steps = new LinkedHashMap<DomainName, List<byte[]>>();
+      var steps = new LinkedHashMap<ZoneId, List<byte[]>>();
       for (int zones = in.readInt(); zones > 0; zones--) {
-        byte[] name = readBytes(in);
+        byte[] id = readBytes(in);
         var ofZone = new ArrayList<byte[]>();
         for (int left = in.readInt(); left > 0; left--) {
           ofZone.add(readBytes(in));
         }
-        steps.put(DomainName.ofWire(name, 0, name.length), ofZone);
+        steps.put(ZoneId.decode(id), ofZone);
       }
       long sum = checked.getChecksum().getValue();
       if (in.readLong() != sum) {

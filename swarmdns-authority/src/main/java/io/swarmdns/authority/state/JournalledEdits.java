@@ -5,7 +5,7 @@ import io.swarmdns.proto.FinishedChangeset;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.proto.ZoneResult;
 import io.swarmdns.proto.ZoneState;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.DigestSum;
 import io.swarmdns.zone.store.ZoneDigest;
 import java.util.Optional;
@@ -54,12 +54,12 @@ public final class JournalledEdits {
   /// @param digests returns a zone's digest before the changeset, or empty if the zone does not
   ///   exist
   static FinishedChangeset complete(
-      FinishedChangeset changeset, Function<DomainName, Optional<ZoneDigest>> digests) {
+      FinishedChangeset changeset, Function<ZoneId, Optional<ZoneDigest>> digests) {
     var complete = changeset.toBuilder();
     try {
       for (var zone : complete.getZonesBuilderList()) {
         if (zone.hasChanges() && zone.getAfter().getDigest().size() == DIGEST_BYTES) {
-          complete(zone, digests.apply(ZoneMessages.name(zone.getOrigin())));
+          complete(zone, digests.apply(ZoneMessages.zone(zone.getOrigin())));
         }
       }
     } catch (IllegalArgumentException e) {

@@ -66,9 +66,9 @@ public record RecoverySerials(Settings cluster, Instant now) {
 
   /// Whether the zone's serial is set by the cluster, not by a primary server or external signer.
   public boolean controlsSerial(ZoneVersion zone) {
-    var origin = zone.origin();
-    boolean isSignedExternally = zone.isSigned() && cluster.signedZone(origin).isEmpty();
-    return !isSignedExternally && !SnapshotStreams.hasPrimarySerial(origin, cluster, cluster);
+    var id = zone.id();
+    boolean isSignedExternally = zone.isSigned() && cluster.signedZone(id).isEmpty();
+    return !isSignedExternally && !SnapshotStreams.hasPrimarySerial(id, cluster, cluster);
   }
 
   /// Returns a serial above those that a zone may have had since it had `serial`.

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.state;
 
 import io.swarmdns.proto.HistoryRecord;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.Soa;
 import java.util.List;
@@ -21,14 +21,13 @@ public final class Resigning {
 
   /// Returns the zone's current serial if the zone has only been re-signed since the given serial.
   /// Otherwise returns the given serial.
-  public static int equivalentSerial(GroupView state, DomainName origin, int serial) {
-    if (!AutomaticChanges.occurIn(state, origin)) {
+  public static int equivalentSerial(GroupView state, ZoneId zone, int serial) {
+    if (!AutomaticChanges.occurIn(state, zone)) {
       return serial;
     }
-    var steps = state.history(origin).orElse(List.of());
+    var steps = state.history(zone).orElse(List.of());
     for (var step : steps) {
-      if (step.getAfter().getSerial() == serial
-          || !step.getAutomatic() && !isSigning(step, origin)) {
+      if (step.getAfter().getSerial() == serial || !step.getAutomatic() && !isSigning(step, zone)) {
         break;
       }
       if (step.getBefore().getSerial() == serial) {
@@ -38,13 +37,14 @@ public final class Resigning {
     return serial;
   }
 
-  private static boolean isSigning(HistoryRecord step, DomainName origin) {
+  private static boolean isSigning(HistoryRecord step, ZoneId zone) {
     if (!step.getAuthor().equals(AUTHOR) || !step.hasBefore()) {
       return false;
     }
     return step.hasChanges()
         ? ZoneMessages.changes(step.getChanges().getChangesList()).stream()
-            .allMatch(change -> SigningPlan.isOurs(change, origin) || Soa.isOfSerialAlone(change))
+            .allMatch(
+                change -> SigningPlan.isOurs(change, zone.origin()) || Soa.isOfSerialAlone(change))
         : step.getComment().equals(FULL_SIGNING_COMMENT);
   }
 }

@@ -2,7 +2,7 @@ package io.swarmdns.authority.state;
 
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.Succession;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -31,6 +31,6 @@ public record RestoreOptions(
     /// Returns the serial that the restored zone gets.
     ///
     /// @param serial the zone's serial in the backup
-    int next(DomainName origin, int serial);
+    int next(ZoneId zone, int serial);
   }
 }

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.state;
 
 import io.swarmdns.authority.state.DeletedZoneStore.Tombstone;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,15 +15,15 @@ import java.util.Set;
 /// Not thread-safe.
 public final class RestoredDeletions implements AutoCloseable {
   private final DeletedZoneStore merged = new DeletedZoneStore();
-  private final Set<DomainName> recoverable = new HashSet<>();
+  private final Set<ZoneId> recoverable = new HashSet<>();
 
   /// Merges the deleted zones of the given groups.
   ///
   /// @param existing the names of the restored zones; a deleted zone with one of these names is
   ///   dropped
   /// @param nowMillis the time of the restore
-  public RestoredDeletions(List<RestoredGroup> groups, Set<DomainName> existing, long nowMillis) {
-    var all = new ArrayList<Map.Entry<DomainName, Tombstone>>();
+  public RestoredDeletions(List<RestoredGroup> groups, Set<ZoneId> existing, long nowMillis) {
+    var all = new ArrayList<Map.Entry<ZoneId, Tombstone>>();
     groups.forEach(group -> all.addAll(group.copyDeleted().entrySet()));
     all.sort(Comparator.comparingLong(zone -> zone.getValue().deletion().getTimeMillis()));
     for (var zone : all) {
@@ -48,9 +48,9 @@ public final class RestoredDeletions implements AutoCloseable {
 
   /// Returns the deleted zones that can no longer be undeleted after the restore, because the
   /// merged collection exceeded the limits and their content was dropped.
-  public List<DomainName> dropped() {
+  public List<ZoneId> dropped() {
     return recoverable.stream()
-        .filter(origin -> merged.get(origin).filter(left -> left.content() != null).isEmpty())
+        .filter(zone -> merged.get(zone).filter(left -> left.content() != null).isEmpty())
         .sorted()
         .toList();
   }

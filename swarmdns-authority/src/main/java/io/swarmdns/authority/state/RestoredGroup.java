@@ -7,8 +7,8 @@ import io.swarmdns.proto.ChangesetBatch;
 import io.swarmdns.proto.JournalEntry;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.zone.memory.Lease;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.VersionStamp;
 import io.swarmdns.zone.store.ZoneDigest;
 import io.swarmdns.zone.store.ZoneStore;
@@ -40,7 +40,7 @@ public final class RestoredGroup implements AutoCloseable {
   private final Deque<ByteString> audited = new ArrayDeque<>();
   private long auditedIndex = -1;
   private int auditedNumber;
-  private final Set<DomainName> untouched;
+  private final Set<ZoneId> untouched;
   private final ZoneStore store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
   private final GroupState state = new GroupState(store, new ProposedVersions(store));
 
@@ -56,19 +56,19 @@ public final class RestoredGroup implements AutoCloseable {
     }
 
     /// Returns the names of the zones in the snapshot.
-    public Set<DomainName> zones() {
-      var zones = new HashSet<DomainName>();
+    public Set<ZoneId> zones() {
+      var zones = new HashSet<ZoneId>();
       streams.forEach(stream -> SnapshotStreams.zone(stream.getName()).ifPresent(zones::add));
       return zones;
     }
 
     /// Reads the SOA serials of the selected zones from the snapshot.
-    public Map<DomainName, Integer> serials(Predicate<DomainName> wanted) throws IOException {
-      var serials = new HashMap<DomainName, Integer>();
+    public Map<ZoneId, Integer> serials(Predicate<ZoneId> wanted) throws IOException {
+      var serials = new HashMap<ZoneId, Integer>();
       var parts = select(name -> SnapshotStreams.zone(name).filter(wanted).isPresent());
       for (var part = parts.read(); part.hasZone(); part = parts.read()) {
         var zone = part.getZone();
-        serials.put(ZoneMessages.name(zone.getOrigin()), zone.getState().getSerial());
+        serials.put(ZoneMessages.zone(zone.getOrigin()), zone.getState().getSerial());
         parts.skipRest();
       }
       return serials;
@@ -86,8 +86,7 @@ public final class RestoredGroup implements AutoCloseable {
   ///
   /// @param touched the zones that the entries passed to [#apply] will change
   /// @throws IOException if the snapshot is damaged
-  public RestoredGroup(SavedStreams saved, Set<DomainName> touched, Extent extent)
-      throws IOException {
+  public RestoredGroup(SavedStreams saved, Set<ZoneId> touched, Extent extent) throws IOException {
     this.saved = saved;
     if (extent == Extent.EVERYTHING) {
       state.audit(this::keepAudit);
@@ -129,7 +128,7 @@ public final class RestoredGroup implements AutoCloseable {
   }
 
   /// Returns copies of the deleted zones, oldest deletion first. The caller must release each copy.
-  Map<DomainName, DeletedZoneStore.Tombstone> copyDeleted() {
+  Map<ZoneId, DeletedZoneStore.Tombstone> copyDeleted() {
     return state.zones.copyTombstones();
   }
 
@@ -154,8 +153,8 @@ public final class RestoredGroup implements AutoCloseable {
     }
   }
 
-  private Optional<ZoneDigest> digest(DomainName origin) {
-    try (var zone = store.lease(origin).orElse(null)) {
+  private Optional<ZoneDigest> digest(ZoneId id) {
+    try (var zone = store.lease(id).orElse(null)) {
       return zone == null ? Optional.empty() : Optional.of(zone.get().digest());
     }
   }
@@ -179,18 +178,18 @@ public final class RestoredGroup implements AutoCloseable {
   }
 
   /// Returns the names of the zones that exist at the current position.
-  public Set<DomainName> zones() {
+  public Set<ZoneId> zones() {
     var all = new HashSet<>(untouched);
-    store.current().zones().forEach(zone -> all.add(zone.origin()));
+    store.current().zones().forEach(zone -> all.add(zone.id()));
     return all;
   }
 
   /// Returns the SOA serials of the given zones at the current position.
-  public Map<DomainName, Integer> serials(Set<DomainName> wanted) throws IOException {
+  public Map<ZoneId, Integer> serials(Set<ZoneId> wanted) throws IOException {
     var serials = saved.serials(zone -> wanted.contains(zone) && untouched.contains(zone));
     for (var zone : store.current().zones()) {
-      if (wanted.contains(zone.origin())) {
-        serials.put(zone.origin(), zone.current().serial());
+      if (wanted.contains(zone.id())) {
+        serials.put(zone.id(), zone.current().serial());
       }
     }
     return serials;
@@ -198,7 +197,7 @@ public final class RestoredGroup implements AutoCloseable {
 
   /// Leases one of the zones that were loaded for [#apply]. Returns empty if the zone does not
   /// exist.
-  public Optional<Lease<ZoneVersion>> lease(DomainName touched) {
+  public Optional<Lease<ZoneVersion>> lease(ZoneId touched) {
     return store.lease(touched);
   }
 
@@ -211,13 +210,13 @@ public final class RestoredGroup implements AutoCloseable {
         store.hasher(),
         digest::toggle);
     for (var zone : store.current().zones()) {
-      digest.toggle(zone.origin(), VersionStamp.of(zone.current()));
+      digest.toggle(zone.id(), VersionStamp.of(zone.current()));
     }
     return ByteString.copyFrom(digest.bytes());
   }
 
   /// Writes the given zones and their histories as snapshot parts.
-  void write(Set<DomainName> wanted, SnapshotPartSink to) throws IOException {
+  void write(Set<ZoneId> wanted, SnapshotPartSink to) throws IOException {
     var parts =
         saved.select(name ->
             SnapshotStreams.zone(name)

@@ -7,7 +7,7 @@ import io.swarmdns.proto.SnapshotPart;
 import io.swarmdns.proto.SnapshotZone;
 import io.swarmdns.zone.canonical.SerialChange;
 import io.swarmdns.zone.canonical.StreamedApex;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,9 +23,9 @@ final class SerialRaiser implements SnapshotPartSink {
 
   private final SnapshotPartSink out;
   private final RestoreOptions options;
-  private final Predicate<DomainName> isSignedHere;
-  private final Predicate<DomainName> hasPrimarySerial;
-  private final List<DomainName> skippedSigned = new ArrayList<>();
+  private final Predicate<ZoneId> isSignedHere;
+  private final Predicate<ZoneId> hasPrimarySerial;
+  private final List<ZoneId> skippedSigned = new ArrayList<>();
   private @Nullable CurrentZone zone;
   private long zoneCount;
 
@@ -38,8 +38,8 @@ final class SerialRaiser implements SnapshotPartSink {
   SerialRaiser(
       SnapshotPartSink out,
       RestoreOptions options,
-      Predicate<DomainName> isSignedHere,
-      Predicate<DomainName> hasPrimarySerial) {
+      Predicate<ZoneId> isSignedHere,
+      Predicate<ZoneId> hasPrimarySerial) {
     this.hasPrimarySerial = hasPrimarySerial;
     this.isSignedHere = isSignedHere;
     this.out = out;
@@ -48,7 +48,7 @@ final class SerialRaiser implements SnapshotPartSink {
 
   /// The zones that kept their serials because they are signed externally. Only the external signer
   /// can sign a changed SOA record.
-  List<DomainName> skippedSigned() {
+  List<ZoneId> skippedSigned() {
     return skippedSigned;
   }
 
@@ -134,11 +134,12 @@ final class SerialRaiser implements SnapshotPartSink {
     private void begin(StreamedApex apex) throws IOException {
       begun = true;
       var before = ZoneMessages.stamp(message.getState());
-      boolean ownsSerial = !hasPrimarySerial.test(apex.origin());
-      if (ownsSerial && apex.signed() && !isSignedHere.test(apex.origin())) {
-        skippedSigned.add(apex.origin());
+      var id = ZoneMessages.zone(message.getOrigin());
+      boolean ownsSerial = !hasPrimarySerial.test(id);
+      if (ownsSerial && apex.signed() && !isSignedHere.test(id)) {
+        skippedSigned.add(id);
       } else if (ownsSerial && apex.soa().isPresent()) {
-        int serial = options.serials().next(apex.origin(), before.serial());
+        int serial = options.serials().next(id, before.serial());
         var raised = new SerialChange(apex, before, serial);
         change = Optional.of(raised);
         byte[] bytes = buffered.toByteArray();

@@ -24,7 +24,7 @@ import io.swarmdns.proto.Successions;
 import io.swarmdns.proto.SwarmPolicy;
 import io.swarmdns.proto.Unsaved;
 import io.swarmdns.proto.ZoneDefaults;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -72,13 +72,13 @@ public final class Settings {
   private final TreePMap<SettingKey, Setting> byKey;
 
   /// The zone placements, indexed by zone name because every edit looks up its zones here.
-  private final PMap<DomainName, PlacedZone> placedZones;
+  private final PMap<ZoneId, PlacedZone> placedZones;
 
   private final SettingsView.Cache views;
 
   private Settings(
       TreePMap<SettingKey, Setting> byKey,
-      PMap<DomainName, PlacedZone> placedZones,
+      PMap<ZoneId, PlacedZone> placedZones,
       SettingsView.Cache views) {
     this.byKey = byKey;
     this.placedZones = placedZones;
@@ -176,24 +176,24 @@ public final class Settings {
   }
 
   /// If the zone's data is loaded from a zone file, returns the name of the node that has the file.
-  public Optional<String> zoneFileNode(String origin) {
-    return get(Kind.FOLLOWED_ZONE, origin).map(setting -> setting.getFollowedZone().getNode());
+  public Optional<String> zoneFileNode(String zone) {
+    return get(Kind.FOLLOWED_ZONE, zone).map(setting -> setting.getFollowedZone().getNode());
   }
 
   /// Returns the primary servers of a secondary zone. Empty for a zone that is edited in this
   /// cluster or follows a zone file.
-  public Optional<PrimarySource> primarySource(DomainName origin) {
-    return get(Kind.PRIMARY_SOURCE, origin.toString()).map(Setting::getPrimarySource);
+  public Optional<PrimarySource> primarySource(ZoneId zone) {
+    return get(Kind.PRIMARY_SOURCE, zone.toString()).map(Setting::getPrimarySource);
   }
 
   /// Returns a zone's DNSSEC signing configuration, or empty if the cluster does not sign the zone.
-  public Optional<SignedZone> signedZone(DomainName origin) {
-    return zoneKeys(origin).filter(zone -> !zone.getDormant());
+  public Optional<SignedZone> signedZone(ZoneId id) {
+    return zoneKeys(id).filter(zone -> !zone.getDormant());
   }
 
   /// Like [#signedZone], but includes a zone that is unsigned because none of its keys is in use.
-  public Optional<SignedZone> zoneKeys(DomainName origin) {
-    return get(Kind.SIGNED_ZONE, origin.toString()).map(Setting::getSignedZone);
+  public Optional<SignedZone> zoneKeys(ZoneId zone) {
+    return get(Kind.SIGNED_ZONE, zone.toString()).map(Setting::getSignedZone);
   }
 
   /// Returns the effective signing policy of a zone.
@@ -215,8 +215,8 @@ public final class Settings {
 
   /// Returns the result of the latest attempt to contact a secondary zone's primary servers, or
   /// empty if there has been no attempt.
-  public Optional<PrimaryContact> primaryContact(DomainName origin) {
-    return get(Kind.PRIMARY_CONTACT, origin.toString()).map(Setting::getPrimaryContact);
+  public Optional<PrimaryContact> primaryContact(ZoneId zone) {
+    return get(Kind.PRIMARY_CONTACT, zone.toString()).map(Setting::getPrimaryContact);
   }
 
   /// Returns the cluster's [FeatureLevel], which determines the features that nodes are allowed to
@@ -409,19 +409,19 @@ public final class Settings {
   }
 
   /// Returns the placement of each zone that is outside group 0 or is being moved.
-  public Map<DomainName, PlacedZone> placedZones() {
+  public Map<ZoneId, PlacedZone> placedZones() {
     return placedZones;
   }
 
   /// Returns the placement of a zone. A zone without a recorded placement is in group 0.
-  public PlacedZone placedZone(DomainName origin) {
-    return placedZones.getOrDefault(origin, PlacedZone.getDefaultInstance());
+  public PlacedZone placedZone(ZoneId zone) {
+    return placedZones.getOrDefault(zone, PlacedZone.getDefaultInstance());
   }
 
   /// Whether a move to another placement group is creating or removing this group's copy of the
   /// zone. Users do not see such a step as a creation or deletion of the zone.
-  public boolean isMoveCopy(DomainName origin) {
-    var placed = placedZone(origin);
+  public boolean isMoveCopy(ZoneId zone) {
+    var placed = placedZone(zone);
     boolean hasArrived = placed.hasMovesFrom() && placed.getGroup() == 0;
     return !placed.getMove().isEmpty() && !hasArrived;
   }
@@ -433,14 +433,14 @@ public final class Settings {
     for (var key : change.getRemoveList()) {
       next = next.minus(key);
       if (key.getKind() == Kind.PLACED_ZONE) {
-        placed = placed.minus(DomainName.parse(key.getName()));
+        placed = placed.minus(ZoneId.parse(key.getName()));
       }
     }
     for (var setting : change.getSetList()) {
       var key = setting.getKey();
       next = next.plus(key, setting);
       if (key.getKind() == Kind.PLACED_ZONE) {
-        placed = placed.plus(DomainName.parse(key.getName()), setting.getPlacedZone());
+        placed = placed.plus(ZoneId.parse(key.getName()), setting.getPlacedZone());
       }
     }
     var kinds = keys(change).map(SettingKey::getKind).collect(Collectors.toSet());

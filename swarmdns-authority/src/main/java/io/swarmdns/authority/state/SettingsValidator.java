@@ -2,7 +2,7 @@ package io.swarmdns.authority.state;
 
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingsChange;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -63,7 +63,7 @@ final class SettingsValidator {
 
   private static boolean isZone(String name) {
     try {
-      return DomainName.parse(name).toString().equals(name);
+      return ZoneId.parse(name).toString().equals(name);
     } catch (IllegalArgumentException e) {
       return false;
     }

@@ -11,8 +11,8 @@ import io.swarmdns.proto.SnapshotHeader;
 import io.swarmdns.proto.SnapshotPart;
 import io.swarmdns.proto.SnapshotZone;
 import io.swarmdns.zone.canonical.CanonicalZoneReader;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.VersionStamp;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
@@ -37,9 +37,9 @@ final class SnapshotReader implements AutoCloseable {
   private SnapshotHeader header = SnapshotHeader.getDefaultInstance();
   private Settings settings = Settings.EMPTY;
   private final Map<ByteString, RequestLedger.Outcome> requests = new LinkedHashMap<>();
-  private final Map<DomainName, ReplicatedZone> zones = new HashMap<>();
+  private final Map<ZoneId, ReplicatedZone> zones = new HashMap<>();
   private final List<ZoneVersion> versions = new ArrayList<>();
-  private final Map<DomainName, Tombstone> tombstones = new LinkedHashMap<>();
+  private final Map<ZoneId, Tombstone> tombstones = new LinkedHashMap<>();
 
   private SnapshotReader(
       SnapshotPartSource source, NameHash hasher, Optional<EarlyZonePublisher> publisher)
@@ -74,13 +74,13 @@ final class SnapshotReader implements AutoCloseable {
 
   /// Reads a sequence of zones, and releases each one after visiting it.
   static void forEachZone(
-      SnapshotPartSource zones, NameHash hasher, BiConsumer<DomainName, VersionStamp> visitor)
+      SnapshotPartSource zones, NameHash hasher, BiConsumer<ZoneId, VersionStamp> visitor)
       throws IOException {
     var reader = new SnapshotReader(zones, hasher, Optional.empty());
     while (reader.next.hasZone()) {
       try (reader) {
         reader.readZone(reader.next.getZone());
-        reader.zones.forEach((origin, zone) -> visitor.accept(origin, zone.stamp));
+        reader.zones.forEach((id, zone) -> visitor.accept(id, zone.stamp));
       }
     }
   }
@@ -102,8 +102,8 @@ final class SnapshotReader implements AutoCloseable {
     return requests;
   }
 
-  boolean hasZone(DomainName origin) {
-    return zones.containsKey(origin);
+  boolean hasZone(ZoneId zone) {
+    return zones.containsKey(zone);
   }
 
   /// Removes and returns the zone versions that are not published yet. The caller must release each
@@ -183,11 +183,11 @@ final class SnapshotReader implements AutoCloseable {
   private void readZone(SnapshotZone message) throws IOException {
     advance();
     var stamp = ZoneMessages.stamp(message.getState());
-    var origin = ZoneMessages.name(message.getOrigin());
-    versions.add(readVersion(origin, stamp));
+    var zone = ZoneMessages.zone(message.getOrigin());
+    versions.add(readVersion(zone, stamp));
     var history = new ZoneHistory();
-    if (zones.putIfAbsent(origin, new ReplicatedZone(history, stamp)) != null) {
-      throw new IOException("zone " + origin + " appears twice in the snapshot");
+    if (zones.putIfAbsent(zone, new ReplicatedZone(history, stamp)) != null) {
+      throw new IOException("zone " + zone + " appears twice in the snapshot");
     }
     readHistory(history);
     publisher.ifPresent(early -> early.publish(versions));
@@ -196,30 +196,30 @@ final class SnapshotReader implements AutoCloseable {
   private void readTombstone(SnapshotDeletedZone message) throws IOException {
     advance();
     var stamp = ZoneMessages.stamp(message.getState());
-    var origin = ZoneMessages.name(message.getOrigin());
-    var content = next.hasZoneStream() ? readVersion(origin, stamp) : null;
+    var zone = ZoneMessages.zone(message.getOrigin());
+    var content = next.hasZoneStream() ? readVersion(zone, stamp) : null;
     var history = new ZoneHistory();
-    var before = tombstones.put(origin, new Tombstone(history, stamp, content));
+    var before = tombstones.put(zone, new Tombstone(history, stamp, content));
     if (before != null) {
       before.release();
-      throw new IOException("deleted zone " + origin + " appears twice in the snapshot");
+      throw new IOException("deleted zone " + zone + " appears twice in the snapshot");
     }
     readHistory(history);
-    if (zones.containsKey(origin) || history.newest().isEmpty()) {
+    if (zones.containsKey(zone) || history.newest().isEmpty()) {
       throw new IOException(
           "the snapshot lists zone "
-              + origin
+              + zone
               + " as deleted, but the zone also exists or has no deletion record");
     }
   }
 
-  private ZoneVersion readVersion(DomainName origin, VersionStamp stamp) throws IOException {
+  private ZoneVersion readVersion(ZoneId zone, VersionStamp stamp) throws IOException {
     var version = CanonicalZoneReader.read(new ChunkInput(), hasher, GroupState.ZONE_BYTES_MAX);
-    if (!version.origin().equals(origin) || !stamp.equals(VersionStamp.of(version))) {
+    if (!version.id().equals(zone) || !stamp.equals(VersionStamp.of(version))) {
       version.release();
       throw new IOException(
           "the data of zone "
-              + origin
+              + zone
               + " in the snapshot does not match its recorded name, serial or digest");
     }
     return version;

@@ -7,7 +7,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SnapshotHeader;
 import io.swarmdns.proto.SnapshotPart;
 import io.swarmdns.proto.SwarmPolicy;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -74,14 +74,14 @@ public final class SnapshotStreams {
   }
 
   /// Returns the name of the stream that holds the given zone.
-  public static String zone(DomainName origin) {
-    return ZONE + origin;
+  public static String zone(ZoneId zone) {
+    return ZONE + zone;
   }
 
   /// Returns the zone that the named stream holds, or empty if the stream is not a zone stream.
-  public static Optional<DomainName> zone(String stream) {
+  public static Optional<ZoneId> zone(String stream) {
     return stream.startsWith(ZONE)
-        ? Optional.of(DomainName.parse(stream.substring(ZONE.length())))
+        ? Optional.of(ZoneId.parse(stream.substring(ZONE.length())))
         : Optional.empty();
   }
 
@@ -100,7 +100,7 @@ public final class SnapshotStreams {
     while (!part.hasTrailer() && !part.hasDeletedZone()) {
       if (part.hasZone()) {
         zones++;
-        to.begin(zone(ZoneMessages.name(part.getZone().getOrigin())));
+        to.begin(zone(ZoneMessages.zone(part.getZone().getOrigin())));
       }
       out.write(part);
       part = frames.read();
@@ -109,7 +109,7 @@ public final class SnapshotStreams {
     out.writeTrailer(zones);
     for (; !part.hasTrailer(); part = frames.read()) {
       if (part.hasDeletedZone()) {
-        to.begin(DELETED_ZONE + ZoneMessages.name(part.getDeletedZone().getOrigin()));
+        to.begin(DELETED_ZONE + ZoneMessages.zone(part.getDeletedZone().getOrigin()));
       }
       out.write(part);
     }
@@ -122,7 +122,7 @@ public final class SnapshotStreams {
   /// One restored placement group, as input for [#merge].
   ///
   /// @param wanted the zones to copy from the group
-  public record Source(RestoredGroup group, Set<DomainName> wanted) {}
+  public record Source(RestoredGroup group, Set<ZoneId> wanted) {}
 
   /// Merges the restored placement groups of a cluster into one snapshot, from which a new cluster
   /// starts with the same zones and histories.
@@ -132,7 +132,7 @@ public final class SnapshotStreams {
   /// @param index the log index that the resulting snapshot covers
   /// @return the zones that kept their serials because they are signed externally
   /// @throws IOException if the backup of a group is damaged
-  public static List<DomainName> merge(
+  public static List<ZoneId> merge(
       List<Source> groups,
       RestoredDeletions deleted,
       Settings settings,
@@ -149,8 +149,8 @@ public final class SnapshotStreams {
             .setTerm(1)
             .setTimeMillis(options.timeMillis());
     var zones = groups.stream().flatMap(source -> source.wanted().stream()).toList();
-    if (zones.stream().mapToLong(DomainName::wireLength).sum() <= NAMES_BYTES_MAX) {
-      zones.forEach(zone -> header.addZones(ZoneMessages.name(zone)));
+    if (zones.stream().mapToLong(zone -> zone.encode().length).sum() <= NAMES_BYTES_MAX) {
+      zones.forEach(zone -> header.addZones(ZoneMessages.zone(zone)));
     }
     out.write(SnapshotPart.newBuilder().setHeader(header).build());
     for (var setting : restoredSettings(settings, newest)) {
@@ -187,13 +187,13 @@ public final class SnapshotStreams {
   }
 
   /// Whether a zone is served with its primary server's serial.
-  static boolean hasPrimarySerial(DomainName zone, Settings restored, Settings newest) {
+  static boolean hasPrimarySerial(ZoneId zone, Settings restored, Settings newest) {
     return restored.primarySource(zone).isPresent() && !hasOwnSerials(zone, restored, newest);
   }
 
   /// Whether a secondary zone is served with local serials, because the cluster signs it or did so
   /// earlier.
-  private static boolean hasOwnSerials(DomainName zone, Settings restored, Settings newest) {
+  private static boolean hasOwnSerials(ZoneId zone, Settings restored, Settings newest) {
     return Stream.of(restored, newest)
         .anyMatch(settings ->
             settings.signedZone(zone).isPresent()
@@ -224,7 +224,7 @@ public final class SnapshotStreams {
     // presence of a serial is kept, which marks a zone that is served with local serials.
     restored.all(Kind.PRIMARY_SOURCE).stream()
         .map(source -> source.getKey().getName())
-        .filter(zone -> hasOwnSerials(DomainName.parse(zone), restored, newest))
+        .filter(zone -> hasOwnSerials(ZoneId.parse(zone), restored, newest))
         .map(zone -> Setting.newBuilder().setKey(Settings.key(Kind.PRIMARY_CONTACT, zone)))
         .forEach(contact ->
             all.add(contact.setPrimaryContact(PrimaryContact.newBuilder().setSerial(0)).build()));
@@ -267,7 +267,7 @@ public final class SnapshotStreams {
   private static Setting withStrippingResumed(Setting setting, Settings restored) {
     var zone = setting.getSignedZone();
     return zone.getDormant()
-            && restored.signedZone(DomainName.parse(setting.getKey().getName())).isPresent()
+            && restored.signedZone(ZoneId.parse(setting.getKey().getName())).isPresent()
         ? setting.toBuilder().setSignedZone(zone.toBuilder().clearDormant()).build()
         : setting;
   }

@@ -10,7 +10,7 @@ import io.swarmdns.proto.SnapshotPart;
 import io.swarmdns.proto.SnapshotZone;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.memory.Lease;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.VersionStamp;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -30,7 +30,7 @@ record SnapshotWriter(
     Settings settings,
     Map<ByteString, RequestLedger.Outcome> requests,
     List<FrozenZone> zones,
-    Map<DomainName, Tombstone> deleted)
+    Map<ZoneId, Tombstone> deleted)
     implements LogSnapshot {
   /// The maximum number of zone stream bytes in one snapshot part.
   private static final int CHUNK_BYTES = 256 << 10;
@@ -49,14 +49,14 @@ record SnapshotWriter(
       ZoneStore store) {
     var frozen = new ArrayList<FrozenZone>();
 
-    Map<DomainName, Tombstone> deleted;
+    Map<ZoneId, Tombstone> deleted;
     synchronized (zones) {
       zones
           .zones()
-          .forEach((origin, zone) ->
+          .forEach((id, zone) ->
               frozen.add(
                   new FrozenZone(
-                      store.lease(origin).orElseThrow(), zone.stamp, zone.history.snapshot())));
+                      store.lease(id).orElseThrow(), zone.stamp, zone.history.snapshot())));
       deleted = zones.copyTombstones();
     }
     var requests = new LinkedHashMap<>(ledger.all());
@@ -94,10 +94,10 @@ record SnapshotWriter(
   }
 
   /// Writes only the given zones and their histories, without the other snapshot parts.
-  void writeZones(Set<DomainName> wanted, SnapshotPartSink to) throws IOException {
+  void writeZones(Set<ZoneId> wanted, SnapshotPartSink to) throws IOException {
     var pieces = new ChunkOutput(to);
     for (var zone : zones) {
-      if (wanted.contains(zone.version.get().origin())) {
+      if (wanted.contains(zone.version.get().id())) {
         write(zone, to, pieces);
       }
     }
@@ -110,7 +110,7 @@ record SnapshotWriter(
         SnapshotPart.newBuilder()
             .setZone(
                 SnapshotZone.newBuilder()
-                    .setOrigin(ZoneMessages.name(version.origin()))
+                    .setOrigin(ZoneMessages.zone(version.id()))
                     .setState(ZoneMessages.state(zone.stamp)))
             .build());
     CanonicalZoneWriter.write(version, pieces);
@@ -119,14 +119,13 @@ record SnapshotWriter(
   }
 
   /// Writes deleted zones. The caller must hold references to their contents.
-  static void writeDeleted(Map<DomainName, Tombstone> zones, SnapshotPartSink to)
-      throws IOException {
+  static void writeDeleted(Map<ZoneId, Tombstone> zones, SnapshotPartSink to) throws IOException {
     var pieces = new ChunkOutput(to);
     for (var zone : zones.entrySet()) {
       var tombstone = zone.getValue();
       var header =
           SnapshotDeletedZone.newBuilder()
-              .setOrigin(ZoneMessages.name(zone.getKey()))
+              .setOrigin(ZoneMessages.zone(zone.getKey()))
               .setState(ZoneMessages.state(tombstone.stamp()));
       to.write(SnapshotPart.newBuilder().setDeletedZone(header).build());
       if (tombstone.content() != null) {

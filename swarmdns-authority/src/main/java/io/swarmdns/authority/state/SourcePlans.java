@@ -2,8 +2,8 @@ package io.swarmdns.authority.state;
 
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.HealthCheck;
 import io.swarmdns.zone.steer.LuaScript;
 import io.swarmdns.zone.steer.SteeringPlan;
@@ -30,9 +30,9 @@ public final class SourcePlans {
   private final Map<Setting, SteeringPlan> plans = new HashMap<>();
   private final Set<Long> restrictedChecks = new HashSet<>();
 
-  public SourcePlans(Settings cluster, DomainName origin) {
+  public SourcePlans(Settings cluster, ZoneId id) {
     settings = new SteeringSettings(cluster);
-    zone = origin.toString();
+    zone = id.toString();
   }
 
   /// Returns the kind of setting that a record names; empty for LUA and ALIAS records.

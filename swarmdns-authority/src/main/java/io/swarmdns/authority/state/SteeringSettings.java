@@ -5,7 +5,7 @@ import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SteeringPolicySpec;
 import io.swarmdns.proto.SteeringSetting.Lifetime;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.Pool;
 import io.swarmdns.zone.steer.SteeringPlan;
 import java.util.Collection;
@@ -80,8 +80,8 @@ public record SteeringSettings(Settings settings) {
   }
 
   /// Returns the pools and policies that a zone owns, even if the zone has been deleted.
-  public List<Setting> ownedBy(DomainName origin) {
-    return KINDS.stream().flatMap(kind -> settings.startingWith(kind, origin + " ")).toList();
+  public List<Setting> ownedBy(ZoneId zone) {
+    return KINDS.stream().flatMap(kind -> settings.startingWith(kind, zone + " ")).toList();
   }
 
   /// Returns the setting that a name refers to in a zone: the zone's own, or else the cluster's.

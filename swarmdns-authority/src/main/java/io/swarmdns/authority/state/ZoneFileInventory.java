@@ -1,13 +1,13 @@
 package io.swarmdns.authority.state;
 
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Set;
 
 /// Describes the zone files of a standalone node after the last load. A zone that is absent from
 /// the zone store might still have a file, and must then not be treated as deleted.
 ///
 /// @param rejected the zones that have a file but are not served, because the file is invalid
-public record ZoneFileInventory(Status status, Set<DomainName> rejected) {
+public record ZoneFileInventory(Status status, Set<ZoneId> rejected) {
   /// The inventory of a node that has not finished its first load.
   public static final ZoneFileInventory LOADING = new ZoneFileInventory(Status.LOADING, Set.of());
 

@@ -7,7 +7,7 @@ import io.swarmdns.proto.RRsetChanges;
 import io.swarmdns.proto.ReplacedTtl;
 import io.swarmdns.zone.memory.Epochs;
 import io.swarmdns.zone.memory.Lease;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.DigestSum;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.Soa;
@@ -31,7 +31,7 @@ final class ZoneLedger {
   /// Applying a log entry takes less time than this.
   private static final long BEHIND_MILLIS_MAX = 1_000;
 
-  private final Map<DomainName, ReplicatedZone> zones = new HashMap<>();
+  private final Map<ZoneId, ReplicatedZone> zones = new HashMap<>();
   private final DeletedZoneStore deleted = new DeletedZoneStore();
   private final GroupDigest digest = new GroupDigest();
   private final IxfrJournal ixfrJournal;
@@ -54,7 +54,7 @@ final class ZoneLedger {
   /// Creates an empty ledger.
   ///
   /// @param recordCount returns the current number of resource records in a zone
-  ZoneLedger(ToIntFunction<DomainName> recordCount) {
+  ZoneLedger(ToIntFunction<ZoneId> recordCount) {
     ixfrJournal = new IxfrJournal(recordCount);
   }
 
@@ -63,35 +63,34 @@ final class ZoneLedger {
   ///
   /// @param before for a zone that has moved here, its history in the previous placement group,
   ///   oldest record first
-  synchronized void recordChange(
-      DomainName origin, List<HistoryRecord> before, HistoryRecord step) {
+  synchronized void recordChange(ZoneId id, List<HistoryRecord> before, HistoryRecord step) {
     var stamp = ZoneMessages.stamp(step.getAfter());
-    var zone = zones.get(origin);
+    var zone = zones.get(id);
     if (zone == null) {
-      var remains = deleted.take(origin);
+      var remains = deleted.take(id);
       zone = new ReplicatedZone(remains.map(Tombstone::history).orElseGet(ZoneHistory::new), stamp);
       for (var former : before) {
-        add(origin, zone, former);
+        add(id, zone, former);
       }
       add(
-          origin,
+          id,
           zone,
           remains
               .map(left -> stepAfterUndelete(left, step))
               .orElseGet(() -> before.isEmpty() ? step : stepAfterMove(before.getLast(), step)));
-      zones.put(origin, zone);
+      zones.put(id, zone);
       remains.ifPresent(Tombstone::releaseContent);
     } else {
-      digest.toggle(origin, zone.stamp);
+      digest.toggle(id, zone.stamp);
       zone.stamp = stamp;
-      add(origin, zone, step);
+      add(id, zone, step);
     }
-    digest.toggle(origin, stamp);
+    digest.toggle(id, stamp);
     notifyAll(); // wakes awaitSerial()
   }
 
-  private void add(DomainName origin, ReplicatedZone zone, HistoryRecord step) {
-    zone.history.add(step, dropped -> ixfrJournal.add(origin, dropped));
+  private void add(ZoneId id, ReplicatedZone zone, HistoryRecord step) {
+    zone.history.add(step, dropped -> ixfrJournal.add(id, dropped));
   }
 
   /// Returns the history record for a zone that replaces a deleted zone. If the content is the same
@@ -128,45 +127,44 @@ final class ZoneLedger {
   /// @param content the zone's last version, with a reference that the ledger takes over; null if
   ///   the version is unavailable or too large to keep
   /// @return whether the content is kept
-  synchronized boolean deleted(
-      DomainName origin, HistoryRecord deletion, @Nullable ZoneVersion content) {
-    var zone = zones.remove(origin);
+  synchronized boolean deleted(ZoneId id, HistoryRecord deletion, @Nullable ZoneVersion content) {
+    var zone = zones.remove(id);
     if (zone == null) {
       if (content != null) {
         content.release();
       }
       return false;
     }
-    digest.toggle(origin, zone.stamp);
+    digest.toggle(id, zone.stamp);
     zone.history.add(deletion);
-    deleted.add(origin, new Tombstone(zone.history, zone.stamp, content));
+    deleted.add(id, new Tombstone(zone.history, zone.stamp, content));
     return content != null;
   }
 
   /// Returns all serialized history records of a zone on this node, including the IXFR journal,
   /// oldest first.
-  synchronized List<byte[]> packedSteps(DomainName origin) {
-    var zone = zones.get(origin);
+  synchronized List<byte[]> packedSteps(ZoneId id) {
+    var zone = zones.get(id);
     return zone == null
         ? List.of()
-        : Stream.concat(ixfrJournal.of(origin).stream(), zone.history.packed().stream()).toList();
+        : Stream.concat(ixfrJournal.of(id).stream(), zone.history.packed().stream()).toList();
   }
 
   /// Discards all data about a zone name: the history, the tombstone and the IXFR journal.
-  synchronized void forget(DomainName origin) {
-    var zone = zones.remove(origin);
+  synchronized void forget(ZoneId id) {
+    var zone = zones.remove(id);
     if (zone != null) {
-      digest.toggle(origin, zone.stamp);
+      digest.toggle(id, zone.stamp);
       zone.release();
     }
-    forgetDeleted(origin);
-    ixfrJournal.forget(origin);
+    forgetDeleted(id);
+    ixfrJournal.forget(id);
   }
 
   /// Discards the tombstone of a deleted zone, so that the next zone with that name starts a new
   /// history.
-  synchronized void forgetDeleted(DomainName origin) {
-    deleted.take(origin).ifPresent(Tombstone::release);
+  synchronized void forgetDeleted(ZoneId zone) {
+    deleted.take(zone).ifPresent(Tombstone::release);
   }
 
   /// Discards the tombstones that have expired.
@@ -177,54 +175,54 @@ final class ZoneLedger {
   }
 
   /// Returns the history of an existing or deleted zone, newest record first.
-  synchronized Optional<List<HistoryRecord>> history(DomainName origin) {
-    return find(origin).map(ZoneHistory::newestFirst);
+  synchronized Optional<List<HistoryRecord>> history(ZoneId zone) {
+    return find(zone).map(ZoneHistory::newestFirst);
   }
 
-  private Optional<ZoneHistory> find(DomainName origin) {
-    return Optional.ofNullable(zones.get(origin))
+  private Optional<ZoneHistory> find(ZoneId id) {
+    return Optional.ofNullable(zones.get(id))
         .map(zone -> zone.history)
-        .or(() -> deleted.get(origin).map(Tombstone::history));
+        .or(() -> deleted.get(id).map(Tombstone::history));
   }
 
-  synchronized List<ReplacedTtl> carriedTtls(DomainName origin) {
-    return find(origin).map(ZoneHistory::carriedTtls).orElse(List.of());
+  synchronized List<ReplacedTtl> carriedTtls(ZoneId zone) {
+    return find(zone).map(ZoneHistory::carriedTtls).orElse(List.of());
   }
 
-  synchronized List<ReplacedTtl> replacedTtls(DomainName origin) {
-    return find(origin).map(ZoneHistory::replacedTtls).orElse(List.of());
+  synchronized List<ReplacedTtl> replacedTtls(ZoneId zone) {
+    return find(zone).map(ZoneHistory::replacedTtls).orElse(List.of());
   }
 
-  synchronized ReusedSerials reusedSerials(DomainName origin) {
-    return find(origin).map(ZoneHistory::reusedSerials).orElse(ReusedSerials.NONE);
+  synchronized ReusedSerials reusedSerials(ZoneId zone) {
+    return find(zone).map(ZoneHistory::reusedSerials).orElse(ReusedSerials.NONE);
   }
 
-  synchronized boolean has(DomainName origin) {
-    return zones.containsKey(origin);
+  synchronized boolean has(ZoneId zone) {
+    return zones.containsKey(zone);
   }
 
-  synchronized Optional<HistoryRecord> lastChange(DomainName origin) {
-    return Optional.ofNullable(zones.get(origin)).flatMap(zone -> zone.history.newest());
+  synchronized Optional<HistoryRecord> lastChange(ZoneId id) {
+    return Optional.ofNullable(zones.get(id)).flatMap(zone -> zone.history.newest());
   }
 
-  synchronized Optional<List<RRsetChange>> changesBackTo(DomainName origin, int serial) {
-    return Optional.ofNullable(zones.get(origin)).flatMap(zone -> zone.history.backTo(serial));
+  synchronized Optional<List<RRsetChange>> changesBackTo(ZoneId id, int serial) {
+    return Optional.ofNullable(zones.get(id)).flatMap(zone -> zone.history.backTo(serial));
   }
 
   /// Returns the net changes between the zone versions with two serials. Returns empty if the
   /// history does not cover both versions, if `fromSerial` may identify several versions, or if
   /// more than `changesMax` RRsets differ.
   Optional<List<RRsetChange>> changesBetween(
-      DomainName origin, int fromSerial, int toSerial, int changesMax) throws InterruptedException {
+      ZoneId id, int fromSerial, int toSerial, int changesMax) throws InterruptedException {
     ZoneHistory frozen;
     List<byte[]> before;
     synchronized (this) {
-      awaitSerial(origin, toSerial);
-      var zone = zones.get(origin);
+      awaitSerial(id, toSerial);
+      var zone = zones.get(id);
       if (zone == null || zone.history.reusedSerials().contains(fromSerial)) {
         return Optional.empty();
       }
-      before = ixfrJournal.of(origin);
+      before = ixfrJournal.of(id);
       frozen = zone.history.snapshot();
     }
     try (frozen) {
@@ -234,17 +232,17 @@ final class ZoneLedger {
 
   /// Waits briefly until the given serial is recorded, because a version is published shortly
   /// before the ledger records it.
-  private synchronized void awaitSerial(DomainName origin, int serial) throws InterruptedException {
+  private synchronized void awaitSerial(ZoneId zone, int serial) throws InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(BEHIND_MILLIS_MAX);
     long left = BEHIND_MILLIS_MAX;
-    while (left > 0 && isBehind(origin, serial)) {
+    while (left > 0 && isBehind(zone, serial)) {
       wait(left);
       left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
     }
   }
 
-  private boolean isBehind(DomainName origin, int serial) {
-    var zone = zones.get(origin);
+  private boolean isBehind(ZoneId id, int serial) {
+    var zone = zones.get(id);
     return zone != null && SerialArithmetic.isAbove(serial, zone.stamp.serial());
   }
 
@@ -256,13 +254,13 @@ final class ZoneLedger {
         .reversed();
   }
 
-  synchronized Optional<DeletedZone> deletedZone(DomainName origin) {
-    return deleted.get(origin).map(left -> DeletedZone.of(origin, left));
+  synchronized Optional<DeletedZone> deletedZone(ZoneId zone) {
+    return deleted.get(zone).map(left -> DeletedZone.of(zone, left));
   }
 
   /// Leases the last content of a deleted zone, if the content is kept.
-  synchronized Optional<Lease<ZoneVersion>> leaseDeleted(DomainName origin, Epochs epochs) {
-    return deleted.get(origin).flatMap(left -> epochs.lease(left::content));
+  synchronized Optional<Lease<ZoneVersion>> leaseDeleted(ZoneId zone, Epochs epochs) {
+    return deleted.get(zone).flatMap(left -> epochs.lease(left::content));
   }
 
   synchronized byte[] digest() {
@@ -271,12 +269,12 @@ final class ZoneLedger {
 
   /// Returns the map of existing zones. The caller must hold this object's lock while accessing the
   /// map.
-  Map<DomainName, ReplicatedZone> zones() {
+  Map<ZoneId, ReplicatedZone> zones() {
     return zones;
   }
 
   /// Returns copies of the tombstones, oldest deletion first. The caller must release each copy.
-  synchronized Map<DomainName, Tombstone> copyTombstones() {
+  synchronized Map<ZoneId, Tombstone> copyTombstones() {
     var copies = new LinkedHashMap<>(deleted.all());
     copies.replaceAll((_, tombstone) -> tombstone.copy());
     return copies;
@@ -287,26 +285,26 @@ final class ZoneLedger {
   ///
   /// @param remains the tombstones, oldest deletion first
   synchronized void replaceBy(
-      Map<DomainName, ReplicatedZone> restored, Map<DomainName, Tombstone> remains) {
+      Map<ZoneId, ReplicatedZone> restored, Map<ZoneId, Tombstone> remains) {
     clear();
     zones.putAll(restored);
-    zones.forEach((origin, zone) -> digest.toggle(origin, zone.stamp));
+    zones.forEach((id, zone) -> digest.toggle(id, zone.stamp));
     remains.forEach(deleted::add);
   }
 
   /// Returns the content of the IXFR journal: for each zone, the records that no longer fit into
   /// its history, oldest first.
-  synchronized Map<DomainName, List<byte[]>> journalSteps() {
+  synchronized Map<ZoneId, List<byte[]>> journalSteps() {
     return ixfrJournal.all();
   }
 
   /// Adds older history records to the IXFR journal. A zone's records are added only if the zone's
   /// current history continues them without a gap.
-  synchronized void restoreJournal(Map<DomainName, List<byte[]>> steps) {
-    steps.forEach((origin, before) -> {
-      var zone = zones.get(origin);
-      if (zone != null && ixfrJournal.of(origin).isEmpty()) {
-        zone.history.contiguousPrefix(before).forEach(step -> ixfrJournal.add(origin, step));
+  synchronized void restoreJournal(Map<ZoneId, List<byte[]>> steps) {
+    steps.forEach((id, before) -> {
+      var zone = zones.get(id);
+      if (zone != null && ixfrJournal.of(id).isEmpty()) {
+        zone.history.contiguousPrefix(before).forEach(step -> ixfrJournal.add(id, step));
       }
     });
   }

@@ -7,6 +7,7 @@ import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneState;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
@@ -35,6 +36,14 @@ public final class ZoneMessages {
     return DomainName.ofWire(wire.toByteArray(), 0, wire.size());
   }
 
+  public static ByteString zone(ZoneId zone) {
+    return UnsafeByteOperations.unsafeWrap(zone.encode());
+  }
+
+  public static ZoneId zone(ByteString encoded) {
+    return ZoneId.decode(encoded.toByteArray());
+  }
+
   static ZoneState state(VersionStamp stamp) {
     return ZoneState.newBuilder()
         .setSerial(stamp.serial())
@@ -49,7 +58,7 @@ public final class ZoneMessages {
   /// Converts the result of a zone change to a protobuf message. If the whole zone was created or
   /// replaced, the message does not include the zone's content.
   public static io.swarmdns.proto.ZoneResult.Builder message(ZoneResult result) {
-    var message = io.swarmdns.proto.ZoneResult.newBuilder().setOrigin(name(result.origin()));
+    var message = io.swarmdns.proto.ZoneResult.newBuilder().setOrigin(zone(result.zone()));
     var predecessor = result.predecessor();
     if (predecessor != null) {
       message.setBefore(state(predecessor));
@@ -100,7 +109,7 @@ public final class ZoneMessages {
           "the edit lacks the zone's state before or after the change");
     }
     return new ZoneResult.Edited(
-        name(message.getOrigin()),
+        zone(message.getOrigin()).requireDefaultView(),
         stamp(message.getBefore()),
         stamp(message.getAfter()),
         changes(message.getChanges().getChangesList()));
@@ -158,23 +167,23 @@ public final class ZoneMessages {
           case BUSY -> Refused.Kind.OVERLOADED;
           case PREDECESSOR, SUCCESSOR -> Refused.Kind.STALE;
         };
-    var refused = Refused.newBuilder().setKind(kind).setOrigin(refusal.origin().toString());
+    var refused = Refused.newBuilder().setKind(kind).setOrigin(refusal.zone().toString());
     refusal.errors().forEach(error -> refused.addProblemsBuilder().setMessage(error));
     return refused.setRcode(refusal.rcode()).build();
   }
 
-  public static Refused refused(Refused.Kind kind, Optional<DomainName> origin, String problem) {
-    return refused(kind, origin.map(DomainName::toString).orElse(""), problem, "");
+  public static Refused refused(Refused.Kind kind, Optional<ZoneId> zone, String problem) {
+    return refused(kind, zone.map(ZoneId::toString).orElse(""), problem, "");
   }
 
   /// Builds a rejection with one problem.
   ///
-  /// @param origin the zone's name; empty if the rejection does not concern a single zone
+  /// @param zone the zone's name; empty if the rejection does not concern a single zone
   /// @param advice how to resolve the problem; can be empty
-  public static Refused refused(Refused.Kind kind, String origin, String problem, String advice) {
+  public static Refused refused(Refused.Kind kind, String zone, String problem, String advice) {
     return Refused.newBuilder()
         .setKind(kind)
-        .setOrigin(origin)
+        .setOrigin(zone)
         .addProblems(TextProblem.newBuilder().setMessage(problem).setAdvice(advice))
         .build();
   }

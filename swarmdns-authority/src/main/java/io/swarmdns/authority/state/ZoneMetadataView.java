@@ -4,6 +4,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.ZoneMetadata;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -48,11 +49,11 @@ public record ZoneMetadataView(ZoneMetadata message) {
 
   /// Returns a zone's metadata, which can be empty.
   ///
-  /// @param origin the zone's absolute name, as used in the keys of settings
-  public static ZoneMetadataView of(Settings settings, String origin) {
+  /// @param zone the zone's ID, as used in the keys of settings
+  public static ZoneMetadataView of(Settings settings, String zone) {
     return new ZoneMetadataView(
         settings
-            .get(SettingKey.Kind.ZONE_METADATA, origin)
+            .get(SettingKey.Kind.ZONE_METADATA, zone)
             .map(Setting::getZoneMetadata)
             .orElse(ZoneMetadata.getDefaultInstance()));
   }
@@ -64,11 +65,11 @@ public record ZoneMetadataView(ZoneMetadata message) {
   /// Builds the setting that stores a zone's metadata.
   ///
   /// @param all the values of each metadata kind
-  public static Setting setting(DomainName origin, Map<String, List<String>> all) {
+  public static Setting setting(ZoneId zone, Map<String, List<String>> all) {
     var metadata = ZoneMetadata.newBuilder();
     new TreeMap<>(all).forEach((kind, values) -> metadata.addEntries(entry(kind, values)));
     return Setting.newBuilder()
-        .setKey(Settings.key(SettingKey.Kind.ZONE_METADATA, origin.toString()))
+        .setKey(Settings.key(SettingKey.Kind.ZONE_METADATA, zone.toString()))
         .setZoneMetadata(metadata)
         .build();
   }

@@ -14,7 +14,7 @@ import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.gossip.log.LogListener;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Duration;
@@ -51,12 +51,12 @@ public final class SteeringJob {
 
   private final JobContext context;
   private final HealthView health;
-  private final KeyedJob<DomainName> job;
+  private final KeyedJob<ZoneId> job;
   private final Job groupPoll;
-  private final Map<DomainName, SteeredZone> zones = new ConcurrentHashMap<>();
+  private final Map<ZoneId, SteeredZone> zones = new ConcurrentHashMap<>();
 
   /// The zones that have been edited since their last run began.
-  private final Set<DomainName> edited = ConcurrentHashMap.newKeySet();
+  private final Set<ZoneId> edited = ConcurrentHashMap.newKeySet();
 
   /// The stores of the groups that are being watched. Accessed only by [#groupPoll].
   private final Set<ZoneStore> watched = Collections.newSetFromMap(new WeakHashMap<>());
@@ -87,7 +87,7 @@ public final class SteeringJob {
       if (key.getKind() == Kind.PLACED_GROUP) {
         groupPoll.wake();
       } else if (key.getKind() == Kind.PLACED_ZONE && hasMoved(now, key)) {
-        wake(DomainName.parse(key.getName()));
+        wake(ZoneId.parse(key.getName()));
       }
     }
   }
@@ -99,16 +99,16 @@ public final class SteeringJob {
   }
 
   private void onVerdictsChanged(Set<Long> ids) {
-    zones.forEach((origin, zone) -> {
+    zones.forEach((id, zone) -> {
       // A run in progress may have read the former verdict of a check that is not recorded yet.
-      if (job.isRunning(origin) || !Collections.disjoint(ids, zone.checks)) {
-        wake(origin);
+      if (job.isRunning(id) || !Collections.disjoint(ids, zone.checks)) {
+        wake(id);
       }
     });
   }
 
-  private void wake(DomainName origin) {
-    job.schedule(origin, Duration.ZERO);
+  private void wake(ZoneId zone) {
+    job.schedule(zone, Duration.ZERO);
   }
 
   private Duration watchGroups() {
@@ -122,7 +122,7 @@ public final class SteeringJob {
 
   private void watch(GroupContext group) {
     group.state().setHealthyChecks(id -> health.verdict(id) == Verdict.UP);
-    group.store().subscribe(this::onZoneChanged);
+    group.store().addListener(this::onZoneChanged);
     group
         .log()
         .subscribe(
@@ -144,9 +144,9 @@ public final class SteeringJob {
 
   private void wakeAll(GroupContext group) {
     for (var zone : group.store().current().zones()) {
-      try (var version = group.store().lease(zone.origin()).orElse(null)) {
+      try (var version = group.store().lease(zone.id()).orElse(null)) {
         if (version != null && !version.get().notes().isEmpty()) {
-          wake(zone.origin());
+          wake(zone.id());
         }
       }
     }
@@ -154,49 +154,49 @@ public final class SteeringJob {
 
   @SuppressWarnings("ReferenceEquality") // An edit that changes no note keeps the same instance.
   private void onZoneChanged(
-      DomainName origin, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
+      ZoneId zone, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
     boolean hasNotes = after != null && !after.notes().isEmpty();
     boolean keepsNotes = before != null && after != null && before.notes() == after.notes();
-    if (!keepsNotes && (hasNotes || zones.containsKey(origin)) && edited.add(origin)) {
-      job.schedule(origin, BATCH_DELAY);
+    if (!keepsNotes && (hasNotes || zones.containsKey(zone)) && edited.add(zone)) {
+      job.schedule(zone, BATCH_DELAY);
     }
   }
 
-  private Duration run(DomainName origin) throws InterruptedException {
-    edited.remove(origin);
-    var group = context.ledGroup(origin);
+  private Duration run(ZoneId id) throws InterruptedException {
+    edited.remove(id);
+    var group = context.ledGroup(id);
     SteeringUpdate update;
-    try (var zone = group.flatMap(led -> led.store().lease(origin)).orElse(null)) {
+    try (var zone = group.flatMap(led -> led.store().lease(id)).orElse(null)) {
       if (zone == null) {
-        zones.remove(origin);
+        zones.remove(id);
         return JobScheduler.NEVER;
       }
       // Register the zone before reading the settings and verdicts, so that no change is missed.
-      zones.putIfAbsent(origin, new SteeredZone(Set.of(), List.of()));
+      zones.putIfAbsent(id, new SteeredZone(Set.of(), List.of()));
       update =
           new SteeringUpdate(
               zone.get(), context.rootGroup().store().hasher(), context.cluster(), health::verdict);
     }
     if (!update.hasSources()) {
-      zones.remove(origin);
+      zones.remove(id);
       return JobScheduler.NEVER;
     }
-    return submit(group.orElseThrow(), origin, update);
+    return submit(group.orElseThrow(), id, update);
   }
 
-  private Duration submit(GroupContext group, DomainName origin, SteeringUpdate update)
+  private Duration submit(GroupContext group, ZoneId zone, SteeringUpdate update)
       throws InterruptedException {
     var problems = new ArrayList<>(update.problems());
     var delay = problems.isEmpty() ? JobScheduler.NEVER : PROBLEM_RETRY;
     var submitter = new DerivationSubmitter(group, context.random());
     for (var batch : update.byAuthor().entrySet()) {
-      var outcome = submitter.submit(origin, batch.getKey(), "", batch.getValue());
+      var outcome = submitter.submit(zone, batch.getKey(), "", batch.getValue());
       if (!(outcome instanceof EditOutcome.Committed)) {
-        problems.add("cannot update the steered names of " + origin + ": " + outcome.text());
+        problems.add("cannot update the steered names of " + zone + ": " + outcome.text());
         delay = FAILURE_RETRY;
       }
     }
-    var before = zones.put(origin, new SteeredZone(Set.copyOf(update.checks()), problems));
+    var before = zones.put(zone, new SteeredZone(Set.copyOf(update.checks()), problems));
     if (!problems.isEmpty() && (before == null || !before.problems.equals(problems))) {
       LOG.warn("{} (steering problems in this zone: {})", problems.getFirst(), problems.size());
     }

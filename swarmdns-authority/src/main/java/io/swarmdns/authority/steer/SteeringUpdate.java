@@ -48,7 +48,7 @@ final class SteeringUpdate {
       ZoneVersion zone, NameHash hasher, Settings settings, LongFunction<Verdict> health) {
     lookup = new OwnerLookup(hasher);
     this.health = health;
-    plans = new SourcePlans(settings, zone.origin());
+    plans = new SourcePlans(settings, zone.id());
     sources = SourceRecord.in(zone);
     sources.forEach(source -> update(zone, source));
   }

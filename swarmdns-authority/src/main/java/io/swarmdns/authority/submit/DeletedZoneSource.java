@@ -7,7 +7,7 @@ import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.canonical.SerialChange;
 import io.swarmdns.zone.canonical.StreamedApex;
 import io.swarmdns.zone.check.LoadedZone;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.VersionStamp;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.Problems;
@@ -30,9 +30,9 @@ public record DeletedZoneSource(GroupContext group) implements ZoneSource {
   ///
   /// @throws io.grpc.StatusRuntimeException with status NOT_FOUND if the content is not kept
   @Override
-  public LoadedZone load(DomainName origin, LongConsumer progress, IntUnaryOperator serial)
+  public LoadedZone load(ZoneId zone, LongConsumer progress, IntUnaryOperator serial)
       throws IOException {
-    try (var held = group.state().leaseDeleted(origin).orElseThrow(() -> notFound(origin))) {
+    try (var held = group.state().leaseDeleted(zone).orElseThrow(() -> notFound(zone))) {
       byte[] stream = stream(held.get(), serial.applyAsInt(held.get().serial()));
       progress.accept(stream.length);
       var version =
@@ -42,16 +42,16 @@ public record DeletedZoneSource(GroupContext group) implements ZoneSource {
     }
   }
 
-  private RuntimeException notFound(DomainName origin) {
+  private RuntimeException notFound(ZoneId zone) {
     var reason =
-        group.state().deletedZone(origin).isPresent()
-            ? "the content of deleted zone " + origin + " was not kept because of size limits"
-            : "no deleted zone " + origin + " was found; see swarmctl zone list --deleted";
+        group.state().deletedZone(zone).isPresent()
+            ? "the content of deleted zone " + zone + " was not kept because of size limits"
+            : "no deleted zone " + zone + " was found; see swarmctl zone list --deleted";
     return GrpcError.of(
         Status.NOT_FOUND,
         reason
             + ". If the zone is in a backup, restore it with: swarmctl backup restore --zone "
-            + origin);
+            + zone);
   }
 
   private static byte[] stream(ZoneVersion version, int serial) throws IOException {

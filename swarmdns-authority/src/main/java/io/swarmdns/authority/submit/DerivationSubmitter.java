@@ -4,7 +4,7 @@ import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.ZoneEdit;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Derivation;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -21,7 +21,7 @@ public record DerivationSubmitter(GroupContext group, RandomGenerator random) {
   ///
   /// @return the outcome of the first edit that failed, or else of the last edit
   public EditOutcome submit(
-      DomainName origin, String author, String comment, List<Derivation> derivations)
+      ZoneId zone, String author, String comment, List<Derivation> derivations)
       throws InterruptedException {
     EditOutcome outcome =
         new EditOutcome.Committed(group.state().position().index(), List.of(), false);
@@ -31,20 +31,20 @@ public record DerivationSubmitter(GroupContext group, RandomGenerator random) {
       outcome =
           Submissions.inParts(
               derivations.subList(from, Math.min(derivations.size(), from + NAMES_MAX)),
-              part -> submitOnce(origin, author, comment, part));
+              part -> submitOnce(zone, author, comment, part));
     }
     return outcome;
   }
 
   private EditOutcome submitOnce(
-      DomainName origin, String author, String comment, List<Derivation> derivations)
+      ZoneId zone, String author, String comment, List<Derivation> derivations)
       throws InterruptedException {
     var data =
         ZoneMessages.message(derivations.stream().flatMap(it -> it.encode().stream()).toList());
     if (data.getSerializedSize() > REQUEST_BYTES_MAX) {
       return EditOutcome.rejected(Refused.Kind.TOO_LARGE, "the derived data is too large");
     }
-    var request = Submissions.request(author, comment, origin, ZoneEdit.newBuilder(), random);
+    var request = Submissions.request(author, comment, zone, ZoneEdit.newBuilder(), random);
     return Submissions.await(
         group.leader().submit(request.addAllDerived(data.getChangesList()).build()));
   }

@@ -6,7 +6,7 @@ import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.canonical.AuthoredDiff;
 import io.swarmdns.zone.memory.Lease;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.TextBesideUpdates;
@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 /// the zone exists, this object holds a lease on the zone's version until closed. A new zone
 /// continues the serial numbers of the deleted zone with the same name, if any.
 public final class ImportBase implements AutoCloseable {
-  private final DomainName origin;
+  private final ZoneId zone;
   private final Optional<Lease<ZoneVersion>> lease;
   private final Optional<Integer> deletedSerial;
   private final ZoneStore store;
@@ -29,13 +29,13 @@ public final class ImportBase implements AutoCloseable {
   private final boolean restoresKeys;
   private final GroupState state;
 
-  private ImportBase(DomainName origin, ImportHeader header, GroupContext group) {
-    this.origin = origin;
+  private ImportBase(ZoneId zone, ImportHeader header, GroupContext group) {
+    this.zone = zone;
     state = group.state();
     store = group.store();
-    lease = store.lease(origin);
-    deletedSerial = state.deletedSerial(origin);
-    var keys = state.deletedZoneKeys(origin);
+    lease = store.lease(zone);
+    deletedSerial = state.deletedSerial(zone);
+    var keys = state.deletedZoneKeys(zone);
     boolean isRestore =
         header.hasRestoreKeys()
             ? header.getRestoreKeys()
@@ -44,13 +44,13 @@ public final class ImportBase implements AutoCloseable {
     restoresKeys = restored.isPresent();
     isSignedHere =
         lease.isPresent()
-            ? state.isSignedHere(origin)
+            ? state.isSignedHere(zone)
             : restored.filter(signed -> !signed.getStripping()).isPresent();
   }
 
   /// Captures the current state of a zone.
-  public static ImportBase of(DomainName origin, ImportHeader header, GroupContext group) {
-    return new ImportBase(origin, header, group);
+  public static ImportBase of(ZoneId zone, ImportHeader header, GroupContext group) {
+    return new ImportBase(zone, header, group);
   }
 
   /// Whether the import restores a deleted zone together with its DNSSEC keys.
@@ -60,7 +60,7 @@ public final class ImportBase implements AutoCloseable {
 
   /// Returns a warning if the import creates a zone without the keys of its signed predecessor.
   String predecessorWarning() {
-    return isNew() && !restoresKeys ? state.deletedZoneKeys(origin).warning() : "";
+    return isNew() && !restoresKeys ? state.deletedZoneKeys(zone).warning() : "";
   }
 
   public Optional<ZoneVersion> version() {
@@ -82,7 +82,8 @@ public final class ImportBase implements AutoCloseable {
         version().orElseThrow(),
         text,
         store.hasher(),
-        change -> isSignedHere && SigningPlan.isOurs(change, origin) || visitor.test(change));
+        change ->
+            isSignedHere && SigningPlan.isOurs(change, zone.origin()) || visitor.test(change));
   }
 
   /// Whether the zone does not exist yet, so that the import would create it.
@@ -106,7 +107,7 @@ public final class ImportBase implements AutoCloseable {
   /// Whether this node has learned of a deleted zone of this name since the state was captured.
   boolean hasMissedDeletion() {
     return state
-        .deletedSerial(origin)
+        .deletedSerial(zone)
         .filter(last -> !deletedSerial.equals(Optional.of(last)))
         .isPresent();
   }
@@ -150,12 +151,12 @@ public final class ImportBase implements AutoCloseable {
   private boolean serialIs(int serial) {
     return !isNew()
         && (serial() == serial
-            || Resigning.equivalentSerial(state, origin, serial)
-                == Resigning.equivalentSerial(state, origin, serial()));
+            || Resigning.equivalentSerial(state, zone, serial)
+                == Resigning.equivalentSerial(state, zone, serial()));
   }
 
   private Optional<Refused> refused(Refused.Kind kind, String problem) {
-    return Optional.of(Refusals.of(kind, origin, problem, ""));
+    return Optional.of(Refusals.of(kind, zone, problem, ""));
   }
 
   public static String serialText(int serial) {

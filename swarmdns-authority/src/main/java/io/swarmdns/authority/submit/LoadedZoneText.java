@@ -5,7 +5,7 @@ import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.check.LoadedZone;
 import io.swarmdns.zone.check.SignedEdits;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.Soa;
@@ -41,12 +41,11 @@ public final class LoadedZoneText implements AutoCloseable {
   /// @param base the current state of the zone
   /// @throws IOException if the text cannot be read
   public static LoadedZoneText load(
-      ZoneSource source, DomainName origin, ImportBase base, ImportTracker stage)
-      throws IOException {
+      ZoneSource source, ZoneId zone, ImportBase base, ImportTracker stage) throws IOException {
     boolean[] otherSerial = new boolean[1];
     LoadedZone loaded =
         source.load(
-            origin,
+            zone,
             stage::read,
             ofText -> {
               int serial = base.serialAfter(ofText);
@@ -60,13 +59,13 @@ public final class LoadedZoneText implements AutoCloseable {
       // The imported zone is signed externally, so keep the serial from the zone file. Continuing
       // the deleted zone's serial numbers would invalidate the SOA signature.
       loaded.version().get().release();
-      loaded = source.load(origin, stage::read, ofText -> ofText);
+      loaded = source.load(zone, stage::read, ofText -> ofText);
       otherSerial[0] = false;
     }
     if (!base.isSignedHere()
         && !(source instanceof DeletedZoneSource)
         && loaded.version().filter(it -> it.isSigned() && SourceRecord.anyIn(it)).isPresent()) {
-      var refused = Refusals.of(Refused.Kind.INVALID, origin, SourceRecord.SIGNED_EXTERNALLY, "");
+      var refused = Refusals.of(Refused.Kind.INVALID, zone, SourceRecord.SIGNED_EXTERNALLY, "");
       return new LoadedZoneText(loaded.version(), Optional.of(refused), false);
     }
     var merged = loaded.version().map(base::mergeWithUpdates);
@@ -83,7 +82,7 @@ public final class LoadedZoneText implements AutoCloseable {
         merged.map(TextBesideUpdates::version),
         loaded.version().isPresent()
             ? Optional.empty()
-            : Optional.of(ChangesetParser.refusedText(origin, loaded.problems())),
+            : Optional.of(ChangesetParser.refusedText(zone, loaded.problems())),
         otherSerial[0]);
   }
 
@@ -116,7 +115,7 @@ public final class LoadedZoneText implements AutoCloseable {
   private static String warning(ImportBase base, ZoneVersion version) {
     int last = base.lastSerial().orElse(version.serial() - 1);
     if (base.isNew() && !SerialArithmetic.isAbove(version.serial(), last)) {
-      return version.origin()
+      return version.id()
           + " was deleted at serial "
           + ImportBase.serialText(last)
           + ", but the imported zone is signed with serial "
@@ -127,7 +126,7 @@ public final class LoadedZoneText implements AutoCloseable {
     return base.version().filter(ZoneVersion::isSigned).isPresent()
             && !version.isSigned()
             && !base.isSignedHere()
-        ? version.origin()
+        ? version.id()
             + " is currently signed, but the imported zone is not: validating resolvers will"
             + " reject its answers while the parent zone has DS records for it"
         : "";
@@ -159,7 +158,7 @@ public final class LoadedZoneText implements AutoCloseable {
       return Optional.of(
           Refusals.of(
               Refused.Kind.SERIAL,
-              version().origin(),
+              version().id(),
               "the imported zone is signed, but its serial is not higher than the current serial "
                   + ImportBase.serialText(base.serial()),
               "sign the zone again with a higher serial"));
@@ -167,7 +166,7 @@ public final class LoadedZoneText implements AutoCloseable {
     return base.version()
         .filter(ZoneVersion::isSigned)
         .flatMap(before -> SignedEdits.soaError(before, version()))
-        .map(problem -> Refusals.of(Refused.Kind.INVALID, version().origin(), problem, ""));
+        .map(problem -> Refusals.of(Refused.Kind.INVALID, version().id(), problem, ""));
   }
 
   /// The serial that the zone will have after the import.

@@ -6,7 +6,7 @@ import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Zone;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +55,7 @@ public final class OrphanCleaner {
   public void cleanUp(long nowMillis) throws InterruptedException {
     boolean leads = group.log().status().isLeader();
     for (var orphan : orphans.due(leads ? findOrphans() : Set.of(), nowMillis)) {
-      LOG.info("cleaning up after an interrupted change of zone {}", orphan.origin());
+      LOG.info("cleaning up after an interrupted change of zone {}", orphan.zone());
       clear(orphan);
     }
     if (leads && group.number() == 0) {
@@ -68,53 +68,53 @@ public final class OrphanCleaner {
         Orphans.find(
             group.number(),
             rootGroup.state().settings().placedZones(),
-            group.store().current().zones().stream().map(Zone::origin).toList(),
+            group.store().current().zones().stream().map(Zone::id).toList(),
             group.state().settings().placedZones());
     var own = group.state().settings(); // Only group 0 has signing state.
     own.all(Kind.SIGNED_ZONE).stream()
-        .map(setting -> DomainName.parse(setting.getKey().getName()))
+        .map(setting -> ZoneId.parse(setting.getKey().getName()))
         .filter(_ -> own.featureLevel() >= FeatureLevel.DNSSEC_SAFETY)
-        .filter(origin -> lifetimes.leftoverKeys(own, origin).isPresent())
-        .forEach(origin -> found.add(new Orphans.LeftoverKeys(origin)));
+        .filter(zone -> lifetimes.leftoverKeys(own, zone).isPresent())
+        .forEach(zone -> found.add(new Orphans.LeftoverKeys(zone)));
     return found;
   }
 
   private void clear(Orphans.Orphan orphan) throws InterruptedException {
     // A failed repair is retried at the next check.
     switch (orphan) {
-      case Orphans.UnusedName(var origin, var placed) -> {
+      case Orphans.UnusedName(var zone, var placed) -> {
         var names = new ZoneNameRegistry(group, rootGroup, clusterSettings);
         clusterSettings.tryChange(
-            author, now -> names.releaseChange(now, List.of(origin), (_, it) -> it.equals(placed)));
+            author, now -> names.releaseChange(now, List.of(zone), (_, it) -> it.equals(placed)));
       }
-      case Orphans.UnpublishedZone(var origin, var placed) ->
+      case Orphans.UnpublishedZone(var zone, var placed) ->
           clusterSettings.tryChange(
-              author, now -> ZoneNameRegistry.publishChange(now, List.of(origin), placed::equals));
-      case Orphans.StaleMoveMark(var origin, var mark) ->
-          groupSettings.tryChange(author, now -> without(now, origin, mark));
-      case Orphans.UnregisteredZone(var origin) ->
-          clusterSettings.tryChange(author, now -> reserveName(now, origin));
-      case Orphans.StaleCopy(var origin, PlacedZone _) ->
-          moves.removeCopy(author, origin, group.number());
-      case Orphans.LeftoverKeys(var origin) -> lifetimes.reconcile(author, origin);
-      case Orphans.StalledMove(var origin, PlacedZone _) -> moves.resume(author, origin);
+              author, now -> ZoneNameRegistry.publishChange(now, List.of(zone), placed::equals));
+      case Orphans.StaleMoveMark(var zone, var mark) ->
+          groupSettings.tryChange(author, now -> without(now, zone, mark));
+      case Orphans.UnregisteredZone(var zone) ->
+          clusterSettings.tryChange(author, now -> reserveName(now, zone));
+      case Orphans.StaleCopy(var zone, PlacedZone _) ->
+          moves.removeCopy(author, zone, group.number());
+      case Orphans.LeftoverKeys(var zone) -> lifetimes.reconcile(author, zone);
+      case Orphans.StalledMove(var zone, PlacedZone _) -> moves.resume(author, zone);
     }
   }
 
   private static Optional<SettingsChange.Builder> without(
-      Settings now, DomainName origin, PlacedZone placed) {
-    return now.get(Kind.PLACED_ZONE, origin.toString())
+      Settings now, ZoneId zone, PlacedZone placed) {
+    return now.get(Kind.PLACED_ZONE, zone.toString())
         .filter(setting -> setting.getPlacedZone().equals(placed))
         .map(setting ->
             SettingsChange.newBuilder().addExpected(setting).addRemove(setting.getKey()));
   }
 
-  private Optional<SettingsChange.Builder> reserveName(Settings now, DomainName origin) {
-    if (now.placedZones().containsKey(origin) || rootGroup.store().current().get(origin) != null) {
+  private Optional<SettingsChange.Builder> reserveName(Settings now, ZoneId zone) {
+    if (now.placedZones().containsKey(zone) || rootGroup.store().current().get(zone) != null) {
       return Optional.empty();
     }
     var setting =
-        ZoneNameRegistry.setting(origin, PlacedZone.newBuilder().setGroup(group.number()).build());
+        ZoneNameRegistry.setting(zone, PlacedZone.newBuilder().setGroup(group.number()).build());
     return Optional.of(SettingsChange.newBuilder().addAbsent(setting.getKey()).addSet(setting));
   }
 }

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.submit;
 
 import io.swarmdns.proto.PlacedZone;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -24,32 +24,32 @@ final class Orphans {
   /// An inconsistency between the recorded placement of a zone and the content of a placement
   /// group.
   sealed interface Orphan {
-    DomainName origin();
+    ZoneId zone();
   }
 
   /// A name that is reserved for a zone that was never created or has been deleted.
-  record UnusedName(DomainName origin, PlacedZone placed) implements Orphan {}
+  record UnusedName(ZoneId zone, PlacedZone placed) implements Orphan {}
 
   /// A zone that was created, but is still marked as being created, so other nodes do not route
   /// queries to it.
-  record UnpublishedZone(DomainName origin, PlacedZone placed) implements Orphan {}
+  record UnpublishedZone(ZoneId zone, PlacedZone placed) implements Orphan {}
 
   /// A zone that is stored in this placement group but has no recorded placement, so other nodes
   /// cannot find the zone.
-  record UnregisteredZone(DomainName origin) implements Orphan {}
+  record UnregisteredZone(ZoneId zone) implements Orphan {}
 
   /// A leftover copy of a zone that belongs to another placement group, with no move in progress
   /// that would remove the copy.
-  record StaleCopy(DomainName origin, PlacedZone placed) implements Orphan {}
+  record StaleCopy(ZoneId zone, PlacedZone placed) implements Orphan {}
 
   /// DNSSEC keys that are still assigned to the name of a deleted zone.
-  record LeftoverKeys(DomainName origin) implements Orphan {}
+  record LeftoverKeys(ZoneId zone) implements Orphan {}
 
   /// A zone move that was started, but that no node is continuing.
-  record StalledMove(DomainName origin, PlacedZone placed) implements Orphan {}
+  record StalledMove(ZoneId zone, PlacedZone placed) implements Orphan {}
 
   /// A placement group's setting that still locks a zone for a move, although the move has ended.
-  record StaleMoveMark(DomainName origin, PlacedZone mark) implements Orphan {}
+  record StaleMoveMark(ZoneId zone, PlacedZone mark) implements Orphan {}
 
   /// Returns the current inconsistencies. Some of them might belong to operations that are still in
   /// progress.
@@ -60,31 +60,31 @@ final class Orphans {
   /// @param marks the entries in the group's own settings that lock zones for a move
   static Set<Orphan> find(
       int group,
-      Map<DomainName, PlacedZone> placed,
-      Collection<DomainName> zones,
-      Map<DomainName, PlacedZone> marks) {
+      Map<ZoneId, PlacedZone> placed,
+      Collection<ZoneId> zones,
+      Map<ZoneId, PlacedZone> marks) {
     var orphans = new HashSet<Orphan>();
     var there = new HashSet<>(zones);
-    placed.forEach((origin, place) -> {
-      boolean isThere = there.remove(origin);
+    placed.forEach((zone, place) -> {
+      boolean isThere = there.remove(zone);
       if (place.getGroup() == group) {
         if (!place.getMove().isEmpty()) {
-          orphans.add(new StalledMove(origin, place));
+          orphans.add(new StalledMove(zone, place));
         } else if (!isThere) {
-          orphans.add(new UnusedName(origin, place));
+          orphans.add(new UnusedName(zone, place));
         } else if (!place.getMaker().isEmpty()) {
-          orphans.add(new UnpublishedZone(origin, place));
+          orphans.add(new UnpublishedZone(zone, place));
         }
       } else if (isThere && place.getMove().isEmpty() && place.getMaker().isEmpty()) {
-        orphans.add(new StaleCopy(origin, place));
+        orphans.add(new StaleCopy(zone, place));
       }
     });
     if (group != 0) {
-      there.forEach(origin -> orphans.add(new UnregisteredZone(origin)));
-      marks.forEach((origin, mark) -> {
-        var place = placed.getOrDefault(origin, PlacedZone.getDefaultInstance());
+      there.forEach(zone -> orphans.add(new UnregisteredZone(zone)));
+      marks.forEach((zone, mark) -> {
+        var place = placed.getOrDefault(zone, PlacedZone.getDefaultInstance());
         if (!place.getMove().equals(mark.getMove())) {
-          orphans.add(new StaleMoveMark(origin, mark));
+          orphans.add(new StaleMoveMark(zone, mark));
         }
       });
     }

@@ -11,6 +11,7 @@ import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.sign.WholeSigner;
 import io.swarmdns.zone.store.RRsetChange;
@@ -30,7 +31,7 @@ public record SigningSubmitter(GroupContext group, RandomGenerator random) {
   ///
   /// @param names the names to check in addition to the apex
   /// @param full whether to sign the whole zone
-  public EditOutcome sign(DomainName origin, String comment, List<DomainName> names, boolean full)
+  public EditOutcome sign(ZoneId zone, String comment, List<DomainName> names, boolean full)
       throws InterruptedException {
     // A steered name can have hundreds of signatures.
     return Submissions.inParts(
@@ -38,7 +39,7 @@ public record SigningSubmitter(GroupContext group, RandomGenerator random) {
         part -> {
           var signing = SubmitRequest.Signing.newBuilder().setAnew(full);
           part.forEach(name -> signing.addNames(name.toString()));
-          return submit(request(comment, origin, ZoneEdit.newBuilder()).setSigning(signing));
+          return submit(request(comment, zone, ZoneEdit.newBuilder()).setSigning(signing));
         });
   }
 
@@ -55,10 +56,10 @@ public record SigningSubmitter(GroupContext group, RandomGenerator random) {
       ZoneSigner signer,
       Executor workers)
       throws InterruptedException, IOException {
-    group.state().beingSigned().add(zone.origin());
+    group.state().beingSigned().add(zone.id());
     try {
       awaitEarlierEdits();
-      try (var newest = group.store().lease(zone.origin()).orElse(null)) {
+      try (var newest = group.store().lease(zone.id()).orElse(null)) {
         var base = newest == null ? zone : newest.get();
         var plan = plans.apply(base);
         if (plan.isEmpty()) {
@@ -78,7 +79,7 @@ public record SigningSubmitter(GroupContext group, RandomGenerator random) {
         }
       }
     } finally {
-      group.state().beingSigned().remove(zone.origin());
+      group.state().beingSigned().remove(zone.id());
     }
   }
 
@@ -96,9 +97,9 @@ public record SigningSubmitter(GroupContext group, RandomGenerator random) {
   private EditOutcome replace(ZoneVersion base, ZoneVersion signed)
       throws InterruptedException, IOException {
     var zone = ZoneEdit.newBuilder().setReplace(ZoneText.getDefaultInstance());
-    var edit = request(Resigning.FULL_SIGNING_COMMENT, base.origin(), zone);
+    var edit = request(Resigning.FULL_SIGNING_COMMENT, base.id(), zone);
     var unmoved = edit.getChangesetBuilder().addPreconditionsBuilder();
-    unmoved.setOrigin(base.origin().toString()).setSerialIs(base.serial());
+    unmoved.setOrigin(base.id().toString()).setSerialIs(base.serial());
     edit.getSigningBuilder().setAnew(true);
     try (var stream = SpooledZone.of(signed, group.state().uploadDirectory())) {
       return stream.submit(edit, group.leader());
@@ -106,23 +107,22 @@ public record SigningSubmitter(GroupContext group, RandomGenerator random) {
   }
 
   /// Removes DNSSEC records from a zone that is no longer signed.
-  public EditOutcome strip(DomainName origin, List<RRsetChange> changes)
-      throws InterruptedException {
-    return Submissions.inParts(changes, part -> change(origin, "signed no more", part));
+  public EditOutcome strip(ZoneId zone, List<RRsetChange> changes) throws InterruptedException {
+    return Submissions.inParts(changes, part -> change(zone, "signed no more", part));
   }
 
   /// Submits RRset changes on behalf of the signer.
-  public EditOutcome change(DomainName origin, String comment, List<RRsetChange> changes)
+  public EditOutcome change(ZoneId zone, String comment, List<RRsetChange> changes)
       throws InterruptedException {
     var difference = ImportDiff.message(changes).orElseThrow();
     return submit(
-        request(comment, origin, ZoneEdit.newBuilder())
+        request(comment, zone, ZoneEdit.newBuilder())
             .setSigning(SubmitRequest.Signing.getDefaultInstance())
             .addAllDifference(difference.getChangesList()));
   }
 
-  private SubmitRequest.Builder request(String comment, DomainName origin, ZoneEdit.Builder zone) {
-    return Submissions.request(AUTHOR, comment, origin, zone, random);
+  private SubmitRequest.Builder request(String comment, ZoneId id, ZoneEdit.Builder zone) {
+    return Submissions.request(AUTHOR, comment, id, zone, random);
   }
 
   private EditOutcome submit(SubmitRequest.Builder request) throws InterruptedException {

@@ -6,7 +6,7 @@ import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -25,11 +25,7 @@ final class Submissions {
   /// Builds a request that edits one zone. The request has a new ID, and is allowed to edit any
   /// zone.
   static SubmitRequest.Builder request(
-      String author,
-      String comment,
-      DomainName origin,
-      ZoneEdit.Builder edit,
-      RandomGenerator random) {
+      String author, String comment, ZoneId zone, ZoneEdit.Builder edit, RandomGenerator random) {
     return SubmitRequest.newBuilder()
         .setAuthor(author)
         .setAllZonesAllowed(true)
@@ -37,7 +33,7 @@ final class Submissions {
             Changeset.newBuilder()
                 .setRequestId(EditRequest.newId(random))
                 .setComment(comment)
-                .addZones(edit.setOrigin(origin.toString())));
+                .addZones(edit.setOrigin(zone.toString())));
   }
 
   /// Submits one edit for a list of independent items.

@@ -7,7 +7,7 @@ import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -38,7 +38,7 @@ public record TransferSubmitter(
       return Optional.empty();
     }
     var edit =
-        edit(author, comment, base.origin(), Optional.of(base), ZoneEdit.newBuilder())
+        edit(author, comment, base.id(), Optional.of(base), ZoneEdit.newBuilder())
             .addAllDifference(difference.get().getChangesList());
     return Optional.of(Submissions.await(group.leader().submit(edit.build())));
   }
@@ -57,7 +57,7 @@ public record TransferSubmitter(
     }
     // Submit a difference only if the serial increases. After a change of primary server, the
     // serial can decrease, and the zone must then be replaced in full.
-    boolean isSignedHere = group.state().isSignedHere(next.origin());
+    boolean isSignedHere = group.state().isSignedHere(next.id());
     var changes =
         base.filter(before -> SerialArithmetic.isAbove(next.serial(), before.serial()))
             .flatMap(before ->
@@ -76,7 +76,7 @@ public record TransferSubmitter(
         edit(
             author,
             comment,
-            next.origin(),
+            next.id(),
             base,
             base.isPresent() ? zone.setReplace(content) : zone.setCreate(content));
     return names.withNames(edit.build(), () -> send(edit, next));
@@ -89,21 +89,17 @@ public record TransferSubmitter(
     } catch (IOException e) {
       return EditOutcome.rejected(
           Refused.Kind.DISK_FULL,
-          next.origin(),
+          next.id(),
           "cannot write the zone to a temporary file on this node: " + ExceptionText.of(e),
           "free up disk space on this node");
     }
   }
 
   private SubmitRequest.Builder edit(
-      String author,
-      String comment,
-      DomainName origin,
-      Optional<ZoneVersion> base,
-      ZoneEdit.Builder zone) {
-    var request = Submissions.request(author, comment, origin, zone, random);
+      String author, String comment, ZoneId id, Optional<ZoneVersion> base, ZoneEdit.Builder zone) {
+    var request = Submissions.request(author, comment, id, zone, random);
     var condition =
-        request.getChangesetBuilder().addPreconditionsBuilder().setOrigin(origin.toString());
+        request.getChangesetBuilder().addPreconditionsBuilder().setOrigin(id.toString());
     base.ifPresentOrElse(
         before -> condition.setSerialIs(before.serial()), () -> condition.setZoneExists(false));
     return request.setFromPrimary(true);

@@ -3,7 +3,7 @@ package io.swarmdns.authority.submit;
 import io.swarmdns.authority.edit.PrimaryServerText;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.proto.Refused;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Optional;
 
 /// Enforces the rules for zones that follow a zone file, which means that their data is loaded from
@@ -16,27 +16,27 @@ public final class ZoneFileGuard {
   ///
   /// @param fileAt the node that has the zone file from which the edit comes; empty if the edit
   ///   does not come from a file
-  public static Optional<Refused> rejection(GroupState state, DomainName origin, String fileAt) {
-    var followed = state.followedAt(origin).orElse("");
-    var primary = state.primarySource(origin);
+  public static Optional<Refused> rejection(GroupState state, ZoneId zone, String fileAt) {
+    var followed = state.followedAt(zone).orElse("");
+    var primary = state.primarySource(zone);
     if (primary.isPresent()) {
       return Optional.of(
           Refusals.of(
               Refused.Kind.HAS_PRIMARY,
-              origin,
-              PrimaryServerText.readOnlyReason(origin, primary.get()),
+              zone,
+              PrimaryServerText.readOnlyReason(zone, primary.get()),
               fileAt.isEmpty() ? "" : "or remove the zone file"));
     }
-    var placed = state.settings().placedZones().get(origin);
+    var placed = state.settings().placedZones().get(zone);
     if (placed != null && !fileAt.isEmpty()) {
       return Optional.of(
           Refusals.of(
               Refused.Kind.FOLLOWS_FILE,
-              origin,
+              zone,
               "the zone is in placement group "
                   + placed.getGroup()
                   + ", but only zones in group 0 can follow a zone file",
-              "remove the zone file, or first run: swarmctl zone move " + origin + " 0"));
+              "remove the zone file, or first run: swarmctl zone move " + zone + " 0"));
     }
     if (followed.equals(fileAt)) {
       return Optional.empty();
@@ -45,17 +45,16 @@ public final class ZoneFileGuard {
         followed.isEmpty()
             ? Refusals.of(
                 Refused.Kind.FOLLOWS_FILE,
-                origin,
+                zone,
                 "the zone already exists and does not follow a zone file",
                 "remove the zone file, or make the zone follow the file with: swarmctl zone follow "
-                    + origin
+                    + zone
                     + " --node "
                     + fileAt)
             : Refusals.of(
                 Refused.Kind.FOLLOWS_FILE,
-                origin,
+                zone,
                 "the zone follows a zone file on node " + followed,
-                "edit that file, or detach the zone from it with: swarmctl zone release "
-                    + origin));
+                "edit that file, or detach the zone from it with: swarmctl zone release " + zone));
   }
 }

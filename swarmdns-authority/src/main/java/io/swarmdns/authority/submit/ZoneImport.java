@@ -12,7 +12,7 @@ import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.RRsetChange;
 import java.io.IOException;
 import java.util.List;
@@ -47,7 +47,7 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
   public record Job(
       Author author,
       ImportHeader header,
-      DomainName origin,
+      ZoneId zone,
       ZoneSource source,
       String fileAt,
       ImportTracker tracker) {}
@@ -59,7 +59,7 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
     EditOutcome outcome = new EditOutcome.Unknown("the import was not attempted");
     for (int i = 0; i < ATTEMPTS_MAX; i++) {
       settings.awaitApplied(group.log().status().committedIndex());
-      try (var base = ImportBase.of(job.origin(), job.header(), group)) {
+      try (var base = ImportBase.of(job.zone(), job.header(), group)) {
         var known = earlierOutcome(job);
         if (known.isPresent()) {
           return known.get();
@@ -73,10 +73,10 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
       // is a zone that the cluster signs or steers: the change might affect only signatures or
       // derived data, which the next attempt detects.
       if (job.header().hasExpectedSerial()
-          && !AutomaticChanges.occurIn(group.state(), job.origin())) {
+          && !AutomaticChanges.occurIn(group.state(), job.zone())) {
         return EditOutcome.rejected(
             Refused.Kind.SERIAL,
-            job.origin(),
+            job.zone(),
             "the zone was changed by another request during the import",
             "");
       }
@@ -85,7 +85,7 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
             && refused.getKind() == Refused.Kind.ZONE_EXISTS
         ? EditOutcome.rejected(
             Refused.Kind.MOVING,
-            job.origin(),
+            job.zone(),
             "another request is currently creating the zone",
             "retry in a moment")
         : outcome;
@@ -117,14 +117,14 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
   private EditOutcome attempt(Job job, ImportBase base) throws IOException, InterruptedException {
     var rejection =
         base.rejection(job.header())
-            .or(() -> ZoneFileGuard.rejection(group.state(), job.origin(), job.fileAt()));
+            .or(() -> ZoneFileGuard.rejection(group.state(), job.zone(), job.fileAt()));
     if (rejection.isPresent()) {
       // The rejection might be due to an earlier attempt of this same request, because a change
       // becomes visible shortly before its outcome is recorded. Wait for that outcome.
       Thread.sleep(SETTLE_MILLIS);
       return earlierOutcome(job).orElse(new EditOutcome.Rejected(rejection.get()));
     }
-    try (var loaded = LoadedZoneText.load(job.source(), job.origin(), base, job.tracker())) {
+    try (var loaded = LoadedZoneText.load(job.source(), job.zone(), base, job.tracker())) {
       if (loaded.refused().isPresent()) {
         return new EditOutcome.Rejected(loaded.refused().get());
       }
@@ -134,12 +134,12 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
 
   private EditOutcome create(Job job, ImportBase base, LoadedZoneText loaded)
       throws InterruptedException {
-    var zone = ZoneEdit.newBuilder().setOrigin(job.origin().toString());
-    var absent = Precondition.newBuilder().setOrigin(job.origin().toString()).setZoneExists(false);
+    var zone = ZoneEdit.newBuilder().setOrigin(job.zone().toString());
+    var absent = Precondition.newBuilder().setOrigin(job.zone().toString()).setZoneExists(false);
     zone.setCreate(ZoneText.getDefaultInstance());
     var submission = submission(job, absent, zone).setRestoresKeys(base.restoresKeys());
     if (base.restoresKeys()) {
-      var refused = names.lifetimes().prepareRestore(submission.getAuthor(), job.origin());
+      var refused = names.lifetimes().prepareRestore(submission.getAuthor(), job.zone());
       if (refused.isPresent()) {
         return new EditOutcome.Rejected(refused.get());
       }
@@ -151,7 +151,7 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
             base.hasMissedDeletion()
                 ? EditOutcome.rejected(
                     Refused.Kind.STALE,
-                    job.origin(),
+                    job.zone(),
                     "a zone of this name was deleted during the import",
                     "retry")
                 : sendNew(job, submission, loaded));
@@ -161,7 +161,7 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
       throws InterruptedException {
     var refused =
         job.header().getRestoreKeys()
-            ? names.lifetimes().restoreSteering(edit.getAuthor(), job.origin())
+            ? names.lifetimes().restoreSteering(edit.getAuthor(), job.zone())
             : Optional.<Refused>empty();
     return refused.isPresent() ? new EditOutcome.Rejected(refused.get()) : send(job, edit, loaded);
   }
@@ -176,9 +176,9 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
     if (broken.isPresent()) {
       return new EditOutcome.Rejected(broken.get());
     }
-    var zone = ZoneEdit.newBuilder().setOrigin(job.origin().toString());
+    var zone = ZoneEdit.newBuilder().setOrigin(job.zone().toString());
     var unmoved =
-        Precondition.newBuilder().setOrigin(job.origin().toString()).setSerialIs(base.serial());
+        Precondition.newBuilder().setOrigin(job.zone().toString()).setSerialIs(base.serial());
     var difference = changes.flatMap(ImportDiff::message);
     if (difference.isPresent()) {
       var edit = submission(job, unmoved, zone).addAllDifference(difference.get().getChangesList());
@@ -223,7 +223,7 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
     } catch (IOException e) {
       return EditOutcome.rejected(
           Refused.Kind.DISK_FULL,
-          job.origin(),
+          job.zone(),
           "cannot write the zone to a temporary file on this node: " + ExceptionText.of(e),
           "free up disk space on this node, or use another node");
     }

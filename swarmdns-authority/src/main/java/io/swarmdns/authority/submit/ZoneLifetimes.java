@@ -9,7 +9,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SteeringSetting.Lifetime;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -26,84 +26,83 @@ import java.util.function.Function;
 /// @param settings the writer for the cluster-wide settings
 public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
   /// Whether the name has settings that depend on the existence of its zone.
-  boolean hasSettings(DomainName origin) {
+  boolean hasSettings(ZoneId zone) {
     var now = rootGroup.state().settings();
-    return now.zoneKeys(origin).isPresent()
-        || now.get(Kind.DELETED_ZONE_KEYS, origin.toString()).isPresent()
-        || now.get(Kind.ZONE_METADATA, origin.toString()).isPresent()
-        || !new SteeringSettings(now).ownedBy(origin).isEmpty();
+    return now.zoneKeys(zone).isPresent()
+        || now.get(Kind.DELETED_ZONE_KEYS, zone.toString()).isPresent()
+        || now.get(Kind.ZONE_METADATA, zone.toString()).isPresent()
+        || !new SteeringSettings(now).ownedBy(zone).isEmpty();
   }
 
   /// Prepares a name for a new zone. Returns the reason if the zone must not be created.
-  public Optional<Refused> prepareCreation(String author, DomainName origin)
-      throws InterruptedException {
-    var failure = reconcile(author, origin);
+  public Optional<Refused> prepareCreation(String author, ZoneId zone) throws InterruptedException {
+    var failure = reconcile(author, zone);
     var now = rootGroup.state().settings();
     if (failure.isPresent()
         || now.featureLevel() >= FeatureLevel.DNSSEC_SAFETY
-        || leftoverKeys(now, origin).isEmpty()) {
+        || leftoverKeys(now, zone).isEmpty()) {
       return failure;
     }
     return Optional.of(
         Refusals.of(
             Refused.Kind.INVALID,
-            origin,
+            zone,
             "the new zone would be signed with the DNSSEC keys of a deleted zone of this name,"
                 + " because not every node can keep those keys apart",
             "upgrade all nodes, undelete the zone, or discard the keys with:"
                 + " swarmctl zone unsign --now "
-                + origin));
+                + zone));
   }
 
   /// Gives a deleted zone its keys back, so that the zone is signed from its first version on.
   /// Returns the reason for a failure.
-  Optional<Refused> prepareRestore(String author, DomainName origin) throws InterruptedException {
+  Optional<Refused> prepareRestore(String author, ZoneId zone) throws InterruptedException {
     return change(
         author,
-        origin,
+        zone,
         now ->
-            new DeletedZoneKeys(now, origin)
+            new DeletedZoneKeys(now, zone)
                 .retained()
                 .filter(keys -> !keys.getSignedZone().getSuperseded())
-                .filter(_ -> !exists(now, origin) && now.zoneKeys(origin).isEmpty())
+                .filter(_ -> !exists(now, zone) && now.zoneKeys(zone).isEmpty())
                 .map(keys -> DeletedZoneKeys.reuse(keys, keys.getSignedZone())));
   }
 
   /// Enables the pools and steering policies of a deleted zone that is about to be restored. If the
   /// restore fails, the next creation of the zone disables them again. Returns the reason for a
   /// failure.
-  Optional<Refused> restoreSteering(String author, DomainName origin) throws InterruptedException {
+  Optional<Refused> restoreSteering(String author, ZoneId zone) throws InterruptedException {
     return change(
         author,
-        origin,
-        now -> ifNeeded(advance(now, origin, Lifetime.ZONE_DELETED, Lifetime.ZONE_EXISTS)));
+        zone,
+        now -> ifNeeded(advance(now, zone, Lifetime.ZONE_DELETED, Lifetime.ZONE_EXISTS)));
   }
 
   /// Adapts the settings of a name to whether its zone exists. Idempotent. Returns the reason for a
   /// failure.
-  Optional<Refused> reconcile(String author, DomainName origin) throws InterruptedException {
+  Optional<Refused> reconcile(String author, ZoneId zone) throws InterruptedException {
     return change(
-        author, origin, now -> exists(now, origin) ? supersede(now, origin) : detach(now, origin));
+        author, zone, now -> exists(now, zone) ? supersede(now, zone) : detach(now, zone));
   }
 
   /// Returns the signing state that is still assigned to the name of a deleted zone.
-  Optional<Setting> leftoverKeys(Settings now, DomainName origin) {
-    return now.get(Kind.SIGNED_ZONE, origin.toString())
-        .filter(_ -> !exists(now, origin))
-        .filter(_ -> !new DeletedZoneKeys(now, origin).belongToSecondaryZone());
+  Optional<Setting> leftoverKeys(Settings now, ZoneId zone) {
+    return now.get(Kind.SIGNED_ZONE, zone.toString())
+        .filter(_ -> !exists(now, zone))
+        .filter(_ -> !new DeletedZoneKeys(now, zone).belongToSecondaryZone());
   }
 
-  private boolean exists(Settings now, DomainName origin) {
-    return now.placedZones().containsKey(origin) || rootGroup.state().has(origin);
+  private boolean exists(Settings now, ZoneId zone) {
+    return now.placedZones().containsKey(zone) || rootGroup.state().has(zone);
   }
 
-  private static Optional<SettingsChange.Builder> supersede(Settings now, DomainName origin) {
-    var change = advance(now, origin, Lifetime.ZONE_AWAITED, Lifetime.ZONE_EXISTS);
+  private static Optional<SettingsChange.Builder> supersede(Settings now, ZoneId zone) {
+    var change = advance(now, zone, Lifetime.ZONE_AWAITED, Lifetime.ZONE_EXISTS);
     new SteeringSettings(now)
-        .ownedBy(origin).stream()
+        .ownedBy(zone).stream()
             .filter(setting -> !SteeringSettings.isLive(setting))
             .forEach(setting -> change.addExpected(setting).addRemove(setting.getKey()));
-    new DeletedZoneKeys(now, origin)
+    new DeletedZoneKeys(now, zone)
         .retained()
         .filter(keys -> !keys.getSignedZone().getSuperseded())
         .ifPresent(keys -> {
@@ -116,9 +115,9 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
 
   /// Moves the zone's pools and steering policies from one stage of their lifetime to another.
   private static SettingsChange.Builder advance(
-      Settings now, DomainName origin, Lifetime from, Lifetime to) {
+      Settings now, ZoneId zone, Lifetime from, Lifetime to) {
     var change = SettingsChange.newBuilder();
-    for (var setting : new SteeringSettings(now).ownedBy(origin)) {
+    for (var setting : new SteeringSettings(now).ownedBy(zone)) {
       if (setting.getSteering().getLifetime() == from) {
         change
             .addExpected(setting)
@@ -135,10 +134,10 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
     return Optional.of(change).filter(_ -> change.getSetCount() + change.getRemoveCount() > 0);
   }
 
-  private Optional<SettingsChange.Builder> detach(Settings now, DomainName origin) {
+  private Optional<SettingsChange.Builder> detach(Settings now, ZoneId zone) {
     var change = SettingsChange.newBuilder();
     boolean canRetain = now.featureLevel() >= FeatureLevel.DNSSEC_SAFETY;
-    leftoverKeys(now, origin)
+    leftoverKeys(now, zone)
         .filter(keys -> canRetain || keys.getSignedZone().getStripping())
         .ifPresent(keys -> {
           change.addExpected(keys).addRemove(keys.getKey());
@@ -149,19 +148,19 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
     // Metadata can be set before a zone's first transfer, and for a zone that is served from a
     // file.
     boolean isInUse =
-        now.primarySource(origin).filter(from -> !from.getMember().getLeaving()).isPresent()
-            || rootGroup.state().isFromFile(origin);
-    now.get(Kind.ZONE_METADATA, origin.toString())
+        now.primarySource(zone).filter(from -> !from.getMember().getLeaving()).isPresent()
+            || rootGroup.state().isFromFile(zone);
+    now.get(Kind.ZONE_METADATA, zone.toString())
         .filter(_ -> !isInUse)
         .ifPresent(metadata -> change.addExpected(metadata).addRemove(metadata.getKey()));
     if (!isInUse) {
-      change.mergeFrom(advance(now, origin, Lifetime.ZONE_EXISTS, Lifetime.ZONE_DELETED).build());
+      change.mergeFrom(advance(now, zone, Lifetime.ZONE_EXISTS, Lifetime.ZONE_DELETED).build());
     }
-    return ifNeeded(change.addAbsent(Settings.key(Kind.PLACED_ZONE, origin.toString())));
+    return ifNeeded(change.addAbsent(Settings.key(Kind.PLACED_ZONE, zone.toString())));
   }
 
   private Optional<Refused> change(
-      String author, DomainName origin, Function<Settings, Optional<SettingsChange.Builder>> decide)
+      String author, ZoneId zone, Function<Settings, Optional<SettingsChange.Builder>> decide)
       throws InterruptedException {
     if (!(settings.tryChange(author, decide) instanceof SettingsWriter.Outcome.Failed failed)) {
       return Optional.empty();
@@ -171,7 +170,7 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
     return Optional.of(
         Refusals.of(
             isUnknown ? Refused.Kind.NO_LEADER : failed.kind(),
-            origin,
+            zone,
             "cannot update the settings of a deleted zone of this name: " + failed.reason(),
             ""));
   }

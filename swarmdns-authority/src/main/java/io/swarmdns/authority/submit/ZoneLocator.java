@@ -5,6 +5,7 @@ import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Zone;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.text.OwnerText;
@@ -21,34 +22,34 @@ import java.util.stream.Stream;
 public record ZoneLocator(Supplier<Settings> settings, ZoneStore rootStore) {
 
   /// Parses a zone name from a client, or returns empty if the name is invalid.
-  public static Optional<DomainName> parseOrigin(String text) {
+  public static Optional<ZoneId> parseOrigin(String text) {
     try {
-      return Optional.of(OwnerText.parse(text, DomainName.ROOT));
+      return Optional.of(ZoneId.of(OwnerText.parse(text, DomainName.ROOT)));
     } catch (TextRefused e) {
       return Optional.empty();
     }
   }
 
   /// Returns the placement group of a zone, or empty if the zone does not exist.
-  public OptionalInt groupOf(DomainName origin) {
-    var placed = settings.get().placedZones().get(origin);
+  public OptionalInt groupOf(ZoneId zone) {
+    var placed = settings.get().placedZones().get(zone);
     if (placed != null) {
       return OptionalInt.of(placed.getGroup());
     }
-    return rootStore.current().get(origin) == null ? OptionalInt.empty() : OptionalInt.of(0);
+    return rootStore.current().get(zone) == null ? OptionalInt.empty() : OptionalInt.of(0);
   }
 
-  /// Returns the closest enclosing zone of a name. If the name is a zone's apex, that zone is
-  /// returned.
-  public Optional<DomainName> zoneOf(DomainName name) {
-    return name.upwards().filter(above -> groupOf(above).isPresent()).findFirst();
+  /// Returns the closest enclosing zone of a name in the default view. If the name is an apex, that
+  /// zone is returned.
+  public Optional<ZoneId> zoneOf(DomainName name) {
+    return name.upwards().map(ZoneId::of).filter(above -> groupOf(above).isPresent()).findFirst();
   }
 
-  /// Returns the names of all zones in the cluster.
-  public Stream<DomainName> names() {
+  /// Returns the IDs of all zones in the cluster.
+  public Stream<ZoneId> names() {
     return Stream.concat(
         settings.get().placedZones().keySet().stream(),
-        rootStore.current().zones().stream().map(Zone::origin));
+        rootStore.current().zones().stream().map(Zone::id));
   }
 
   /// Returns the placement group that holds a zone, or in which the zone would be created.
@@ -94,13 +95,13 @@ public record ZoneLocator(Supplier<Settings> settings, ZoneStore rootStore) {
   /// @param wanted the group in which the zone would be created if it does not exist
   private Stream<Refused> rejectOtherGroup(String text, int wanted, int group) {
     return parseOrigin(text).stream()
-        .filter(origin -> groupOf(origin).orElse(wanted) != group)
-        .map(origin ->
+        .filter(zone -> groupOf(zone).orElse(wanted) != group)
+        .map(zone ->
             Refusals.of(
                 Refused.Kind.OTHER_GROUP,
-                origin,
+                zone,
                 "the zone is in placement group "
-                    + groupOf(origin).orElse(wanted)
+                    + groupOf(zone).orElse(wanted)
                     + ", but the first zone of the change is in group "
                     + group,
                 "make a separate change for each group, or put the"

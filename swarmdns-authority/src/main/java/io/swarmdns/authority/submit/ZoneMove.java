@@ -8,7 +8,7 @@ import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -52,7 +52,7 @@ public final class ZoneMove {
   @FunctionalInterface
   public interface ReplicaCheck {
     /// Returns how many of the group's live nodes have the zone with the given digest.
-    Coverage coverage(int group, DomainName origin, ByteString digest);
+    Coverage coverage(int group, ZoneId zone, ByteString digest);
   }
 
   /// How many of the live nodes of a placement group have a copy of a zone.
@@ -75,14 +75,14 @@ public final class ZoneMove {
   /// current placement group.
   ///
   /// @return the reason for the failure; empty if the zone is now in the target group
-  public Optional<Refused> move(String author, DomainName origin, int target)
+  public Optional<Refused> move(String author, ZoneId zone, int target)
       throws InterruptedException {
     Optional<Refused> failed = Optional.empty();
     for (int i = 0; i < STEPS_MAX; i++) {
-      var now = placed(origin);
+      var now = placed(zone);
       Optional<Refused> rejection;
       if (now.hasMovesFrom()) {
-        rejection = removeCopy(author, origin, now);
+        rejection = removeCopy(author, zone, now);
         if (rejection.isPresent() && now.getGroup() == target) {
           return Optional.empty(); // the zone has moved; the old copy is removed later
         }
@@ -91,10 +91,10 @@ public final class ZoneMove {
       } else if (failed.isPresent()) {
         return failed;
       } else if (now.hasMovesTo() && now.getMovesTo() == target) {
-        failed = copier.copy(author, origin, now);
-        rejection = change(author, origin, now, failed.isEmpty() ? arrived(now) : aborted(now));
+        failed = copier.copy(author, zone, now);
+        rejection = change(author, zone, now, failed.isEmpty() ? arrived(now) : aborted(now));
       } else {
-        rejection = begin(author, origin, now, target);
+        rejection = begin(author, zone, now, target);
       }
       if (rejection.isPresent()) {
         return failed.isPresent() ? failed : rejection;
@@ -102,21 +102,18 @@ public final class ZoneMove {
     }
     return Optional.of(
         Refusals.of(
-            Refused.Kind.STALE,
-            origin,
-            "another request is also moving the zone: retry later",
-            ""));
+            Refused.Kind.STALE, zone, "another request is also moving the zone: retry later", ""));
   }
 
   /// Resumes a move that appears to have been abandoned.
-  public Optional<Refused> resume(String author, DomainName origin) throws InterruptedException {
-    var now = placed(origin);
-    return move(author, origin, now.hasMovesTo() ? now.getMovesTo() : now.getGroup());
+  public Optional<Refused> resume(String author, ZoneId zone) throws InterruptedException {
+    var now = placed(zone);
+    return move(author, zone, now.hasMovesTo() ? now.getMovesTo() : now.getGroup());
   }
 
   /// Removes a placement group's leftover copy of a zone that belongs to another group.
-  void removeCopy(String author, DomainName origin, int group) throws InterruptedException {
-    var now = placed(origin);
+  void removeCopy(String author, ZoneId zone, int group) throws InterruptedException {
+    var now = placed(zone);
     if (now.getGroup() == group || !now.getMove().isEmpty()) {
       return; // a move has started in the meantime
     }
@@ -124,26 +121,26 @@ public final class ZoneMove {
     // last phase of a move removes that copy.
     var move =
         now.toBuilder().setMovesFrom(group).setMove(EditRequest.newId(context.random())).build();
-    if (change(author, origin, now, move).isEmpty()
-        && placed(origin).equals(move)
-        && copier.claim(author, origin, move).isEmpty()) {
-      var _ = resume(author, origin);
+    if (change(author, zone, now, move).isEmpty()
+        && placed(zone).equals(move)
+        && copier.claim(author, zone, move).isEmpty()) {
+      var _ = resume(author, zone);
     }
   }
 
   /// Returns the placement of a zone according to this node's copy of the settings.
-  private PlacedZone placed(DomainName origin) {
-    return context.rootGroup().state().settings().placedZone(origin);
+  private PlacedZone placed(ZoneId zone) {
+    return context.rootGroup().state().settings().placedZone(zone);
   }
 
-  private Optional<Refused> begin(String author, DomainName origin, PlacedZone now, int target)
+  private Optional<Refused> begin(String author, ZoneId zone, PlacedZone now, int target)
       throws InterruptedException {
-    var rejection = rejection(origin, now, target);
+    var rejection = rejection(zone, now, target);
     return rejection.isPresent()
         ? rejection
         : change(
             author,
-            origin,
+            zone,
             now,
             now.toBuilder()
                 .setMovesTo(target)
@@ -164,7 +161,7 @@ public final class ZoneMove {
   }
 
   /// Returns the reason why the move cannot start, or empty if it can.
-  private Optional<Refused> rejection(DomainName origin, PlacedZone now, int target) {
+  private Optional<Refused> rejection(ZoneId zone, PlacedZone now, int target) {
     var cluster = context.rootGroup().state().settings();
     Refused.Kind kind;
     String reason;
@@ -172,67 +169,65 @@ public final class ZoneMove {
     if (now.hasMovesTo() || here.isEmpty() || !now.getMaker().isEmpty()) {
       kind = Refused.Kind.MOVING;
       reason = "the zone is currently being created or moved: retry later";
-    } else if (here.get().store().current().get(origin) == null) {
+    } else if (here.get().store().current().get(zone) == null) {
       kind = Refused.Kind.NO_SUCH_ZONE;
-      reason = "zone " + origin + " does not exist; see swarmctl zone list";
+      reason = "zone " + zone + " does not exist; see swarmctl zone list";
     } else if (!cluster.group(target).getFounded()) {
       kind = Refused.Kind.OTHER_GROUP;
       reason =
           "placement group "
               + Integer.toUnsignedString(target)
               + " does not exist; see swarmctl group list";
-    } else if (cluster.zoneFileNode(origin.toString()).isPresent()) {
+    } else if (cluster.zoneFileNode(zone.toString()).isPresent()) {
       kind = Refused.Kind.FOLLOWS_FILE;
       reason =
           "the zone follows a zone file, which is possible only in group 0;"
               + " to move the zone, first run: swarmctl zone release "
-              + origin;
+              + zone;
     } else {
       return Optional.empty();
     }
-    return Optional.of(Refusals.of(kind, origin, reason, ""));
+    return Optional.of(Refusals.of(kind, zone, reason, ""));
   }
 
   /// Records the next phase of a move. If the placement no longer equals `seen`, another caller has
   /// advanced the move, and nothing is changed.
-  private Optional<Refused> change(
-      String author, DomainName origin, PlacedZone seen, PlacedZone next)
+  private Optional<Refused> change(String author, ZoneId zone, PlacedZone seen, PlacedZone next)
       throws InterruptedException {
     var outcome =
         settings.tryChange(
             author,
             now ->
-                now.placedZone(origin).equals(seen)
-                    ? Optional.of(change(origin, seen, next))
+                now.placedZone(zone).equals(seen)
+                    ? Optional.of(change(zone, seen, next))
                     : Optional.empty());
     return outcome instanceof SettingsWriter.Outcome.Failed(var kind, var reason)
-        ? Optional.of(Refusals.of(kind, origin, reason, ""))
+        ? Optional.of(Refusals.of(kind, zone, reason, ""))
         : Optional.empty();
   }
 
   /// Builds the settings change from one placement to the next. A zone in group 0 has a placement
   /// setting only while it is being moved.
-  private static SettingsChange.Builder change(
-      DomainName origin, PlacedZone seen, PlacedZone next) {
-    var key = Settings.key(Kind.PLACED_ZONE, origin.toString());
+  private static SettingsChange.Builder change(ZoneId zone, PlacedZone seen, PlacedZone next) {
+    var key = Settings.key(Kind.PLACED_ZONE, zone.toString());
     var change = SettingsChange.newBuilder();
     if (seen.equals(PlacedZone.getDefaultInstance())) {
       // If the zone has started to follow a file in the meantime, it must stay in group 0.
-      change.addAbsent(key).addAbsent(Settings.key(Kind.FOLLOWED_ZONE, origin.toString()));
+      change.addAbsent(key).addAbsent(Settings.key(Kind.FOLLOWED_ZONE, zone.toString()));
     } else {
-      change.addExpected(ZoneNameRegistry.setting(origin, seen));
+      change.addExpected(ZoneNameRegistry.setting(zone, seen));
     }
     return next.getGroup() == 0 && next.getMove().isEmpty()
         ? change.addRemove(key)
-        : change.addSet(ZoneNameRegistry.setting(origin, next));
+        : change.addSet(ZoneNameRegistry.setting(zone, next));
   }
 
   /// Completes a move by removing the copy that is no longer needed.
-  private Optional<Refused> removeCopy(String author, DomainName origin, PlacedZone now)
+  private Optional<Refused> removeCopy(String author, ZoneId zone, PlacedZone now)
       throws InterruptedException {
-    var rejection = copier.removeOldCopy(author, origin, now);
+    var rejection = copier.removeOldCopy(author, zone, now);
     return rejection.isPresent()
         ? rejection
-        : change(author, origin, now, now.toBuilder().clearMovesFrom().clearMove().build());
+        : change(author, zone, now, now.toBuilder().clearMovesFrom().clearMove().build());
   }
 }

@@ -13,7 +13,7 @@ import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -37,53 +37,50 @@ record ZoneMoveCopier(ZoneMove.MoveContext context) {
   /// in flight can be answered.
   private static final long GRACE_MILLIS = 1_000;
 
-  private static Setting mark(DomainName origin, PlacedZone move) {
-    return ZoneNameRegistry.setting(
-        origin, PlacedZone.newBuilder().setMove(move.getMove()).build());
+  private static Setting mark(ZoneId zone, PlacedZone move) {
+    return ZoneNameRegistry.setting(zone, PlacedZone.newBuilder().setMove(move.getMove()).build());
   }
 
-  private Optional<Refused> mark(String author, DomainName origin, PlacedZone move, int group)
+  private Optional<Refused> mark(String author, ZoneId zone, PlacedZone move, int group)
       throws InterruptedException {
-    return change(author, origin, group, SettingsChange.newBuilder().addSet(mark(origin, move)));
+    return change(author, zone, group, SettingsChange.newBuilder().addSet(mark(zone, move)));
   }
 
   /// Marks a leftover copy as belonging to the move that will remove it. Returns the reason for a
   /// failure, or empty on success.
-  Optional<Refused> claim(String author, DomainName origin, PlacedZone move)
-      throws InterruptedException {
-    return mark(author, origin, move, move.getMovesFrom());
+  Optional<Refused> claim(String author, ZoneId zone, PlacedZone move) throws InterruptedException {
+    return mark(author, zone, move, move.getMovesFrom());
   }
 
   /// Copies the zone to the target group. Returns the reason for a failure, or empty on success.
-  Optional<Refused> copy(String author, DomainName origin, PlacedZone move)
-      throws InterruptedException {
+  Optional<Refused> copy(String author, ZoneId zone, PlacedZone move) throws InterruptedException {
     int from = move.getGroup();
     int to = move.getMovesTo();
     var here = context.groups().apply(from);
     for (int group : new int[] {from, to}) {
-      var rejection = mark(author, origin, move, group);
+      var rejection = mark(author, zone, move, group);
       if (rejection.isPresent()) {
         return rejection;
       }
     }
     // Once this node has applied the move's mark, the zone accepts no further edits, so this node's
     // copy of the zone is final.
-    if (here.isEmpty() || !await(() -> isMarked(here.get(), origin, move))) {
+    if (here.isEmpty() || !await(() -> isMarked(here.get(), zone, move))) {
       return refused(
           Refused.Kind.NO_LEADER,
-          origin,
+          zone,
           "this node has not caught up with the zone's placement group: retry later");
     }
-    var lease = here.get().store().lease(origin);
+    var lease = here.get().store().lease(zone);
     if (lease.isEmpty()) {
-      return refused(Refused.Kind.NO_SUCH_ZONE, origin, "zone " + origin + " does not exist");
+      return refused(Refused.Kind.NO_SUCH_ZONE, zone, "zone " + zone + " does not exist");
     }
     try (var held = lease.get();
         var stream = SpooledZone.of(held.get(), here.get().state().uploadDirectory())) {
       var creation = ZoneEdit.newBuilder().setCreate(ZoneText.getDefaultInstance());
-      var edit = edit(author, origin, move, creation, "moved here from placement group " + from);
-      edit.addAllHistory(recentHistory(here.get().state().history(origin).orElse(List.of())));
-      var refused = refusal(origin, stream.submit(edit, context.leaders().apply(to)));
+      var edit = edit(author, zone, move, creation, "moved here from placement group " + from);
+      edit.addAllHistory(recentHistory(here.get().state().history(zone).orElse(List.of())));
+      var refused = refusal(zone, stream.submit(edit, context.leaders().apply(to)));
       if (refused.isPresent() && refused.get().getKind() != Refused.Kind.ZONE_EXISTS) {
         return refused;
       }
@@ -91,17 +88,17 @@ record ZoneMoveCopier(ZoneMove.MoveContext context) {
       // attempt of this move. The digest verifies that.
       var digest = ByteString.copyFrom(held.get().digest().bytes());
       boolean all =
-          await(() -> context.replicas().coverage(to, origin, digest) == ZoneMove.Coverage.ALL);
-      return all || context.replicas().coverage(to, origin, digest) != ZoneMove.Coverage.NONE
+          await(() -> context.replicas().coverage(to, zone, digest) == ZoneMove.Coverage.ALL);
+      return all || context.replicas().coverage(to, zone, digest) != ZoneMove.Coverage.NONE
           ? Optional.empty()
           : refused(
               Refused.Kind.NO_LEADER,
-              origin,
+              zone,
               "no node of the target placement group has a copy of the zone yet: retry later");
     } catch (IOException e) {
       return refused(
           Refused.Kind.DISK_FULL,
-          origin,
+          zone,
           "cannot write the zone to a temporary file on this node: " + ExceptionText.of(e));
     }
   }
@@ -121,34 +118,34 @@ record ZoneMoveCopier(ZoneMove.MoveContext context) {
     return newestFirst.subList(0, count).reversed();
   }
 
-  private static boolean isMarked(GroupContext group, DomainName origin, PlacedZone move) {
-    var known = group.state().settings().placedZones().get(origin);
+  private static boolean isMarked(GroupContext group, ZoneId zone, PlacedZone move) {
+    var known = group.state().settings().placedZones().get(zone);
     return known != null && known.getMove().equals(move.getMove());
   }
 
   /// Allows edits of the zone in its current group, and removes the other group's copy once every
   /// live node knows the zone's location. Returns the reason if this cannot be completed yet.
-  Optional<Refused> removeOldCopy(String author, DomainName origin, PlacedZone move)
+  Optional<Refused> removeOldCopy(String author, ZoneId zone, PlacedZone move)
       throws InterruptedException {
     int from = move.getMovesFrom();
     var free = SettingsChange.newBuilder();
-    free.addExpected(mark(origin, move)).addRemove(mark(origin, move).getKey());
-    var rejection = ignoreIfDone(change(author, origin, move.getGroup(), free));
+    free.addExpected(mark(zone, move)).addRemove(mark(zone, move).getKey());
+    var rejection = ignoreIfDone(change(author, zone, move.getGroup(), free));
     if (rejection.isPresent()) {
       return rejection;
     }
     if (!awaitSettingsLive()) {
       return refused(
           Refused.Kind.STALE,
-          origin,
+          zone,
           "not all live nodes have learned the zone's new placement group yet");
     }
     Thread.sleep(GRACE_MILLIS);
     var removal = ZoneEdit.newBuilder().setRemove(true);
-    var edit = edit(author, origin, move, removal, "moved to placement group " + move.getGroup());
+    var edit = edit(author, zone, move, removal, "moved to placement group " + move.getGroup());
     var outcome = Submissions.await(context.leaders().apply(from).submit(edit.build()));
-    rejection = ignoreIfDone(refusal(origin, outcome));
-    return rejection.isPresent() ? rejection : ignoreIfDone(change(author, origin, from, free));
+    rejection = ignoreIfDone(refusal(zone, outcome));
+    return rejection.isPresent() ? rejection : ignoreIfDone(change(author, zone, from, free));
   }
 
   /// Ignores a rejection if it shows that this step of the zone move was already performed, because
@@ -179,36 +176,35 @@ record ZoneMoveCopier(ZoneMove.MoveContext context) {
   /// Changes a placement group's own settings. Does nothing for group 0, where the cluster-wide
   /// settings are sufficient.
   private Optional<Refused> change(
-      String author, DomainName origin, int group, SettingsChange.Builder change)
+      String author, ZoneId zone, int group, SettingsChange.Builder change)
       throws InterruptedException {
     if (group == 0) {
       return Optional.empty();
     }
     change.setAuthor(author).setRequestId(EditRequest.newId(context.random()));
-    return refusal(
-        origin, Submissions.await(context.leaders().apply(group).change(change.build())));
+    return refusal(zone, Submissions.await(context.leaders().apply(group).change(change.build())));
   }
 
   private SubmitRequest.Builder edit(
-      String author, DomainName origin, PlacedZone move, ZoneEdit.Builder edit, String comment) {
-    return Submissions.request(author, comment, origin, edit, context.random())
+      String author, ZoneId zone, PlacedZone move, ZoneEdit.Builder edit, String comment) {
+    return Submissions.request(author, comment, zone, edit, context.random())
         .setMove(move.getMove())
         .setLive(true)
         .setBulk(true);
   }
 
-  private static Optional<Refused> refusal(DomainName origin, EditOutcome outcome) {
+  private static Optional<Refused> refusal(ZoneId zone, EditOutcome outcome) {
     return switch (outcome) {
       case EditOutcome.Committed _ -> Optional.empty();
       case EditOutcome.Rejected(var refused) -> Optional.of(refused);
       case EditOutcome.NotLeader _ ->
           refused(
-              Refused.Kind.NO_LEADER, origin, "the zone's placement group currently has no leader");
-      case EditOutcome.Unknown(String reason) -> refused(Refused.Kind.NO_LEADER, origin, reason);
+              Refused.Kind.NO_LEADER, zone, "the zone's placement group currently has no leader");
+      case EditOutcome.Unknown(String reason) -> refused(Refused.Kind.NO_LEADER, zone, reason);
     };
   }
 
-  private static Optional<Refused> refused(Refused.Kind kind, DomainName origin, String reason) {
-    return Optional.of(Refusals.of(kind, origin, reason, ""));
+  private static Optional<Refused> refused(Refused.Kind kind, ZoneId zone, String reason) {
+    return Optional.of(Refusals.of(kind, zone, reason, ""));
   }
 }

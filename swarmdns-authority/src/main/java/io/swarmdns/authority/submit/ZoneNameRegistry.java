@@ -13,6 +13,7 @@ import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneSerial;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -59,13 +60,13 @@ public record ZoneNameRegistry(
       String author,
       ByteString request,
       boolean fromPrimary,
-      Set<DomainName> created,
-      Set<DomainName> removed) {
+      Set<ZoneId> created,
+      Set<ZoneId> removed) {
     boolean isEmpty() {
       return created.isEmpty() && removed.isEmpty();
     }
 
-    List<DomainName> all() {
+    List<ZoneId> all() {
       return Stream.concat(created.stream(), removed.stream()).toList();
     }
 
@@ -76,14 +77,14 @@ public record ZoneNameRegistry(
   }
 
   private NameChange change(SubmitRequest edit) {
-    var made = new HashSet<DomainName>();
-    var removed = new HashSet<DomainName>();
+    var made = new HashSet<ZoneId>();
+    var removed = new HashSet<ZoneId>();
     for (var zone : edit.getChangeset().getZonesList()) {
       if (zone.hasRemove()) {
         ZoneLocator.parseOrigin(zone.getOrigin()).ifPresent(removed::add);
       } else if (zone.hasCreate() || zone.hasReplace()) {
         ZoneLocator.parseOrigin(zone.getOrigin())
-            .filter(origin -> isNew(origin, edit))
+            .filter(id -> isNew(id, edit))
             .ifPresent(made::add);
       }
     }
@@ -93,9 +94,9 @@ public record ZoneNameRegistry(
 
   /// Whether the edit would create the zone, or an earlier attempt of the same request has created
   /// it.
-  private boolean isNew(DomainName origin, SubmitRequest edit) {
-    return group.store().current().get(origin) == null
-        || placed(origin).getMaker().equals(edit.getChangeset().getRequestId());
+  private boolean isNew(ZoneId zone, SubmitRequest edit) {
+    return group.store().current().get(zone) == null
+        || placed(zone).getMaker().equals(edit.getChangeset().getRequestId());
   }
 
   /// Whether the edit must go through [#submit], which blocks. Other edits can be sent to the
@@ -115,7 +116,7 @@ public record ZoneNameRegistry(
     var cluster = rootGroup.state().settings();
     return change(edit).created().stream()
         .filter(_ -> !edit.getRestoresKeys())
-        .map(origin -> new DeletedZoneKeys(cluster, origin).warning())
+        .map(zone -> new DeletedZoneKeys(cluster, zone).warning())
         .filter(warning -> !warning.isEmpty())
         .toList();
   }
@@ -133,11 +134,11 @@ public record ZoneNameRegistry(
   EditOutcome withNames(SubmitRequest edit, Work work) throws InterruptedException {
     var change = change(edit);
     var lifetimes = lifetimes();
-    for (var origin : edit.getRestoresKeys() ? List.<DomainName>of() : change.all()) {
+    for (var zone : edit.getRestoresKeys() ? List.<ZoneId>of() : change.all()) {
       var refused =
-          change.created().contains(origin)
-              ? lifetimes.prepareCreation(change.author(), origin)
-              : lifetimes.reconcile(change.author(), origin);
+          change.created().contains(zone)
+              ? lifetimes.prepareCreation(change.author(), zone)
+              : lifetimes.reconcile(change.author(), zone);
       if (refused.isPresent()) {
         return new EditOutcome.Rejected(refused.get());
       }
@@ -147,20 +148,20 @@ public record ZoneNameRegistry(
         group.number() == 0 || change.isEmpty() ? work.run() : withReservation(change, work);
     if (outcome instanceof EditOutcome.Committed committed) {
       warnings.forEach(LOG::warn);
-      for (var origin : change.all().stream().filter(lifetimes::hasSettings).toList()) {
+      for (var zone : change.all().stream().filter(lifetimes::hasSettings).toList()) {
         if (group.number() == 0) {
           settings.awaitApplied(committed.index());
         }
         // After a failure, OrphanCleaner or the next creation of the zone repeats this step.
-        var _ = lifetimes.reconcile(change.author(), origin);
+        var _ = lifetimes.reconcile(change.author(), zone);
       }
     }
     return outcome;
   }
 
   private EditOutcome withReservation(NameChange change, Work work) throws InterruptedException {
-    var before = new HashMap<DomainName, PlacedZone>();
-    change.removed().forEach(origin -> before.put(origin, placed(origin)));
+    var before = new HashMap<ZoneId, PlacedZone>();
+    change.removed().forEach(zone -> before.put(zone, placed(zone)));
     var refused = reserve(change);
     if (refused.isPresent()) {
       return new EditOutcome.Rejected(refused.get());
@@ -175,9 +176,7 @@ public record ZoneNameRegistry(
           new SettingsWriter(group.leader(), group.state(), group.log(), settings.random())
               .awaitApplied(index);
           release(
-              change.author(),
-              removedZones(zones),
-              (origin, now) -> now.equals(before.get(origin)));
+              change.author(), removedZones(zones), (zone, now) -> now.equals(before.get(zone)));
         }
         return publish(change).<EditOutcome>map(EditOutcome.Unknown::new).orElse(outcome);
       }
@@ -189,19 +188,19 @@ public record ZoneNameRegistry(
   }
 
   /// Builds the setting that records the placement of a zone.
-  static Setting setting(DomainName origin, PlacedZone placed) {
-    var key = Settings.key(Kind.PLACED_ZONE, origin.toString());
+  static Setting setting(ZoneId zone, PlacedZone placed) {
+    var key = Settings.key(Kind.PLACED_ZONE, zone.toString());
     return Setting.newBuilder().setKey(key).setPlacedZone(placed).build();
   }
 
-  private PlacedZone placed(DomainName origin) {
-    return rootGroup.state().settings().placedZone(origin);
+  private PlacedZone placed(ZoneId zone) {
+    return rootGroup.state().settings().placedZone(zone);
   }
 
-  private static Collection<DomainName> removedZones(Collection<ZoneSerial> zones) {
+  private static Collection<ZoneId> removedZones(Collection<ZoneSerial> zones) {
     return zones.stream()
         .filter(ZoneSerial::getRemoved)
-        .map(zone -> DomainName.parse(zone.getOrigin()))
+        .map(zone -> ZoneId.parse(zone.getOrigin()))
         .toList();
   }
 
@@ -218,10 +217,10 @@ public record ZoneNameRegistry(
   /// Builds the settings change that marks the given zones as created. A zone is skipped unless its
   /// name reservation matches `taken`.
   static Optional<SettingsChange.Builder> publishChange(
-      Settings now, Collection<DomainName> origins, Predicate<PlacedZone> taken) {
+      Settings now, Collection<ZoneId> zones, Predicate<PlacedZone> taken) {
     var next = SettingsChange.newBuilder();
-    for (var origin : origins) {
-      now.get(Kind.PLACED_ZONE, origin.toString())
+    for (var zone : zones) {
+      now.get(Kind.PLACED_ZONE, zone.toString())
           .filter(setting -> taken.test(setting.getPlacedZone()))
           .ifPresent(setting ->
               next.addExpected(setting)
@@ -266,11 +265,11 @@ public record ZoneNameRegistry(
 
   /// Reserves the names of new zones. Returns the reason for a failure, or empty on success.
   private Optional<Refused> reserve(NameChange change) throws InterruptedException {
-    for (var origin : change.created()) {
+    for (var zone : change.created()) {
       var follows =
           change.fromPrimary()
               ? Optional.<Refused>empty()
-              : ZoneFileGuard.rejection(rootGroup.state(), origin, "");
+              : ZoneFileGuard.rejection(rootGroup.state(), zone, "");
       if (follows.isPresent()) {
         return follows;
       }
@@ -282,20 +281,20 @@ public record ZoneNameRegistry(
       return Optional.of(
           Refusals.of(
               kind == Refused.Kind.KIND_UNSPECIFIED ? Refused.Kind.NO_LEADER : kind,
-              DomainName.ROOT,
+              ZoneId.of(DomainName.ROOT),
               reason,
               ""));
     }
-    for (var origin : change.created()) {
+    for (var zone : change.created()) {
       // Check group 0 for a zone of the same name. Any such zone that was created before the
       // reservation is visible by now, and the reservation prevents later ones.
-      boolean exists = rootGroup.store().current().get(origin) != null;
-      if (exists || !change.owns(placed(origin))) {
+      boolean exists = rootGroup.store().current().get(zone) != null;
+      if (exists || !change.owns(placed(zone))) {
         release(change.author(), change.created(), (_, now) -> change.owns(now));
         return Optional.of(
             Refusals.of(
                 Refused.Kind.ZONE_EXISTS,
-                origin,
+                zone,
                 "the zone already exists, or another request is currently creating it",
                 ""));
       }
@@ -305,12 +304,12 @@ public record ZoneNameRegistry(
 
   private Optional<SettingsChange.Builder> reserveChange(Settings now, NameChange change) {
     var next = SettingsChange.newBuilder();
-    for (var origin : change.created()) {
-      if (!now.placedZones().containsKey(origin)) {
+    for (var zone : change.created()) {
+      if (!now.placedZones().containsKey(zone)) {
         var placed = PlacedZone.newBuilder().setGroup(group.number()).setMaker(change.request());
-        var setting = setting(origin, placed.build());
+        var setting = setting(zone, placed.build());
         next.addAbsent(setting.getKey())
-            .addAbsent(Settings.key(Kind.FOLLOWED_ZONE, origin.toString()))
+            .addAbsent(Settings.key(Kind.FOLLOWED_ZONE, zone.toString()))
             .addSet(setting);
       } // otherwise the caller checks who owns the name
     }
@@ -319,10 +318,10 @@ public record ZoneNameRegistry(
 
   /// Releases reserved names. If this fails, [OrphanCleaner] releases the names later.
   private void release(
-      String author, Collection<DomainName> origins, BiPredicate<DomainName, PlacedZone> ours)
+      String author, Collection<ZoneId> zones, BiPredicate<ZoneId, PlacedZone> ours)
       throws InterruptedException {
-    if (!origins.isEmpty()) {
-      settings.tryChange(author, now -> releaseChange(now, origins, ours));
+    if (!zones.isEmpty()) {
+      settings.tryChange(author, now -> releaseChange(now, zones, ours));
     }
   }
 
@@ -330,20 +329,19 @@ public record ZoneNameRegistry(
   /// zones. The name of a zone with an unfinished move stays reserved, because the move must still
   /// remove the zone's copy in the other placement group.
   Optional<SettingsChange.Builder> releaseChange(
-      Settings now, Collection<DomainName> origins, BiPredicate<DomainName, PlacedZone> ours) {
+      Settings now, Collection<ZoneId> zones, BiPredicate<ZoneId, PlacedZone> ours) {
     var next = SettingsChange.newBuilder();
-    for (var origin : origins) {
-      now.get(Kind.PLACED_ZONE, origin.toString())
+    for (var id : zones) {
+      now.get(Kind.PLACED_ZONE, id.toString())
           .filter(setting -> setting.getPlacedZone().getMove().isEmpty())
-          .filter(setting -> ours.test(origin, setting.getPlacedZone()))
+          .filter(setting -> ours.test(id, setting.getPlacedZone()))
           .ifPresent(setting -> {
             next.addExpected(setting).addRemove(setting.getKey());
             group
                 .state()
-                .deletedZone(origin)
+                .deletedZone(id)
                 // An earlier deletion must not replace the serial of a later one in another group.
-                .filter(
-                    zone -> group.state().deletedSerial(origin).equals(Optional.of(zone.serial())))
+                .filter(zone -> group.state().deletedSerial(id).equals(Optional.of(zone.serial())))
                 .flatMap(zone -> new DeletedZoneSerials(now).setting(group.number(), zone))
                 .ifPresent(next::addSet);
           });

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.submit;
 
 import io.swarmdns.zone.check.LoadedZone;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.util.function.IntUnaryOperator;
 import java.util.function.LongConsumer;
@@ -16,6 +16,5 @@ public interface ZoneSource {
   /// @param progress called periodically with the number of bytes read so far
   /// @param serial maps the SOA serial in the text to the serial that the zone gets
   /// @throws IOException if the text cannot be read
-  LoadedZone load(DomainName origin, LongConsumer progress, IntUnaryOperator serial)
-      throws IOException;
+  LoadedZone load(ZoneId zone, LongConsumer progress, IntUnaryOperator serial) throws IOException;
 }

@@ -5,6 +5,7 @@ import io.swarmdns.zone.message.RecordReader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Rcode;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.Precondition;
 import io.swarmdns.zone.text.RecordTable;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param prerequisites the conditions that must all hold before any operation is applied
 /// @param operations the changes, in the order in which they are applied
 public record UpdateMessage(
-    DomainName zone, List<Precondition> prerequisites, List<EditOperation> operations) {
+    ZoneId zone, List<Precondition> prerequisites, List<EditOperation> operations) {
   static final int CLASS_IN = RecordReader.CLASS_IN;
   static final int CLASS_NONE = 254;
   static final int CLASS_ANY = 255;
@@ -40,7 +41,7 @@ public record UpdateMessage(
           "the zone section of an UPDATE must have exactly one entry, but has " + reader.count(0));
     }
     var zone = reader.zone();
-    var preconditions = new UpdatePrerequisites(zone);
+    var preconditions = new UpdatePrerequisites(ZoneId.of(zone));
     for (int left = reader.count(PREREQUISITES); left > 0; left--) {
       preconditions.add(requireInZone(zone, reader.next()));
     }
@@ -48,7 +49,7 @@ public record UpdateMessage(
     for (int left = reader.count(UPDATES); left > 0; left--) {
       steps.add(requireInZone(zone, reader.next()));
     }
-    return new UpdateMessage(zone, preconditions.all(), steps.all());
+    return new UpdateMessage(ZoneId.of(zone), preconditions.all(), steps.all());
   }
 
   private static UpdateRecord requireInZone(DomainName zone, UpdateRecord rr) throws UpdateRefused {

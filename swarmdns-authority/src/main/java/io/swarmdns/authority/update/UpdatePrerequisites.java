@@ -3,6 +3,7 @@ package io.swarmdns.authority.update;
 import io.swarmdns.authority.update.UpdateReader.UpdateRecord;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Precondition;
 import io.swarmdns.zone.text.RecordTypes;
 import java.util.ArrayList;
@@ -19,8 +20,8 @@ final class UpdatePrerequisites {
   private final List<Precondition> valueIndependent = new ArrayList<>();
   private final Map<Key, List<byte[]>> valueDependent = new LinkedHashMap<>();
 
-  UpdatePrerequisites(DomainName zone) {
-    this.zone = zone;
+  UpdatePrerequisites(ZoneId zone) {
+    this.zone = zone.requireDefaultView();
   }
 
   void add(UpdateRecord rr) throws UpdateRefused {

@@ -15,6 +15,7 @@ import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.RdataText;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,7 @@ public record AutoPrimaries(SettingsWriter settings, ZoneLocator locator, RRsetC
 
   /// @return whether the zone was configured as a secondary zone with the requester as its primary
   ///   server
-  public boolean onNotify(DomainName zone, Requester requester) throws InterruptedException {
+  public boolean onNotify(ZoneId zone, Requester requester) throws InterruptedException {
     var now = settings.state().settings();
     if (locator.groupOf(zone).isPresent() || now.primarySource(zone).isPresent()) {
       return false;
@@ -50,10 +51,11 @@ public record AutoPrimaries(SettingsWriter settings, ZoneLocator locator, RRsetC
     return false;
   }
 
-  private boolean listsOurNameServer(AutoPrimary primary, DomainName zone) {
+  private boolean listsOurNameServer(AutoPrimary primary, ZoneId zone) {
     try {
       return servers
-          .query(ServerAddress.parse(primary.getAddress()), Optional.empty(), zone, RrType.NS)
+          .query(
+              ServerAddress.parse(primary.getAddress()), Optional.empty(), zone.origin(), RrType.NS)
           .records()
           .stream()
           .anyMatch(
@@ -68,7 +70,7 @@ public record AutoPrimaries(SettingsWriter settings, ZoneLocator locator, RRsetC
     }
   }
 
-  private SettingsChange.Builder source(AutoPrimary primary, DomainName zone, Requester requester) {
+  private SettingsChange.Builder source(AutoPrimary primary, ZoneId zone, Requester requester) {
     var key = Settings.key(SettingKey.Kind.PRIMARY_SOURCE, zone.toString());
     var source =
         PrimarySource.newBuilder()

@@ -5,6 +5,7 @@ import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneBuilder;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RecordTypes;
@@ -28,10 +29,10 @@ final class AxfrReceiver implements AutoCloseable {
   private long records;
   private boolean hasNameServers;
 
-  AxfrReceiver(DomainName origin, NameHash hasher, long recordsMax) {
-    this.origin = origin;
+  AxfrReceiver(ZoneId zone, NameHash hasher, long recordsMax) {
+    origin = zone.origin();
     this.recordsMax = recordsMax;
-    builder = new ZoneBuilder(origin, hasher);
+    builder = new ZoneBuilder(zone, hasher);
   }
 
   /// Adds the SOA record that starts the transfer.

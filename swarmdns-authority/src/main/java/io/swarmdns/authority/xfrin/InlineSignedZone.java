@@ -66,9 +66,9 @@ record InlineSignedZone(OptionalInt primarySerial, GroupContext group, ZoneLocks
   /// outdated.
   private <T> T withLatest(ZoneVersion local, Edit<T> edit) throws InterruptedException {
     return locks.withLock(
-        local.origin(),
+        local.id(),
         () -> {
-          try (var now = group.store().lease(local.origin()).orElse(null)) {
+          try (var now = group.store().lease(local.id()).orElse(null)) {
             return edit.of(now == null || !hasSameData(local, now.get()) ? local : now.get());
           }
         });

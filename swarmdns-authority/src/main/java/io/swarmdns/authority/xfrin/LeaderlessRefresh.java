@@ -6,7 +6,7 @@ import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.PrimaryContact;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +27,11 @@ final class LeaderlessRefresh {
   private static final Duration ERROR_RETRY = Duration.ofSeconds(10);
 
   private final RefreshJob shared;
-  private final Consumer<DomainName> onConfirmed;
-  private final KeyedJob<DomainName> queries;
-  private final Map<DomainName, PrimaryContact> confirmations = new ConcurrentHashMap<>();
+  private final Consumer<ZoneId> onConfirmed;
+  private final KeyedJob<ZoneId> queries;
+  private final Map<ZoneId, PrimaryContact> confirmations = new ConcurrentHashMap<>();
 
-  LeaderlessRefresh(RefreshJob shared, Consumer<DomainName> onConfirmed) {
+  LeaderlessRefresh(RefreshJob shared, Consumer<ZoneId> onConfirmed) {
     this.shared = shared;
     this.onConfirmed = onConfirmed;
     queries =
@@ -46,12 +46,12 @@ final class LeaderlessRefresh {
   ///
   /// @param stored the last refresh result in the cluster's settings
   Optional<PrimaryContact> check(
-      DomainName origin, GroupContext group, SoaTimers timers, PrimaryContact stored) {
+      ZoneId zone, GroupContext group, SoaTimers timers, PrimaryContact stored) {
     // The stored result says nothing about the local copy if this node may have missed edits.
-    var own = confirmations.get(origin);
+    var own = confirmations.get(zone);
     boolean isStoredValid = group.store().silentSeconds() == 0;
     if (own != null && isStoredValid && stored.getConfirmedMillis() > own.getConfirmedMillis()) {
-      forget(origin);
+      forget(zone);
       own = null;
     }
     var last = own == null ? stored : own;
@@ -59,13 +59,13 @@ final class LeaderlessRefresh {
     boolean isDue =
         (own == null && !isStoredValid) || shared.client().clock().millis() >= dueMillis;
     if (isDue && isLeaderless(group)) {
-      queries.schedule(origin, Duration.ZERO);
+      queries.schedule(zone, Duration.ZERO);
     }
     return Optional.ofNullable(own);
   }
 
-  void forget(DomainName origin) {
-    confirmations.remove(origin);
+  void forget(ZoneId zone) {
+    confirmations.remove(zone);
   }
 
   /// A refresh needs a leader in the zone's placement group, and its result is stored in group 0.
@@ -75,53 +75,53 @@ final class LeaderlessRefresh {
         || !shared.context().rootGroup().log().status().hasLeaderContact();
   }
 
-  private Duration run(DomainName origin) throws InterruptedException {
-    var primaries = shared.context().cluster().primarySource(origin).flatMap(shared::primaries);
-    var group = shared.context().heldGroup(origin).filter(this::isLeaderless);
+  private Duration run(ZoneId zone) throws InterruptedException {
+    var primaries = shared.context().cluster().primarySource(zone).flatMap(shared::primaries);
+    var group = shared.context().heldGroup(zone).filter(this::isLeaderless);
     if (primaries.isPresent() && group.isPresent()) {
-      var serial = primarySerial(origin, group.get());
+      var serial = primarySerial(zone, group.get());
       if (serial.isPresent()) {
-        confirm(origin, primaries.get(), serial.getAsInt());
+        confirm(zone, primaries.get(), serial.getAsInt());
       }
     }
     return JobScheduler.NEVER;
   }
 
   /// Returns the primary server's serial for the local copy; empty if it is unknown.
-  private OptionalInt primarySerial(DomainName origin, GroupContext group) {
+  private OptionalInt primarySerial(ZoneId zone, GroupContext group) {
     var cluster = shared.context().cluster();
-    var stored = cluster.primaryContact(origin).orElse(PrimaryContact.getDefaultInstance());
+    var stored = cluster.primaryContact(zone).orElse(PrimaryContact.getDefaultInstance());
     if (stored.hasSerial()) {
       // The zone has its own serials. Group 0 may record a transfer that this copy has missed.
       long syncedMillis = shared.client().clock().millis() - 1_000L * group.store().silentSeconds();
       return group.number() == 0 || stored.getConfirmedMillis() <= syncedMillis
-          ? RefreshJob.primarySerial(origin, stored, group)
+          ? RefreshJob.primarySerial(zone, stored, group)
           : OptionalInt.empty();
     }
-    var zone = group.store().current().get(origin);
-    return zone == null || cluster.signedZone(origin).isPresent()
+    var local = group.store().current().get(zone);
+    return local == null || cluster.signedZone(zone).isPresent()
         ? OptionalInt.empty()
-        : OptionalInt.of(zone.current().serial());
+        : OptionalInt.of(local.current().serial());
   }
 
-  private void confirm(DomainName origin, List<TargetServer> primaries, int serial)
+  private void confirm(ZoneId zone, List<TargetServer> primaries, int serial)
       throws InterruptedException {
     for (var primary : primaries) {
       if (shared.reachability().holdDownReason(primary.address()).isPresent()) {
         continue;
       }
       try {
-        var answer = shared.querySoa(primary, origin, OptionalInt.of(serial)).answer();
+        var answer = shared.querySoa(primary, zone.origin(), OptionalInt.of(serial)).answer();
         if (answer.serial() == serial) {
           long now = shared.client().clock().millis();
           var contact = PrimaryContact.newBuilder().setConfirmedMillis(now);
           answer.expireSeconds().ifPresent(left -> contact.setExpiryMillis(now + 1_000 * left));
-          confirmations.put(origin, contact.build());
-          onConfirmed.accept(origin);
+          confirmations.put(zone, contact.build());
+          onConfirmed.accept(zone);
           return;
         }
       } catch (TransferFailed e) {
-        LOG.debug("cannot confirm zone {} without a leader: {}", origin, e.reason());
+        LOG.debug("cannot confirm zone {} without a leader: {}", zone, e.reason());
       }
     }
   }

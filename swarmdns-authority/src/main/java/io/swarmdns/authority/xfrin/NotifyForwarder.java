@@ -9,7 +9,7 @@ import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.ChangedZones;
 import io.swarmdns.proto.PrimaryNewsGrpc;
 import io.swarmdns.proto.TakenNews;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -25,10 +25,10 @@ public final class NotifyForwarder extends PrimaryNewsGrpc.PrimaryNewsImplBase {
   private static final int ZONES_MAX = 1_000;
   private static final int TIMEOUT_SECONDS = 5;
 
-  private final Consumer<DomainName> listener;
+  private final Consumer<ZoneId> listener;
 
   /// @param listener requests a refresh of a zone
-  public NotifyForwarder(Consumer<DomainName> listener) {
+  public NotifyForwarder(Consumer<ZoneId> listener) {
     this.listener = listener;
   }
 
@@ -40,7 +40,7 @@ public final class NotifyForwarder extends PrimaryNewsGrpc.PrimaryNewsImplBase {
       return;
     }
     try {
-      zones.getOriginsList().stream().limit(ZONES_MAX).map(DomainName::parse).forEach(listener);
+      zones.getOriginsList().stream().limit(ZONES_MAX).map(ZoneId::parse).forEach(listener);
       observer.onNext(TakenNews.getDefaultInstance());
       observer.onCompleted();
     } catch (IllegalArgumentException e) {
@@ -50,11 +50,11 @@ public final class NotifyForwarder extends PrimaryNewsGrpc.PrimaryNewsImplBase {
 
   /// Forwards the names of notified zones to another node. If the call fails, the zones are
   /// refreshed when their SOA timers expire. Blocks.
-  static void send(Channel node, Collection<DomainName> zones) {
+  static void send(Channel node, Collection<ZoneId> zones) {
     zones.stream().gather(Gatherers.windowFixed(ZONES_MAX)).forEach(some -> sendBatch(node, some));
   }
 
-  private static void sendBatch(Channel node, List<DomainName> zones) {
+  private static void sendBatch(Channel node, List<ZoneId> zones) {
     var message = ChangedZones.newBuilder();
     zones.forEach(zone -> message.addOrigins(zone.toString()));
     try {

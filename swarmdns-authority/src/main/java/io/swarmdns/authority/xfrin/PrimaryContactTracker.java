@@ -7,7 +7,7 @@ import io.swarmdns.proto.PrimaryContact;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -22,26 +22,26 @@ final class PrimaryContactTracker {
 
   private final String author;
   private final SettingsWriter settings;
-  private final Map<DomainName, PrimaryContact> unsaved = new HashMap<>();
+  private final Map<ZoneId, PrimaryContact> unsaved = new HashMap<>();
 
   PrimaryContactTracker(String author, SettingsWriter settings) {
     this.author = author;
     this.settings = settings;
   }
 
-  synchronized void record(DomainName origin, PrimaryContact contact) {
-    unsaved.put(origin, contact);
+  synchronized void record(ZoneId zone, PrimaryContact contact) {
+    unsaved.put(zone, contact);
   }
 
   /// Returns a zone's latest refresh result, whether or not it has been stored yet.
-  synchronized PrimaryContact contact(DomainName origin) {
-    var noted = unsaved.get(origin);
+  synchronized PrimaryContact contact(ZoneId zone) {
+    var noted = unsaved.get(zone);
     return noted != null
         ? noted
         : settings
             .state()
             .settings()
-            .primaryContact(origin)
+            .primaryContact(zone)
             .orElse(PrimaryContact.getDefaultInstance());
   }
 
@@ -49,7 +49,7 @@ final class PrimaryContactTracker {
     return unsaved.isEmpty();
   }
 
-  private synchronized List<Map.Entry<DomainName, PrimaryContact>> nextBatch() {
+  private synchronized List<Map.Entry<ZoneId, PrimaryContact>> nextBatch() {
     return unsaved.entrySet().stream().limit(BATCH_MAX).map(Map.Entry::copyOf).toList();
   }
 
@@ -71,7 +71,7 @@ final class PrimaryContactTracker {
 
   /// Builds the settings change for a batch, omitting zones that are no longer secondary zones.
   private static Optional<SettingsChange.Builder> change(
-      Settings cluster, List<Map.Entry<DomainName, PrimaryContact>> contacts) {
+      Settings cluster, List<Map.Entry<ZoneId, PrimaryContact>> contacts) {
     var change = SettingsChange.newBuilder();
     for (var contact : contacts) {
       var name = contact.getKey().toString();

@@ -16,6 +16,7 @@ import io.swarmdns.proto.PrimaryContact;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,7 +63,7 @@ record RefreshJob(
   /// @param before the result of the previous refresh
   /// @param onReceived runs when the zone has arrived and the primary server is no longer needed
   PrimaryContact run(
-      DomainName origin,
+      ZoneId zone,
       PrimarySource source,
       PrimaryContact before,
       GroupContext group,
@@ -81,27 +82,26 @@ record RefreshJob(
       // would then stop transferring the zone.
       // Before the first transfer, any signing state belongs to a deleted zone.
       boolean isSigned =
-          context.cluster().signedZone(origin).isPresent()
-              && (group.state().has(origin) || before.getConfirmedMillis() > 0);
+          context.cluster().signedZone(zone).isPresent()
+              && (group.state().has(zone) || before.getConfirmedMillis() > 0);
       // The first transfer after a restore is forced, although no operator has requested it.
       boolean isRestored = before.getTaken() == 0;
       boolean hasOwnSerials = isSigned || (before.hasSerial() && (!forced || isRestored));
       var inlineSigned =
           hasOwnSerials
               ? Optional.of(
-                  new InlineSignedZone(
-                      primarySerial(origin, before, group), group, context.locks()))
+                  new InlineSignedZone(primarySerial(zone, before, group), group, context.locks()))
               : Optional.<InlineSignedZone>empty();
       var submitter = new TransferSubmitter(group, context.nameRegistry(group), context.random());
       var outcome =
-          new ZoneRefresh(this, origin, source, forced, submitter, inlineSigned, onReceived).run();
-      log(origin, before, outcome);
+          new ZoneRefresh(this, zone, source, forced, submitter, inlineSigned, onReceived).run();
+      log(zone, before, outcome);
       var result =
           outcome instanceof Outcome.Current current ? current.result() : RefreshResult.FAILED;
       counts.merge(result, 1L, Long::sum);
-      return contact(origin, source, before, hasOwnSerials, outcome);
+      return contact(zone, source, before, hasOwnSerials, outcome);
     } catch (RuntimeException e) {
-      LOG.error("refresh of zone {} failed unexpectedly", origin, e);
+      LOG.error("refresh of zone {} failed unexpectedly", zone, e);
       return before.toBuilder()
           .setFailure(ExceptionText.of(e))
           .setAnswered(source.getAsked())
@@ -137,22 +137,22 @@ record RefreshJob(
   /// Returns the value for `PrimaryContact.expiry_millis` after a successful refresh. Only a
   /// transfer can shorten the running timer (RFC 7314 §4).
   private long expiryMillis(
-      DomainName origin, PrimaryContact before, Outcome.Current current, long nowMillis) {
+      ZoneId zone, PrimaryContact before, Outcome.Current current, long nowMillis) {
     if (current.expireSeconds().isEmpty()
         || context.cluster().featureLevel() < FeatureLevel.DNSSEC_SAFETY) {
       return 0;
     }
     long end = nowMillis + 1_000 * current.expireSeconds().getAsLong();
     return current.result() == RefreshResult.UP_TO_DATE
-        ? Math.max(end, zones.timers(origin).expiryMillis(before))
+        ? Math.max(end, zones.timers(zone).expiryMillis(before))
         : end;
   }
 
   /// Returns the primary server's serial for the local content. The serial is unknown after a
   /// forced recovery, because group 0 may record a transfer that the zone's own group has lost.
-  static OptionalInt primarySerial(DomainName origin, PrimaryContact contact, GroupContext group) {
+  static OptionalInt primarySerial(ZoneId zone, PrimaryContact contact, GroupContext group) {
     boolean isRecovered =
-        group.state().history(origin).orElse(List.of()).stream()
+        group.state().history(zone).orElse(List.of()).stream()
             .takeWhile(step -> step.getTimeMillis() >= contact.getConfirmedMillis())
             .anyMatch(step -> step.getAuthor().equals(RecoverySerials.AUTHOR));
     return contact.hasSerial() && !isRecovered
@@ -161,7 +161,7 @@ record RefreshJob(
   }
 
   private PrimaryContact contact(
-      DomainName origin,
+      ZoneId zone,
       PrimarySource source,
       PrimaryContact before,
       boolean hasOwnSerials,
@@ -172,7 +172,7 @@ record RefreshJob(
       case Outcome.Current current ->
           (hasOwnSerials ? after.setSerial(current.serial()) : after.clearSerial())
               .setConfirmedMillis(now)
-              .setExpiryMillis(expiryMillis(origin, before, current, now))
+              .setExpiryMillis(expiryMillis(zone, before, current, now))
               .setPrimary(current.primary().toString())
               .setTaken(source.getAsked())
               .setWarning(
@@ -190,14 +190,14 @@ record RefreshJob(
     };
   }
 
-  private static void log(DomainName origin, PrimaryContact before, Outcome outcome) {
+  private static void log(ZoneId zone, PrimaryContact before, Outcome outcome) {
     switch (outcome) {
       case Outcome.Current(var by, int serial, var fetched, var warning, _) -> {
         if (fetched != RefreshResult.UP_TO_DATE || !before.getFailure().isEmpty()) {
           LOG.atLevel(warning.isEmpty() ? Level.INFO : Level.WARN)
               .log(
                   "zone {} is up to date with primary server {}, serial {}{}{}",
-                  origin,
+                  zone,
                   by,
                   Integer.toUnsignedString(serial),
                   switch (fetched) {
@@ -210,7 +210,7 @@ record RefreshJob(
       }
       case Outcome.Failed(var reason) -> {
         if (!reason.equals(before.getFailure())) {
-          LOG.warn("cannot refresh zone {} from its primary servers: {}", origin, reason);
+          LOG.warn("cannot refresh zone {} from its primary servers: {}", zone, reason);
         }
       }
     }

@@ -18,7 +18,7 @@ import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -48,27 +48,27 @@ public final class RefreshScheduler {
   private final Function<String, Optional<Channel>> nodes;
   private final InstantSource clock;
   private final Job poll;
-  private final KeyedJob<DomainName> refreshes;
+  private final KeyedJob<ZoneId> refreshes;
   private final Job flush;
   private final SecondaryZones zones;
   private final PrimaryContactTracker contacts;
 
   /// Zones with settings or a local confirmation that changed since the last poll.
-  private final Set<DomainName> changed = ConcurrentHashMap.newKeySet();
+  private final Set<ZoneId> changed = ConcurrentHashMap.newKeySet();
 
   /// Zones for which a NOTIFY or a refresh request has arrived.
-  private final Set<DomainName> notified = ConcurrentHashMap.newKeySet();
+  private final Set<ZoneId> notified = ConcurrentHashMap.newKeySet();
 
   // Guarded by this.
-  private final DeadlineQueue<DomainName> schedule = new DeadlineQueue<>();
+  private final DeadlineQueue<ZoneId> schedule = new DeadlineQueue<>();
   private final SoaQueryLimiter limiter;
 
   /// Zones that became due again while their refresh was in progress.
-  private final Set<DomainName> rerun = new HashSet<>();
+  private final Set<ZoneId> rerun = new HashSet<>();
 
   /// Zones that have not been scheduled since the last change of leadership. They are refreshed
   /// immediately, because a NOTIFY to the previous leader may have been lost.
-  private final Set<DomainName> inherited = new HashSet<>();
+  private final Set<ZoneId> inherited = new HashSet<>();
 
   private final RefreshJob refresh;
   private final PrimaryReachability reachability;
@@ -147,7 +147,7 @@ public final class RefreshScheduler {
     for (var key : keys) {
       switch (key.getKind()) {
         case PRIMARY_SOURCE, PRIMARY_CONTACT, PLACED_ZONE ->
-            changed.add(DomainName.parse(key.getName()));
+            changed.add(ZoneId.parse(key.getName()));
         default -> {}
       }
     }
@@ -160,28 +160,28 @@ public final class RefreshScheduler {
   /// servers or is allowed by a grant.
   ///
   /// @return whether the NOTIFY was accepted
-  public boolean onNotify(DomainName origin, Requester requester) {
+  public boolean onNotify(ZoneId zone, Requester requester) {
     var now = context.cluster();
-    if (now.primarySource(origin).isEmpty()
-        || !isPrimary(now, origin, requester.address())
-            && !new Acl(now).decide(Verb.NOTIFY, origin, requester).allowed()) {
+    if (now.primarySource(zone).isEmpty()
+        || !isPrimary(now, zone, requester.address())
+            && !new Acl(now).decide(Verb.NOTIFY, zone, requester).allowed()) {
       return false;
     }
-    requestRefresh(origin);
+    requestRefresh(zone);
     return true;
   }
 
   /// Whether the address belongs to one of the zone's primary servers.
-  public static boolean isPrimary(Settings settings, DomainName origin, InetAddress address) {
-    return settings.primarySource(origin).stream()
+  public static boolean isPrimary(Settings settings, ZoneId zone, InetAddress address) {
+    return settings.primarySource(zone).stream()
         .flatMap(source -> source.getAddressesList().stream())
         .anyMatch(text -> ServerAddress.parse(text).ip().equals(address));
   }
 
   /// Requests an immediate refresh of a zone. The request is forwarded if another node leads the
   /// zone's placement group.
-  public void requestRefresh(DomainName origin) {
-    if (notified.add(origin)) {
+  public void requestRefresh(ZoneId zone) {
+    if (notified.add(zone)) {
       poll.wake();
     }
   }
@@ -191,12 +191,12 @@ public final class RefreshScheduler {
   /// not by the job scheduler, which uses a monotonic clock.
   private synchronized Duration poll() {
     checkLeadership();
-    for (var origin : List.copyOf(changed)) {
-      changed.remove(origin);
-      if (!limiter.isInFlight(origin)) {
-        schedule(origin, contacts.contact(origin));
+    for (var zone : List.copyOf(changed)) {
+      changed.remove(zone);
+      if (!limiter.isInFlight(zone)) {
+        schedule(zone, contacts.contact(zone));
       }
-      expiry.changed(origin);
+      expiry.changed(zone);
     }
     expiry.check(context.cluster(), clock.millis());
     processNotifies();
@@ -228,36 +228,36 @@ public final class RefreshScheduler {
     }
   }
 
-  private boolean isLed(DomainName origin) {
-    return zones.group(origin).filter(ledGroups::contains).isPresent();
+  private boolean isLed(ZoneId zone) {
+    return zones.group(zone).filter(ledGroups::contains).isPresent();
   }
 
-  private void schedule(DomainName origin, PrimaryContact contact) {
-    boolean isInherited = inherited.remove(origin);
-    if (!isLed(origin)) {
-      schedule.remove(origin);
+  private void schedule(ZoneId zone, PrimaryContact contact) {
+    boolean isInherited = inherited.remove(zone);
+    if (!isLed(zone)) {
+      schedule.remove(zone);
       return;
     }
     boolean isRequested =
-        context.cluster().primarySource(origin).map(PrimarySource::getAsked).orElse(0L)
+        context.cluster().primarySource(zone).map(PrimarySource::getAsked).orElse(0L)
             != contact.getAnswered();
     schedule.put(
-        origin,
-        isRequested ? 0 : isInherited ? clock.millis() : zones.nextRefreshMillis(origin, contact));
+        zone,
+        isRequested ? 0 : isInherited ? clock.millis() : zones.nextRefreshMillis(zone, contact));
   }
 
   /// Handles the zones for which a NOTIFY has arrived. If this node leads a zone's placement group,
   /// the zone is refreshed immediately. Otherwise the NOTIFY is forwarded to the group's leader.
   private void processNotifies() {
-    var byNode = new HashMap<String, List<DomainName>>();
-    for (var origin : List.copyOf(notified)) {
-      notified.remove(origin);
-      if (isLed(origin)) {
-        zones.addresses(origin).forEach(reachability::clearHoldDown);
-        schedule.put(origin, 0);
+    var byNode = new HashMap<String, List<ZoneId>>();
+    for (var zone : List.copyOf(notified)) {
+      notified.remove(zone);
+      if (isLed(zone)) {
+        zones.addresses(zone).forEach(reachability::clearHoldDown);
+        schedule.put(zone, 0);
       } else {
-        notifyTargets(origin)
-            .forEach(node -> byNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(origin));
+        notifyTargets(zone)
+            .forEach(node -> byNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(zone));
       }
     }
     byNode.forEach((node, some) ->
@@ -269,19 +269,19 @@ public final class RefreshScheduler {
 
   /// Returns the nodes to which a NOTIFY is forwarded. A node outside the zone's placement group
   /// does not know the group's leader, and forwards the NOTIFY to all nodes of the group.
-  private List<String> notifyTargets(DomainName origin) {
+  private List<String> notifyTargets(ZoneId zone) {
     var holders =
-        zones.group(origin).stream()
+        zones.group(zone).stream()
             .flatMap(number -> context.cluster().group(number).getNodesList().stream())
             .toList();
-    return zones.heldGroup(origin).isPresent() || holders.contains(context.node())
-        ? leader(origin).stream().toList()
+    return zones.heldGroup(zone).isPresent() || holders.contains(context.node())
+        ? leader(zone).stream().toList()
         : holders;
   }
 
-  private Optional<String> leader(DomainName origin) {
+  private Optional<String> leader(ZoneId zone) {
     return zones
-        .heldGroup(origin)
+        .heldGroup(zone)
         .flatMap(group -> group.log().leader())
         .map(PeerIds::node)
         .filter(node -> !node.equals(context.node()));
@@ -293,27 +293,27 @@ public final class RefreshScheduler {
     if (returned.isEmpty()) {
       return;
     }
-    for (var origin : context.zonesWith(Kind.PRIMARY_SOURCE)) {
-      if (isLed(origin)
-          && !contacts.contact(origin).getFailure().isEmpty()
-          && zones.addresses(origin).stream().anyMatch(returned::contains)) {
-        schedule.put(origin, 0);
+    for (var zone : context.zonesWith(Kind.PRIMARY_SOURCE)) {
+      if (isLed(zone)
+          && !contacts.contact(zone).getFailure().isEmpty()
+          && zones.addresses(zone).stream().anyMatch(returned::contains)) {
+        schedule.put(zone, 0);
       }
     }
   }
 
   /// Queues a due zone in the limiter, or marks it for a rerun if its refresh is in progress.
-  private void enqueue(DomainName origin) {
-    var servers = zones.addresses(origin);
+  private void enqueue(ZoneId zone) {
+    var servers = zones.addresses(zone);
     if (servers.isEmpty()) {
       return;
     }
-    if (limiter.isInFlight(origin)) {
-      rerun.add(origin);
+    if (limiter.isInFlight(zone)) {
+      rerun.add(zone);
       return;
     }
-    var contact = contacts.contact(origin);
-    if (zones.needsLastAttempt(origin, contact)) {
+    var contact = contacts.contact(zone);
+    if (zones.needsLastAttempt(zone, contact)) {
       servers.forEach(reachability::clearHoldDown);
     }
     var first =
@@ -322,36 +322,36 @@ public final class RefreshScheduler {
             .findFirst()
             .orElse(servers.getFirst());
     boolean isUnconfirmed = contact.getConfirmedMillis() == 0 || !contact.getFailure().isEmpty();
-    limiter.add(origin, new SoaQueryLimiter.QueueKey(first, isUnconfirmed));
+    limiter.add(zone, new SoaQueryLimiter.QueueKey(first, isUnconfirmed));
   }
 
   /// Refreshes one zone. The zone's next refresh is scheduled through the limiter, not by the
   /// returned delay.
-  private Duration run(DomainName origin) throws InterruptedException {
-    var source = context.cluster().primarySource(origin);
-    var group = zones.heldGroup(origin);
-    var before = contacts.contact(origin);
+  private Duration run(ZoneId zone) throws InterruptedException {
+    var source = context.cluster().primarySource(zone);
+    var group = zones.heldGroup(zone);
+    var before = contacts.contact(zone);
     var after =
         source.isEmpty() || group.isEmpty()
             ? before
-            : refresh.run(origin, source.get(), before, group.get(), () -> onReceived(origin));
-    if (zones.needsSaving(origin, before, after)) {
-      contacts.record(origin, after);
+            : refresh.run(zone, source.get(), before, group.get(), () -> onReceived(zone));
+    if (zones.needsSaving(zone, before, after)) {
+      contacts.record(zone, after);
     }
-    onRefreshDone(origin, after);
+    onRefreshDone(zone, after);
     return JobScheduler.NEVER;
   }
 
-  private synchronized void onReceived(DomainName origin) {
-    limiter.releaseServer(origin);
+  private synchronized void onReceived(ZoneId zone) {
+    limiter.releaseServer(zone);
     poll.wake();
   }
 
-  private synchronized void onRefreshDone(DomainName origin, PrimaryContact after) {
-    limiter.end(origin);
-    schedule(origin, after);
-    if (rerun.remove(origin)) {
-      notified.add(origin);
+  private synchronized void onRefreshDone(ZoneId zone, PrimaryContact after) {
+    limiter.end(zone);
+    schedule(zone, after);
+    if (rerun.remove(zone)) {
+      notified.add(zone);
     }
     poll.wake();
   }

@@ -5,7 +5,7 @@ import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.PrimaryContact;
 import io.swarmdns.proto.PrimarySource;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -17,16 +17,16 @@ record SecondaryZones(JobContext context, InstantSource clock) {
   /// interval is shortened to a quarter of the zone's expire timer if that is less.
   private static final Duration SAVE_INTERVAL = Duration.ofMinutes(10);
 
-  Optional<Integer> group(DomainName origin) {
+  Optional<Integer> group(ZoneId zone) {
     return context
         .cluster()
-        .primarySource(origin)
+        .primarySource(zone)
         .filter(source -> !source.getMember().getLeaving())
-        .map(source -> context.locator().groupOf(origin).orElseGet(() -> groupForNew(source)));
+        .map(source -> context.locator().groupOf(zone).orElseGet(() -> groupForNew(source)));
   }
 
-  Optional<GroupContext> heldGroup(DomainName origin) {
-    return group(origin).flatMap(context.groups()::apply);
+  Optional<GroupContext> heldGroup(ZoneId zone) {
+    return group(zone).flatMap(context.groups()::apply);
   }
 
   /// Returns the placement group for a zone that does not exist yet. Falls back to group 0, because
@@ -38,8 +38,8 @@ record SecondaryZones(JobContext context, InstantSource clock) {
   /// Returns the time of the zone's next refresh. The delay is the SOA REFRESH value if the last
   /// refresh succeeded, and the SOA RETRY value otherwise, but is shortened if the zone would
   /// expire first.
-  long nextRefreshMillis(DomainName origin, PrimaryContact contact) {
-    var times = timers(origin);
+  long nextRefreshMillis(ZoneId zone, PrimaryContact contact) {
+    var times = timers(zone);
     long now = clock.millis();
     return contact.getFailure().isEmpty()
         ? contact.getConfirmedMillis()
@@ -47,18 +47,18 @@ record SecondaryZones(JobContext context, InstantSource clock) {
         : now + SoaTimers.jittered(times.retryDelay(contact, now), context.random());
   }
 
-  SoaTimers timers(DomainName origin) {
-    var lease = heldGroup(origin).flatMap(group -> group.store().lease(origin));
+  SoaTimers timers(ZoneId zone) {
+    var lease = heldGroup(zone).flatMap(group -> group.store().lease(zone));
     if (lease.isEmpty()) {
       return SoaTimers.INITIAL;
     }
-    try (var zone = lease.get()) {
-      return SoaTimers.of(zone.get());
+    try (var held = lease.get()) {
+      return SoaTimers.of(held.get());
     }
   }
 
-  boolean needsSaving(DomainName origin, PrimaryContact before, PrimaryContact after) {
-    var times = timers(origin);
+  boolean needsSaving(ZoneId zone, PrimaryContact before, PrimaryContact after) {
+    var times = timers(zone);
     long timerMillis = times.expiryMillis(before) - before.getConfirmedMillis();
     long intervalMillis = Math.min(SAVE_INTERVAL.toMillis(), timerMillis / 4);
     long extensionMillis = times.expiryMillis(after) - times.expiryMillis(before);
@@ -73,16 +73,16 @@ record SecondaryZones(JobContext context, InstantSource clock) {
   }
 
   /// Returns whether a failing zone would expire while its primary servers are held down.
-  boolean needsLastAttempt(DomainName origin, PrimaryContact contact) {
+  boolean needsLastAttempt(ZoneId zone, PrimaryContact contact) {
     if (contact.getFailure().isEmpty()) {
       return false;
     }
-    long leftMillis = timers(origin).expiryMillis(contact) - clock.millis();
+    long leftMillis = timers(zone).expiryMillis(contact) - clock.millis();
     return leftMillis > 0 && leftMillis < PrimaryReachability.HOLD_DOWN_MILLIS;
   }
 
-  List<ServerAddress> addresses(DomainName origin) {
-    return context.cluster().primarySource(origin).stream()
+  List<ServerAddress> addresses(ZoneId zone) {
+    return context.cluster().primarySource(zone).stream()
         .flatMap(source -> source.getAddressesList().stream())
         .map(ServerAddress::parse)
         .toList();

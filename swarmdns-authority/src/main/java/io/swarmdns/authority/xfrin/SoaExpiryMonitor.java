@@ -6,7 +6,7 @@ import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.PrimaryContact;
 import io.swarmdns.zone.memory.Lease;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ExpireTimers;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Duration;
@@ -39,15 +39,15 @@ final class SoaExpiryMonitor {
   private final ZoneLocator locator;
   private final IntFunction<Optional<GroupContext>> groups;
   private final LeaderlessRefresh leaderless;
-  private final DeadlineQueue<DomainName> due = new DeadlineQueue<>();
+  private final DeadlineQueue<ZoneId> due = new DeadlineQueue<>();
 
   /// The expired zones, each with the placement group that it was in when it expired.
-  private final Map<DomainName, Integer> expired = new HashMap<>();
+  private final Map<ZoneId, Integer> expired = new HashMap<>();
 
   /// For each zone with a running expire timer, the timers of the store that holds the zone.
-  private final Map<DomainName, ExpireTimers> published = new HashMap<>();
+  private final Map<ZoneId, ExpireTimers> published = new HashMap<>();
 
-  private final Map<DomainName, UnconfirmedZone> unconfirmed = new ConcurrentHashMap<>();
+  private final Map<ZoneId, UnconfirmedZone> unconfirmed = new ConcurrentHashMap<>();
 
   SoaExpiryMonitor(
       ZoneLocator locator,
@@ -65,8 +65,8 @@ final class SoaExpiryMonitor {
   }
 
   /// Schedules an immediate expiry check, because the zone's settings have changed.
-  void changed(DomainName origin) {
-    due.put(origin, 0);
+  void changed(ZoneId zone) {
+    due.put(zone, 0);
   }
 
   void check(Settings cluster, long nowMillis) {
@@ -75,71 +75,67 @@ final class SoaExpiryMonitor {
       check(next.get(), cluster, nowMillis, touched);
     }
     for (int group : touched) {
-      groups.apply(group).ifPresent(parts -> parts.store().expire(expiredIn(group)));
+      groups.apply(group).ifPresent(parts -> parts.store().expireZones(expiredIn(group)));
     }
   }
 
-  private Set<DomainName> expiredIn(int group) {
-    var zones = new HashSet<DomainName>();
-    expired.forEach((origin, number) -> {
+  private Set<ZoneId> expiredIn(int group) {
+    var zones = new HashSet<ZoneId>();
+    expired.forEach((zone, number) -> {
       if (number == group) {
-        zones.add(origin);
+        zones.add(zone);
       }
     });
     return zones;
   }
 
-  private void check(DomainName origin, Settings cluster, long nowMillis, Set<Integer> touched) {
-    var before = Optional.ofNullable(expired.remove(origin));
-    var contact = cluster.primarySource(origin).flatMap(_ -> cluster.primaryContact(origin));
-    var number = locator.groupOf(origin);
+  private void check(ZoneId zone, Settings cluster, long nowMillis, Set<Integer> touched) {
+    var before = Optional.ofNullable(expired.remove(zone));
+    var contact = cluster.primarySource(zone).flatMap(_ -> cluster.primaryContact(zone));
+    var number = locator.groupOf(zone);
     if (contact.isEmpty() || number.isEmpty() || contact.get().getConfirmedMillis() == 0) {
-      stopTimer(origin);
-      recordStatus(origin, contact.map(PrimaryContact::getFailure).orElse(""), Optional.empty());
+      stopTimer(zone);
+      recordStatus(zone, contact.map(PrimaryContact::getFailure).orElse(""), Optional.empty());
     } else {
       var group = groups.apply(number.getAsInt());
-      var zone = group.flatMap(parts -> parts.store().lease(origin));
-      if (zone.isEmpty()) {
-        stopTimer(origin);
-        unconfirmed.remove(origin);
-        due.put(origin, nowMillis + MISSING_ZONE_RETRY_MILLIS);
+      var lease = group.flatMap(parts -> parts.store().lease(zone));
+      if (lease.isEmpty()) {
+        stopTimer(zone);
+        unconfirmed.remove(zone);
+        due.put(zone, nowMillis + MISSING_ZONE_RETRY_MILLIS);
       } else {
-        checkTimer(origin, group.orElseThrow(), timers(zone.get()), contact.get(), nowMillis);
+        checkTimer(zone, group.orElseThrow(), timers(lease.get()), contact.get(), nowMillis);
       }
     }
-    var after = Optional.ofNullable(expired.get(origin));
+    var after = Optional.ofNullable(expired.get(zone));
     before.ifPresent(touched::add);
     after.ifPresent(touched::add);
     if (before.isEmpty() && after.isPresent()) {
       LOG.error(
           "zone {} has expired because no refresh succeeded within its SOA EXPIRE"
               + " time; queries get SERVFAIL until a refresh succeeds. {}",
-          origin,
+          zone,
           contact.map(SoaExpiryMonitor::expiryReason).orElse(""));
     }
   }
 
   private void checkTimer(
-      DomainName origin,
-      GroupContext group,
-      SoaTimers timers,
-      PrimaryContact stored,
-      long nowMillis) {
+      ZoneId zone, GroupContext group, SoaTimers timers, PrimaryContact stored, long nowMillis) {
     var own =
         leaderless
-            .check(origin, group, timers, stored)
+            .check(zone, group, timers, stored)
             .filter(it -> timers.expiryMillis(it) > nowMillis);
     long end = Math.max(timers.expiryMillis(stored), own.map(timers::expiryMillis).orElse(0L));
-    publish(origin, group.store().expireTimers(), new ExpireTimers.Timer(end, own.isPresent()));
+    publish(zone, group.store().expireTimers(), new ExpireTimers.Timer(end, own.isPresent()));
     if (end <= nowMillis) {
-      expired.put(origin, group.number());
+      expired.put(zone, group.number());
     }
     recordStatus(
-        origin,
+        zone,
         end <= nowMillis ? expiryReason(stored) : stored.getFailure(),
         Optional.of(Instant.ofEpochMilli(end)));
     var delay = timers.retryDelay(own.orElse(stored), nowMillis);
-    due.put(origin, nowMillis + Math.min(delay.toMillis(), POLL_MILLIS));
+    due.put(zone, nowMillis + Math.min(delay.toMillis(), POLL_MILLIS));
   }
 
   private static String expiryReason(PrimaryContact contact) {
@@ -152,25 +148,25 @@ final class SoaExpiryMonitor {
             : ", or the primary server's own copy has expired (EDNS EXPIRE)");
   }
 
-  private void publish(DomainName origin, ExpireTimers timers, ExpireTimers.Timer timer) {
-    timers.set(origin, timer);
-    var previous = published.put(origin, timers);
+  private void publish(ZoneId zone, ExpireTimers timers, ExpireTimers.Timer timer) {
+    timers.set(zone, timer);
+    var previous = published.put(zone, timers);
     if (previous != null && !previous.equals(timers)) {
-      previous.remove(origin); // The zone has moved to another placement group.
+      previous.remove(zone); // The zone has moved to another placement group.
     }
   }
 
-  private void stopTimer(DomainName origin) {
-    leaderless.forget(origin);
-    Optional.ofNullable(published.remove(origin)).ifPresent(timers -> timers.remove(origin));
+  private void stopTimer(ZoneId zone) {
+    leaderless.forget(zone);
+    Optional.ofNullable(published.remove(zone)).ifPresent(timers -> timers.remove(zone));
   }
 
   /// @param reason the refresh failure; empty if the last refresh succeeded
-  private void recordStatus(DomainName origin, String reason, Optional<Instant> expiry) {
+  private void recordStatus(ZoneId zone, String reason, Optional<Instant> expiry) {
     if (reason.isEmpty()) {
-      unconfirmed.remove(origin);
+      unconfirmed.remove(zone);
     } else {
-      unconfirmed.put(origin, new UnconfirmedZone(origin, reason, expiry));
+      unconfirmed.put(zone, new UnconfirmedZone(zone, reason, expiry));
     }
   }
 

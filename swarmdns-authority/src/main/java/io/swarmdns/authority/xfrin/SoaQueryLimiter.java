@@ -1,7 +1,7 @@
 package io.swarmdns.authority.xfrin;
 
 import io.swarmdns.authority.client.ServerAddress;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,14 +30,14 @@ final class SoaQueryLimiter {
   private final Predicate<ServerAddress> isFast;
 
   /// The waiting zones of each queue. `waiting` is the inverse map, from zone to queue.
-  private final Map<QueueKey, Queue<DomainName>> queues = new LinkedHashMap<>();
+  private final Map<QueueKey, Queue<ZoneId>> queues = new LinkedHashMap<>();
 
-  private final Map<DomainName, QueueKey> waiting = new HashMap<>();
+  private final Map<ZoneId, QueueKey> waiting = new HashMap<>();
 
-  private final Set<DomainName> inFlight = new HashSet<>();
+  private final Set<ZoneId> inFlight = new HashSet<>();
 
   /// The refreshes in progress that still occupy a slot of their primary server.
-  private final Map<DomainName, QueueKey> querying = new HashMap<>();
+  private final Map<ZoneId, QueueKey> querying = new HashMap<>();
 
   private final Map<ServerAddress, Integer> perServer = new HashMap<>();
   private int unconfirmed;
@@ -47,22 +47,22 @@ final class SoaQueryLimiter {
   }
 
   /// Appends a zone to the queue for `key`, unless the zone is already in that queue.
-  void add(DomainName origin, QueueKey key) {
-    var former = waiting.put(origin, key);
+  void add(ZoneId zone, QueueKey key) {
+    var former = waiting.put(zone, key);
     if (key.equals(former)) {
       return;
     }
     if (former != null) {
-      dequeue(origin, former);
+      dequeue(zone, former);
     }
-    queues.computeIfAbsent(key, _ -> new ArrayDeque<>()).add(origin);
+    queues.computeIfAbsent(key, _ -> new ArrayDeque<>()).add(zone);
   }
 
-  private void dequeue(DomainName origin, QueueKey key) {
+  private void dequeue(ZoneId zone, QueueKey key) {
     queues.computeIfPresent(
         key,
         (_, zones) -> {
-          zones.remove(origin);
+          zones.remove(zone);
           return zones.isEmpty() ? null : zones;
         });
   }
@@ -71,8 +71,8 @@ final class SoaQueryLimiter {
     return waiting.size();
   }
 
-  boolean isInFlight(DomainName origin) {
-    return inFlight.contains(origin);
+  boolean isInFlight(ZoneId zone) {
+    return inFlight.contains(zone);
   }
 
   /// Discards all waiting zones. Refreshes in progress continue.
@@ -83,7 +83,7 @@ final class SoaQueryLimiter {
 
   /// Returns the next zone to refresh, and marks it as in flight. Empty if no waiting zone has a
   /// free slot.
-  Optional<DomainName> next() {
+  Optional<ZoneId> next() {
     var key =
         inFlight.size() < CONCURRENT_MAX
             ? queues.keySet().stream().filter(this::hasCapacity).findFirst()
@@ -97,28 +97,28 @@ final class SoaQueryLimiter {
         && (!key.isUnconfirmed() || unconfirmed < UNCONFIRMED_MAX);
   }
 
-  private DomainName take(QueueKey key) {
+  private ZoneId take(QueueKey key) {
     var zones = Objects.requireNonNull(queues.remove(key));
-    var origin = zones.remove();
+    var zone = zones.remove();
     if (!zones.isEmpty()) {
       queues.put(key, zones); // Move the queue to the end, for round-robin order.
     }
-    waiting.remove(origin);
-    inFlight.add(origin);
-    querying.put(origin, key);
+    waiting.remove(zone);
+    inFlight.add(zone);
+    querying.put(zone, key);
     perServer.merge(key.server(), 1, Integer::sum);
     unconfirmed += key.isUnconfirmed() ? 1 : 0;
-    return origin;
+    return zone;
   }
 
-  void end(DomainName origin) {
-    releaseServer(origin);
-    inFlight.remove(origin);
+  void end(ZoneId zone) {
+    releaseServer(zone);
+    inFlight.remove(zone);
   }
 
   /// Frees the primary server's slot once the zone has been received. The remaining work is local.
-  void releaseServer(DomainName origin) {
-    var key = querying.remove(origin);
+  void releaseServer(ZoneId zone) {
+    var key = querying.remove(zone);
     if (key != null) {
       perServer.computeIfPresent(key.server(), (_, count) -> count == 1 ? null : count - 1);
       unconfirmed -= key.isUnconfirmed() ? 1 : 0;

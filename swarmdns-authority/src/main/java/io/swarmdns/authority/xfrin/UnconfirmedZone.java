@@ -1,6 +1,6 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -8,4 +8,4 @@ import java.util.Optional;
 ///
 /// @param expiry the time from which queries for the zone get SERVFAIL; empty if the zone has never
 ///   been transferred
-public record UnconfirmedZone(DomainName origin, String reason, Optional<Instant> expiry) {}
+public record UnconfirmedZone(ZoneId zone, String reason, Optional<Instant> expiry) {}

@@ -8,9 +8,9 @@ import io.swarmdns.authority.client.OutboundQuery;
 import io.swarmdns.authority.client.RefusedException;
 import io.swarmdns.authority.client.TargetServer;
 import io.swarmdns.authority.client.TransferFailed;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.CanonicalRdata;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SerialArithmetic;
@@ -41,8 +41,8 @@ record XfrClient(NameHash hasher, DnsClient client) {
   }
 
   /// Transfers the full zone by AXFR (RFC 5936).
-  Received.Axfr axfr(TargetServer primary, DomainName origin) throws TransferFailed {
-    try (var records = open(primary, OutboundQuery.axfr(origin))) {
+  Received.Axfr axfr(TargetServer primary, ZoneId zone) throws TransferFailed {
+    try (var records = open(primary, zone, OutboundQuery.axfr(zone.origin()))) {
       records.advance();
       return records.readAxfr();
     }
@@ -54,7 +54,7 @@ record XfrClient(NameHash hasher, DnsClient client) {
   /// @param base the local version, on which the caller holds a lease
   /// @param serial the primary server's serial for that version
   Received ixfr(TargetServer primary, ZoneVersion base, int serial) throws TransferFailed {
-    try (var records = open(primary, OutboundQuery.ixfr(base.origin(), serial))) {
+    try (var records = open(primary, base.id(), OutboundQuery.ixfr(base.origin(), serial))) {
       if (!SerialArithmetic.isAbove(records.serial(), serial)) {
         return new Received.UpToDate();
       }
@@ -65,13 +65,14 @@ record XfrClient(NameHash hasher, DnsClient client) {
     }
   }
 
-  private Records open(TargetServer primary, OutboundQuery query) throws TransferFailed {
+  private Records open(TargetServer primary, ZoneId zone, OutboundQuery query)
+      throws TransferFailed {
     try {
-      return new Records(primary, query.withEdns());
+      return new Records(primary, zone, query.withEdns());
     } catch (NoResponseException | RefusedException e) {
       throw e;
     } catch (TransferFailed _) { // The server may not support EDNS (RFC 6891 §7).
-      return new Records(primary, query);
+      return new Records(primary, zone, query);
     }
   }
 
@@ -80,15 +81,15 @@ record XfrClient(NameHash hasher, DnsClient client) {
   private final class Records implements AutoCloseable {
     private final TargetServer primary;
     private final OutboundQuery query;
-    private final DomainName origin;
+    private final ZoneId zone;
     private final DnsResponseReader reader = new DnsResponseReader();
     private final DnsTcpExchange exchange;
     private final byte[] soa;
     private final int ttlOfSoa;
     private final OptionalLong expireSeconds;
 
-    Records(TargetServer primary, OutboundQuery query) throws TransferFailed {
-      origin = query.name();
+    Records(TargetServer primary, ZoneId zone, OutboundQuery query) throws TransferFailed {
+      this.zone = zone;
       this.primary = primary;
       this.query = query;
       exchange = client.openTcp(primary, query);
@@ -101,7 +102,7 @@ record XfrClient(NameHash hasher, DnsClient client) {
                   + " starts with "
                   + reader.text()
                   + " instead of the SOA record of "
-                  + origin);
+                  + zone);
         }
         expireSeconds = reader.expireSeconds();
       } catch (TransferFailed e) {
@@ -121,7 +122,7 @@ record XfrClient(NameHash hasher, DnsClient client) {
     }
 
     boolean isSoa() {
-      return reader.isSoaOf(origin);
+      return reader.isSoaOf(zone.origin());
     }
 
     int serial() {
@@ -142,13 +143,13 @@ record XfrClient(NameHash hasher, DnsClient client) {
     /// Reads the rest of an AXFR response. The reader must be at the record after the first SOA
     /// record.
     Received.Axfr readAxfr() throws TransferFailed {
-      try (var zone = new AxfrReceiver(origin, hasher, client.limits().records())) {
-        zone.begin(soa, ttlOfSoa);
+      try (var receiver = new AxfrReceiver(zone, hasher, client.limits().records())) {
+        receiver.begin(soa, ttlOfSoa);
         for (; !isSoa(); advance()) {
-          zone.add(reader);
+          receiver.add(reader);
         }
         end();
-        return new Received.Axfr(zone.build(), zone.warning(), expireSeconds);
+        return new Received.Axfr(receiver.build(), receiver.warning(), expireSeconds);
       }
     }
 

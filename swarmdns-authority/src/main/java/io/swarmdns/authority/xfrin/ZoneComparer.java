@@ -97,11 +97,11 @@ public final class ZoneComparer {
       this.local = local;
       this.server = server;
       this.isCancelled = isCancelled;
-      isSignedHere = group.state().isSignedHere(local.origin());
+      isSignedHere = group.state().isSignedHere(local.id());
     }
 
     Result byAxfr() throws TransferFailed {
-      var remote = new XfrClient(group.store().hasher(), client).axfr(server, local.origin());
+      var remote = new XfrClient(group.store().hasher(), client).axfr(server, local.id());
       int serial = remote.version().serial();
       try {
         ZoneDiff.each(remote.version(), local, this::add);

@@ -14,6 +14,7 @@ import io.swarmdns.zone.check.TransferChecks;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -35,7 +36,7 @@ import org.slf4j.LoggerFactory;
 /// @param onReceived runs when the zone has arrived and the primary server is no longer needed
 record ZoneRefresh(
     RefreshJob shared,
-    DomainName origin,
+    ZoneId zone,
     PrimarySource source,
     boolean forced,
     TransferSubmitter submitter,
@@ -87,8 +88,8 @@ record ZoneRefresh(
   }
 
   private boolean hasExpired() {
-    var zone = submitter.group().store().current().get(origin);
-    return zone != null && zone.current().hasExpired(zone.silentSeconds());
+    var local = submitter.group().store().current().get(zone);
+    return local != null && local.current().hasExpired(local.silentSeconds());
   }
 
   private XfrClient xfrClient() {
@@ -131,7 +132,7 @@ record ZoneRefresh(
       int remote =
           shared
               .client()
-              .querySoaOnce(shared.proxies().withLastRoute(primary), origin, knownSerial)
+              .querySoaOnce(shared.proxies().withLastRoute(primary), zone.origin(), knownSerial)
               .serial();
       return SerialArithmetic.isAbove(remote, knownSerial);
     } catch (NoResponseException _) {
@@ -151,7 +152,7 @@ record ZoneRefresh(
         failures.add(holdDown.get());
         continue;
       }
-      var lease = submitter.group().store().lease(origin);
+      var lease = submitter.group().store().lease(zone);
       try {
         return refreshFrom(primary, lease.map(Lease::get));
       } catch (TransferFailed e) {
@@ -165,7 +166,7 @@ record ZoneRefresh(
     }
     // RFC 1034 §4.3.5: an expired copy is obsolete, so any serial can replace it.
     if (!older.isEmpty() && hasExpired()) {
-      return new ZoneRefresh(shared, origin, source, true, submitter, inlineSigned, onReceived)
+      return new ZoneRefresh(shared, zone, source, true, submitter, inlineSigned, onReceived)
           .tryPrimaries(older);
     }
     return new Outcome.Failed(String.join("; ", failures));
@@ -174,7 +175,7 @@ record ZoneRefresh(
   private Outcome refreshFrom(TargetServer primary, Optional<ZoneVersion> local)
       throws TransferFailed, InterruptedException {
     var knownSerial = knownSerial(local);
-    var reached = shared.querySoa(primary, origin, knownSerial);
+    var reached = shared.querySoa(primary, zone.origin(), knownSerial);
     var remote = reached.answer();
     if (knownSerial.isPresent()) {
       rejectOlder(primary, remote.serial(), knownSerial.getAsInt());
@@ -205,7 +206,7 @@ record ZoneRefresh(
         return changed.get();
       }
     }
-    var whole = xfrClient().axfr(primary, origin);
+    var whole = xfrClient().axfr(primary, zone);
     onReceived.run();
     return applyAxfr(primary, local, whole);
   }
@@ -220,7 +221,7 @@ record ZoneRefresh(
                   primary,
                   Integer.toUnsignedString(serial),
                   Integer.toUnsignedString(knownSerial),
-                  origin));
+                  zone));
     }
   }
 
@@ -232,7 +233,7 @@ record ZoneRefresh(
     try {
       received = xfrClient().ixfr(primary, local, knownSerial);
     } catch (TransferFailed e) {
-      LOG.debug("IXFR of {} failed, falling back to AXFR: {}", origin, e.reason());
+      LOG.debug("IXFR of {} failed, falling back to AXFR: {}", zone, e.reason());
       return Optional.empty();
     }
     return switch (received) {
@@ -242,9 +243,7 @@ record ZoneRefresh(
         var problem = zonemdProblem(local, changes);
         if (problem.isPresent()) {
           LOG.warn(
-              "IXFR of {} failed the ZONEMD check, falling back to AXFR: {}",
-              origin,
-              problem.get());
+              "IXFR of {} failed the ZONEMD check, falling back to AXFR: {}", zone, problem.get());
           yield Optional.empty();
         }
         var by = author(primary);
@@ -283,7 +282,7 @@ record ZoneRefresh(
       }
       var dnssec =
           local.isEmpty()
-              ? submitter.group().state().deletedZoneKeys(origin).warning()
+              ? submitter.group().state().deletedZoneKeys(zone).warning()
               : next.isSigned() ? resigningWarning() : "";
       if (local.isPresent() && isSame(local.get(), next)) {
         return new Outcome.Current(
@@ -312,8 +311,8 @@ record ZoneRefresh(
   /// Returns the warnings about the names that a committed IXFR has changed.
   private String ixfrWarning(List<RRsetChange> changes) {
     var store = submitter.group().store();
-    try (var zone = store.lease(origin).orElse(null)) {
-      return zone == null ? "" : TransferChecks.summary(zone.get(), changes, store.hasher());
+    try (var held = store.lease(zone).orElse(null)) {
+      return held == null ? "" : TransferChecks.summary(held.get(), changes, store.hasher());
     }
   }
 
@@ -337,23 +336,23 @@ record ZoneRefresh(
   private String decreaseWarning(String decrease) {
     return decrease
         + "; check for secondary servers that are now ahead with: swarmctl secondary show "
-        + origin;
+        + zone;
   }
 
   /// Returns the warning for a signed version from a primary server, or an empty string if the
   /// cluster serves that version's signatures.
   private String resigningWarning() {
-    return submitter.group().state().isSignedHere(origin)
+    return submitter.group().state().isSignedHere(zone)
         ? ("the primary server signs %s, but this cluster replaces those signatures with its own,"
                 + " so the parent zone must keep this cluster's DS record. To serve the primary"
                 + " server's signatures, run swarmctl zone unsign --now %s and then swarmctl zone"
                 + " transfer %s, once the parent zone has the primary server's DS record")
-            .formatted(origin, origin, origin)
+            .formatted(zone, zone, zone)
         : "";
   }
 
-  private Optional<String> zonemdProblem(ZoneVersion zone, List<RRsetChange> changes) {
-    return source.getZonemd() ? ZonemdCheck.problem(zone, changes) : Optional.empty();
+  private Optional<String> zonemdProblem(ZoneVersion version, List<RRsetChange> changes) {
+    return source.getZonemd() ? ZonemdCheck.problem(version, changes) : Optional.empty();
   }
 
   private boolean isSame(ZoneVersion local, ZoneVersion next) {

@@ -1,6 +1,6 @@
 package io.swarmdns.authority.xfrout;
 
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.RRsetChange;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +13,6 @@ public interface IxfrSource {
 
   /// Returns the RRsets that differ between two versions of a zone, each once and including the
   /// SOA. Empty if the difference is unknown. Thread-safe.
-  Optional<List<RRsetChange>> between(DomainName zone, int fromSerial, int toSerial)
+  Optional<List<RRsetChange>> between(ZoneId zone, int fromSerial, int toSerial)
       throws InterruptedException;
 }

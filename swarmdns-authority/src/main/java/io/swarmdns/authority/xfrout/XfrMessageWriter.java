@@ -67,7 +67,7 @@ final class XfrMessageWriter implements AutoCloseable {
     if (questionEnd != QNAME_OFFSET + zone.originLength() + 4) {
       region.release();
       throw new IllegalArgumentException(
-          "the question of the transfer request does not match zone " + zone.origin());
+          "the question of the transfer request does not match zone " + zone.id());
     }
     edns = parsed.hasEdns();
     opt.begin(parsed.isDnssecOk());

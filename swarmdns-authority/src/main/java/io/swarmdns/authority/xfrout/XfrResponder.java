@@ -75,7 +75,7 @@ public final class XfrResponder {
     return Optional.ofNullable(apex.ofType(RrType.SOA))
         .map(soa -> XfrRecord.only(RrType.SOA, soa))
         .orElseThrow(
-            () -> new IllegalArgumentException("zone " + zone.origin() + " has no SOA record"));
+            () -> new IllegalArgumentException("zone " + zone.id() + " has no SOA record"));
   }
 
   private Kind write(
@@ -112,7 +112,7 @@ public final class XfrResponder {
     }
     var made =
         differences
-            .between(zone.origin(), serial, zone.serial())
+            .between(zone.id(), serial, zone.serial())
             .flatMap(changes -> IxfrWriter.of(zone, changes, hasher))
             .filter(difference -> difference.size() < zone.recordCount());
     made.filter(difference -> difference.size() <= CACHED_RECORDS_MAX)

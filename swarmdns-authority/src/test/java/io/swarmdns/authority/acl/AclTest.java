@@ -4,12 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.authority.edit.ZoneScope;
+import io.swarmdns.authority.notify.NotifyOptions;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
+import io.swarmdns.proto.Secondary;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -35,7 +40,7 @@ class AclTest {
         new Requester(
             InetAddress.ofLiteral(address),
             List.of(key).stream().findFirst().map(DomainName::parse));
-    return new Acl(Settings.of(grants)).decide(verb, DomainName.parse(zone), requester);
+    return new Acl(Settings.of(grants)).decide(verb, ZoneId.ofOrigin(zone), requester);
   }
 
   private boolean transfers(String zone, String address, String... key) {
@@ -92,6 +97,32 @@ class AclTest {
   }
 
   @Test
+  void aRuleThatNamesNoViewMatchesOnlyTheDefaultView() {
+    var inDefault = ZoneId.ofOrigin("example.org");
+    var inOffice = new ZoneId(inDefault.origin(), "office");
+    var requester = new Requester(InetAddress.ofLiteral("192.0.2.7"), Optional.empty());
+    for (var zones : List.of(List.<String>of(), List.of("org."), List.of("example.org."))) {
+      grants.clear();
+      grant(transfer().addAllZones(zones));
+      var acl = new Acl(Settings.of(grants));
+      var key = new ApiKeyScope(ApiKey.newBuilder().addAllZones(zones).build());
+      var secondary = NotifyOptions.of(Secondary.newBuilder().addAllZones(zones).build());
+      for (var zone : List.of(inDefault, inOffice)) {
+        boolean expected = zone.equals(inDefault);
+        var context = " for " + zones + ", zone " + zone;
+        assertEquals(
+            expected, acl.decide(Verb.TRANSFER, zone, requester).allowed(), "grant" + context);
+        assertEquals(expected, key.coversZone(zone), "API key" + context);
+        assertEquals(expected, secondary.covers(zone), "secondary server" + context);
+        assertEquals(
+            expected,
+            new ZoneScope(false, List.of(DomainName.ROOT)).allows(zone),
+            "scope" + context);
+      }
+    }
+  }
+
+  @Test
   void exceptionsOverrideGrants() {
     grant(transfer());
     grant(transfer().setException(true).addNetworks("192.0.2.7").addZones("secret.example."));
@@ -135,7 +166,7 @@ class AclTest {
     var rules = grants.stream().flatMap(grant -> AclRule.of(grant).stream()).toList();
     int allowed = 0;
     for (int i = 0; i < 3_000; i++) {
-      var zone = DomainName.parse("x." + zone(random.nextInt(40)));
+      var zone = ZoneId.ofOrigin("x." + zone(random.nextInt(40)));
       var key =
           Optional.of(DomainName.parse("k" + random.nextInt(20))).filter(_ -> random.nextBoolean());
       var requester =
@@ -164,7 +195,7 @@ class AclTest {
     var acl = new Acl(Settings.of(grants));
     var requester =
         new Requester(InetAddress.ofLiteral("10.39.249.1"), Optional.of(DomainName.parse("k")));
-    var zone = DomainName.parse("example.org");
+    var zone = ZoneId.ofOrigin("example.org");
     assertTrue(acl.decide(Verb.TRANSFER, zone, requester).allowed());
     var threads = ManagementFactory.getThreadMXBean();
     long began = threads.getCurrentThreadCpuTime();

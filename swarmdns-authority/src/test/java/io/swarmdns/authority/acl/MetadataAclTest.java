@@ -12,6 +12,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests the permissions in zone metadata, alone and together with grants and exceptions.
 class MetadataAclTest {
-  private static final DomainName ZONE = DomainName.parse("example.org");
+  private static final ZoneId ZONE = ZoneId.ofOrigin("example.org");
   private static final String INSIDE = "192.0.2.1";
   private static final String OUTSIDE = "198.51.100.1";
   private static final Map<String, List<String>> NETWORKS =
@@ -49,7 +50,7 @@ class MetadataAclTest {
   }
 
   private static boolean mayUpdate(Acl acl, Requester requester) {
-    boolean isAllowed = acl.decideUpdate(ZONE, requester, ZONE, RrType.A).allowed();
+    boolean isAllowed = acl.decideUpdate(ZONE, requester, ZONE.origin(), RrType.A).allowed();
     assertEquals(isAllowed, acl.decidePrerequisites(ZONE, requester).allowed());
     return isAllowed;
   }
@@ -94,7 +95,7 @@ class MetadataAclTest {
   void metadataAllowsOneOperationInOneZone() {
     var acl = acl(NETWORKS);
     assertFalse(
-        acl.decide(Verb.UPDATE, DomainName.parse("sub.example.org"), from(INSIDE)).allowed());
+        acl.decide(Verb.UPDATE, ZoneId.ofOrigin("sub.example.org"), from(INSIDE)).allowed());
     assertFalse(acl.decide(Verb.TRANSFER, ZONE, from(INSIDE)).allowed());
     assertFalse(acl.decide(Verb.NOTIFY, ZONE, from(INSIDE)).allowed());
   }

@@ -13,6 +13,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.RecordTypes;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests the ACL for dynamic updates, in which grants can be restricted to names and record types.
 class UpdateAclTest {
-  private static final DomainName ZONE = DomainName.parse("example.org");
+  private static final ZoneId ZONE = ZoneId.ofOrigin("example.org");
 
   private final List<Setting> grants = new ArrayList<>();
 

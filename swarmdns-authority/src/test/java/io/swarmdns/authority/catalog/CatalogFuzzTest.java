@@ -10,6 +10,7 @@ import io.swarmdns.authority.catalog.CatalogContent.Valid;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.TextSource;
@@ -96,28 +97,27 @@ final class CatalogFuzzTest {
     }
   }
 
-  private static Map<DomainName, Member> entryByEntry(
-      ZoneVersion zone, Map<DomainName, Member> members) {
+  private static Map<ZoneId, Member> entryByEntry(ZoneVersion zone, Map<ZoneId, Member> members) {
     var ids = members.values().stream().map(Member::id).collect(Collectors.toSet());
     return members(CatalogReader.read(zone, new OwnerLookup(HASHER), ids));
   }
 
-  private static Map<DomainName, Member> members(CatalogContent read) {
+  private static Map<ZoneId, Member> members(CatalogContent read) {
     return switch (read) {
       case Valid(var members) -> members;
       case Broken(String reason) -> throw new AssertionError("broken: " + reason);
     };
   }
 
-  private static Map<DomainName, Member> roundTrip(Map<DomainName, Member> members) {
+  private static Map<ZoneId, Member> roundTrip(Map<ZoneId, Member> members) {
     var text = new StringBuilder(CatalogRecords.apex(1) + "version 0 TXT 2\n");
     for (var member : members.values()) {
       var entry = name(member.id()) + "zones." + CATALOG;
-      text.append(entry).append(" 0 PTR ").append(member.zone()).append('\n');
+      text.append(entry).append(" 0 PTR ").append(member.zone().origin()).append('\n');
       member
           .newOwner()
-          .ifPresent(
-              heir -> text.append("coo." + entry).append(" 0 PTR ").append(heir).append('\n'));
+          .ifPresent(heir ->
+              text.append("coo." + entry).append(" 0 PTR ").append(heir.origin()).append('\n'));
       for (var group : member.groups()) {
         text.append("group." + entry).append(" 0 TXT \"").append(group).append("\"\n");
       }

@@ -9,7 +9,7 @@ import io.swarmdns.authority.catalog.CatalogPlan.LocalState;
 import io.swarmdns.authority.catalog.CatalogPlan.Step;
 import io.swarmdns.proto.CatalogTemplate;
 import io.swarmdns.proto.PrimarySource;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -22,17 +22,17 @@ import org.junit.jupiter.api.Test;
 
 /// Tests which changes [CatalogPlan] derives from a catalog's member list and the existing zones.
 class CatalogPlanTest {
-  private static final DomainName CATALOG = DomainName.parse("catalog.example");
+  private static final ZoneId CATALOG = ZoneId.ofOrigin("catalog.example");
   private static final String OTHER = "other.example.";
-  private static final DomainName ZONE = DomainName.parse("one.example");
+  private static final ZoneId ZONE = ZoneId.ofOrigin("one.example");
 
-  private final Map<DomainName, PrimarySource> sources = new HashMap<>();
-  private final Set<DomainName> zones = new HashSet<>();
+  private final Map<ZoneId, PrimarySource> sources = new HashMap<>();
+  private final Set<ZoneId> zones = new HashSet<>();
   private final Map<String, CatalogTemplate> templates = new HashMap<>();
   private int removalsAllowed;
 
   private static Member member(String zone, String id) {
-    return new Member(DomainName.parse(zone), id, List.of(), Optional.empty());
+    return new Member(ZoneId.ofOrigin(zone), id, List.of(), Optional.empty());
   }
 
   private CatalogPlan plan(Member... members) {
@@ -176,7 +176,7 @@ class CatalogPlanTest {
   @Test
   void thePreviousOwnerDoesNotWarnAfterMigration() {
     addForeignMember("a", "");
-    var handedOver = new Member(ZONE, "a", List.of(), Optional.of(DomainName.parse(OTHER)));
+    var handedOver = new Member(ZONE, "a", List.of(), Optional.of(ZoneId.ofOrigin(OTHER)));
     assertEquals(0, plan(handedOver).warningCount());
   }
 
@@ -191,7 +191,7 @@ class CatalogPlanTest {
     var tooMany = plan(members(21, 201));
     assertEquals(21, tooMany.removalsWaiting());
     assertEquals(
-        List.of(DomainName.parse("n200.example")),
+        List.of(ZoneId.ofOrigin("n200.example")),
         tooMany.steps().stream().map(Step::zone).toList(),
         "new members are added while removals await confirmation");
     removalsAllowed = 21;

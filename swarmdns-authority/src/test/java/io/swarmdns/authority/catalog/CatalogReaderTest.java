@@ -10,6 +10,7 @@ import io.swarmdns.authority.catalog.CatalogContent.Valid;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.TextSource;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -68,12 +69,12 @@ class CatalogReaderTest {
                     "zones.ext TXT \"whatever\"",
                     "group.c.zones TXT \"of nobody\""))
             .members();
-    var one = DomainName.parse("example.com");
-    var two = DomainName.parse("example.net");
+    var one = ZoneId.ofOrigin("example.com");
+    var two = ZoneId.ofOrigin("example.net");
     assertEquals(
         Map.of(
             one, new Member(one, "a", List.of("sign", "nsec3"), Optional.empty()),
-            two, new Member(two, "b", List.of(), Optional.of(DomainName.parse("other.example")))),
+            two, new Member(two, "b", List.of(), Optional.of(ZoneId.ofOrigin("other.example")))),
         members);
   }
 
@@ -98,7 +99,7 @@ class CatalogReaderTest {
   @Test
   void aProducedCatalogCanBeConsumed() {
     var zones =
-        IntStream.range(0, 50).mapToObj(i -> DomainName.parse("n" + i + ".example")).toList();
+        IntStream.range(0, 50).mapToObj(i -> ZoneId.ofOrigin("n" + i + ".example")).toList();
     var records =
         new CatalogMemberDiff(_ -> true)
             .operations(Map.of(), zones.stream()).stream()
@@ -120,6 +121,6 @@ class CatalogReaderTest {
         .forEach(entry ->
             assertEquals(
                 DomainName.parse(entry.id() + ".zones.catalog.example"),
-                CatalogRecords.owner(CATALOG, entry.zone())));
+                CatalogRecords.owner(CATALOG, entry.zone().origin())));
   }
 }

@@ -2,6 +2,7 @@ package io.swarmdns.authority.dnssec;
 
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.ZoneKey;
 import io.swarmdns.zone.store.RRsetData;
 import java.nio.ByteBuffer;
@@ -18,7 +19,7 @@ final class FakeSigner {
 
   private FakeSigner() {}
 
-  static ZoneKey open(DomainName zone, SigningKey key, byte[] secret) {
+  static ZoneKey open(ZoneId zone, SigningKey key, byte[] secret) {
     return open(ZoneKeys.dnskeyRdata(key));
   }
 

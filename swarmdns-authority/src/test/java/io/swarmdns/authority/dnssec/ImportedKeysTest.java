@@ -24,6 +24,7 @@ import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.ApexSignatures;
 import io.swarmdns.zone.sign.EditSigner;
 import io.swarmdns.zone.sign.KeyData;
@@ -60,7 +61,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests the roles that imported keys get, and that each layout can be rolled over afterwards.
 class ImportedKeysTest {
-  private static final DomainName ZONE = DomainName.parse("example.test");
+  private static final ZoneId ZONE = ZoneId.ofOrigin("example.test");
   private static final SigningAlgorithm P256 = SigningAlgorithm.ECDSAP256SHA256;
   private static final SigningAlgorithm ED25519 = SigningAlgorithm.ED25519;
   private static final String TEXT =
@@ -143,7 +144,7 @@ class ImportedKeysTest {
   }
 
   private static RRsetClient.Result ds(Key key) {
-    return new RRsetClient.Result(List.of(KeyData.delegation(ZONE, key.data())), 600);
+    return new RRsetClient.Result(List.of(KeyData.delegation(ZONE.origin(), key.data())), 600);
   }
 
   private SignedZone store(ImportedKeys keys) {
@@ -184,7 +185,7 @@ class ImportedKeysTest {
               .containsAll(algorithms(keys, ZoneKeys::isPublished)));
       parent =
           Objects.requireNonNull(
-                  CdsRecords.of(ZONE, zone, CdsMetadata.UNSET, 60).get(RrType.CDNSKEY))
+                  CdsRecords.of(ZONE.origin(), zone, CdsMetadata.UNSET, 60).get(RrType.CDNSKEY))
               .records();
       parent.forEach(key -> assertEquals(0, KeyData.flags(key) & KeyData.REVOKE));
     }
@@ -291,10 +292,10 @@ class ImportedKeysTest {
 
   private void assertSignedOnlyBy(List<Key> signers) {
     try (var zone = store.lease(ZONE).orElseThrow()) {
-      var apex = new NodeRRsets(ZONE);
+      var apex = new NodeRRsets(ZONE.origin());
       apex.read(zone.get().apex());
-      signers.forEach(
-          key -> assertEquals(1, ApexSignatures.of(ZONE, apex, RrType.NS, key.data()).size()));
+      signers.forEach(key ->
+          assertEquals(1, ApexSignatures.of(ZONE.origin(), apex, RrType.NS, key.data()).size()));
       assertEquals(
           signers.size(),
           Objects.requireNonNull(apex.ofType(RrType.RRSIG)).records().stream()
@@ -304,9 +305,10 @@ class ImportedKeysTest {
   }
 
   private static ZoneChange edit(String name) {
-    var owner = DomainName.parse(name + ZONE);
+    var owner = DomainName.parse(name + ZONE.origin());
     return new ZoneChange.Edit(
-        ZONE, List.of(new RRsetEdit(owner, RrType.A, 300, List.of(new byte[4]))));
+        ZONE.requireDefaultView(),
+        List.of(new RRsetEdit(owner, RrType.A, 300, List.of(new byte[4]))));
   }
 
   @Test
@@ -373,8 +375,8 @@ class ImportedKeysTest {
   @Test
   void unusablePoliciesAreDetected() {
     var label = "a".repeat(63) + ".";
-    var longest = DomainName.parse(label.repeat(3) + "b".repeat(28));
-    var tooLong = DomainName.parse(label.repeat(3) + "b".repeat(29));
+    var longest = ZoneId.ofOrigin(label.repeat(3) + "b".repeat(28));
+    var tooLong = ZoneId.ofOrigin(label.repeat(3) + "b".repeat(29));
     var nsec3 = SigningPolicy.newBuilder().setDenial(SigningPolicy.Denial.NSEC3).build();
     assertEquals(Optional.empty(), SigningPolicyCheck.problem(longest, nsec3));
     assertEquals(

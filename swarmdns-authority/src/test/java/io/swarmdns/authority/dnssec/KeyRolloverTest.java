@@ -11,7 +11,7 @@ import io.swarmdns.authority.state.TestSettings;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningPolicy;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /// Tests the key state transitions of a rollover and their timing. [RolloverSimulationTest] checks
 /// that the zone stays valid for any resolver cache contents.
 class KeyRolloverTest {
-  private static final DomainName ZONE = DomainName.parse("example.test");
+  private static final ZoneId ZONE = ZoneId.ofOrigin("example.test");
   private static final int MINUTE = 60;
   private static final int HOUR = 3_600;
   private static final int DAY = 24 * HOUR;

@@ -34,9 +34,9 @@ import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.sign.SignatureVerifier;
 import io.swarmdns.zone.text.RdataText;
@@ -52,8 +52,8 @@ import org.junit.jupiter.api.Test;
 /// Tests the safety check of key changes and the comparison with the parent's DS records. The
 /// cluster holds both the zone and its parent, and signs with real keys.
 class KeySafetyTest {
-  private static final DomainName PARENT = DomainName.parse("test.");
-  private static final DomainName ZONE = DomainName.parse("child.test.");
+  private static final ZoneId PARENT = ZoneId.ofOrigin("test.");
+  private static final ZoneId ZONE = ZoneId.ofOrigin("child.test.");
   private static final String TEXT =
       "@ 60 SOA ns.example. admin 1 60 60 600 60\n@ 60 NS ns.example.\nwww 60 A 192.0.2.1\n";
 
@@ -94,7 +94,7 @@ class KeySafetyTest {
     new DnssecOperations(settings, keys).sign("admin", ZONE, "", Optional.empty());
   }
 
-  private void edit(DomainName zone, ZoneEdit.Builder edit) {
+  private void edit(ZoneId zone, ZoneEdit.Builder edit) {
     var changeset =
         Changeset.newBuilder()
             .setRequestId(EditRequest.newId(random))
@@ -117,13 +117,13 @@ class KeySafetyTest {
   }
 
   private static byte[] ds(SigningKey key) {
-    return KeyData.delegation(ZONE, ZoneKeys.dnskeyRdata(key));
+    return KeyData.delegation(ZONE.origin(), ZoneKeys.dnskeyRdata(key));
   }
 
   private SignedZone withParentDs(SignedZone zone, byte[] ds) {
     var set =
         RRsetText.newBuilder()
-            .setOwner(ZONE.toString())
+            .setOwner(ZONE.origin().toString())
             .setType("DS")
             .addRecords(RdataText.of(RrType.DS, ds));
     edit(

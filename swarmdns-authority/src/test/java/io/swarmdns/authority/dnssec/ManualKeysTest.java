@@ -77,7 +77,7 @@ class ManualKeysTest {
     world.setDelegation(
         state().getKeysList().stream()
             .filter(key -> ZoneKeys.id(key) == id)
-            .map(key -> KeyData.delegation(ZONE, ZoneKeys.dnskeyRdata(key)))
+            .map(key -> KeyData.delegation(ZONE.origin(), ZoneKeys.dnskeyRdata(key)))
             .toList());
   }
 
@@ -91,7 +91,7 @@ class ManualKeysTest {
         assertTrue(++runs < 50, "the leader makes no progress");
         state()
             .getKeysList()
-            .forEach(key -> allKeys.add(PublishedKey.of(ZONE, ZoneKeys.dnskeyRdata(key))));
+            .forEach(key -> allKeys.add(PublishedKey.of(ZONE.origin(), ZoneKeys.dnskeyRdata(key))));
         pause = world.cluster.runSigningJob().toMillis();
         served = world.cluster.served(served, allKeys);
         world.caches.onZoneChanged(served, world.now());

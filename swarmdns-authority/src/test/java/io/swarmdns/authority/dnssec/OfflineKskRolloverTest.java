@@ -11,7 +11,7 @@ import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.SigningPolicy;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.offline.KeyRequest;
 import io.swarmdns.zone.offline.KeyResponse;
 import io.swarmdns.zone.offline.RequestText;
@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Checks that a zone with an offline KSK always has a validly signed DNSKEY RRset, during
 /// rollovers of both the cluster's keys and the offline KSK.
 class OfflineKskRolloverTest {
-  private static final DomainName ZONE = DomainName.parse("example.test");
+  private static final ZoneId ZONE = ZoneId.ofOrigin("example.test");
   private static final int ZONE_TTL = 86_400;
   private static final int MIN_VALIDITY = 8 * 86_400;
   private static final SigningPolicy POLICY =
@@ -66,7 +66,7 @@ class OfflineKskRolloverTest {
     var waits = new RolloverTiming(zone, POLICY, ZONE_TTL);
     var request =
         new KskRequestBuilder(
-                ZONE,
+                ZONE.origin(),
                 zone,
                 nowMillis / 1_000,
                 MIN_VALIDITY,
@@ -100,7 +100,7 @@ class OfflineKskRolloverTest {
     var facts = new KeyRollover.Inputs(nowMillis, ZONE_TTL, Set.of());
     zone =
         zone.hasOffline()
-            ? new OfflineKskRollover(ZONE, POLICY, facts).next(zone)
+            ? new OfflineKskRollover(ZONE.origin(), POLICY, facts).next(zone)
             : KeyRollover.next(zone, POLICY, facts);
     zone.getKeysList().stream()
         .filter(key -> key.getZone().getStage() == Stage.ACTIVE)
@@ -108,7 +108,7 @@ class OfflineKskRolloverTest {
   }
 
   private int secondsLeft() {
-    return OfflineKsks.secondsLeft(ZONE, zone, POLICY, nowMillis);
+    return OfflineKsks.secondsLeft(ZONE.origin(), zone, POLICY, nowMillis);
   }
 
   /// @param secondsLeft the minimum remaining validity that the signatures must have at all times

@@ -27,8 +27,8 @@ import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneSigning;
 import io.swarmdns.proto.ZoneText;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -43,7 +43,7 @@ import java.util.random.RandomGenerator;
 /// an operator can request. Only the leader is real: a second primary node exists as its progress
 /// reports, and a witness never reports.
 final class RolloverSimCluster {
-  static final DomainName ZONE = DomainName.parse("example.test.");
+  static final ZoneId ZONE = ZoneId.ofOrigin("example.test.");
   private static final String OPERATOR = "admin";
   private static final String PEER = "n2";
 

@@ -86,7 +86,7 @@ final class RolloverSimImport {
     var ds =
         keys.stream()
             .filter(key -> key.uses().contains("D"))
-            .map(key -> KeyData.delegation(RolloverSimCluster.ZONE, key.data()))
+            .map(key -> KeyData.delegation(RolloverSimCluster.ZONE.origin(), key.data()))
             .toList();
     var operations = world.cluster.operations();
     var unsigned = load(unsignedText);

@@ -122,7 +122,7 @@ final class RolloverSimLeader {
     boolean isNew = !now.equals(world.setting);
     if (isNew) {
       for (var key : now.getKeysList()) {
-        keys.add(PublishedKey.of(RolloverSimCluster.ZONE, ZoneKeys.dnskeyRdata(key)));
+        keys.add(PublishedKey.of(RolloverSimCluster.ZONE.origin(), ZoneKeys.dnskeyRdata(key)));
       }
       world.log(text(now));
       world.setting = now;

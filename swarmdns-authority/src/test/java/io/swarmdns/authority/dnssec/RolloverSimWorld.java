@@ -81,7 +81,9 @@ final class RolloverSimWorld {
     cluster = new RolloverSimCluster(random, new ParentSockets());
     caches =
         new ResolverCaches(
-            RolloverSimCluster.ZONE, SECOND * lagSeconds, parentIsPolled ? 0 : SECOND * lagSeconds);
+            RolloverSimCluster.ZONE.origin(),
+            SECOND * lagSeconds,
+            parentIsPolled ? 0 : SECOND * lagSeconds);
     nextPollMillis = now();
   }
 

@@ -3,12 +3,15 @@ package io.swarmdns.authority.dnssec;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.identity.Identity;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.sign.SigningAlgorithm;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -59,6 +62,24 @@ class ZoneKeySealerTest {
     assertArrayEquals(KEY, open(secret, later).orElseThrow());
     assertEquals(Optional.empty(), before.secret(Optional.of(renewed)));
     assertTrue(open(before.secret(Optional.of(seal)).orElseThrow(), later).isEmpty());
+  }
+
+  @Test
+  void aKeyIsBoundToTheWireFormatOfItsOriginAndToItsView() {
+    var algorithm = SigningAlgorithm.of(13).orElseThrow();
+    var pair = algorithm.generate(algorithm.defaultBits(), new SecureRandom());
+    byte[] secret = after.secret(after.newSeal(FeatureLevel.SIGNING)).orElseThrow();
+    var zone = ZoneId.ofOrigin("example.");
+    byte[] publicKey = algorithm.publicKeyData(pair.getPublic());
+    var key = ZoneKeys.seal(zone, algorithm, publicKey, pair.getPrivate(), after, secret, 0);
+
+    var context = ByteString.copyFromUtf8("\7example\0").concat(key.getPublicKey());
+    assertArrayEquals(
+        pair.getPrivate().getEncoded(),
+        ZoneKeySealer.open(secret, context.toByteArray(), key.getSealed().toByteArray())
+            .orElseThrow());
+    var inOtherView = new ZoneId(zone.origin(), "office");
+    assertThrows(IllegalStateException.class, () -> ZoneKeys.open(inOtherView, key, secret));
   }
 
   @Test

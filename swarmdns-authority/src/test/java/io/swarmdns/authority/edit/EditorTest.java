@@ -27,8 +27,8 @@ import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
 import io.swarmdns.zone.check.ZoneTextLoader;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
 import java.nio.ByteBuffer;
@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 /// Tests the leader's [Editor] with a log that commits entries only when the test requests it.
 final class EditorTest {
   private static final String ZONE = "example.org.";
-  private static final DomainName BROKEN = DomainName.parse("broken.example.");
+  private static final ZoneId BROKEN = ZoneId.parse("broken.example.");
   private static final ByteString MOVE = ByteString.copyFromUtf8("a move");
 
   private final NameHash hasher = new NameHash(5);
@@ -314,8 +314,8 @@ final class EditorTest {
     state.setZoneFiles(
         new GroupView.ZoneFiles(
             "",
-            origin -> {
-              if (origin.equals(BROKEN) && store.proposalCount() == proposals) {
+            zone -> {
+              if (zone.equals(BROKEN) && store.proposalCount() == proposals) {
                 throw new IllegalArgumentException("injected");
               }
               return false;

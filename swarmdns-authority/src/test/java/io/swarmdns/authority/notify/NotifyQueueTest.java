@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.notify.SecondaryState.Reachability;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +22,7 @@ class NotifyQueueTest {
       new SecondaryServer(
           ServerAddress.parse("192.0.2.53"),
           new NotifyOptions(Optional.empty(), List.of(), Map.of()));
-  private static final DomainName ZONE = DomainName.parse("example.org");
+  private static final ZoneId ZONE = ZoneId.ofOrigin("example.org");
   private static final SecondaryReply TIMEOUT = new SecondaryReply.NoResponse("does not answer");
 
   /// The timeout for a response.
@@ -244,17 +244,17 @@ class NotifyQueueTest {
   void aSecondaryThatIsDownCostsLittleHoweverManyZonesWait() {
     int zones = 200_000;
     for (int i = 0; i < zones; i++) {
-      queue.changed(new ChangedZone(DomainName.parse("z" + i + ".example"), 0, 1, true), now);
+      queue.changed(new ChangedZone(ZoneId.ofOrigin("z" + i + ".example"), 0, 1, true), now);
     }
     advance(Duration.ofHours(1));
     assertTrue(sent.size() < 200, sent.size() + " messages within an hour");
     assertEquals(zones, queue.state(now).zonesBehind());
 
     sent.clear();
-    Map<DomainName, Integer> has = new HashMap<>();
+    Map<ZoneId, Integer> has = new HashMap<>();
     secondary =
         task -> {
-          var name = task.zone().name();
+          var name = task.zone().id();
           if (task.type() == NotifyAction.NOTIFY) {
             has.put(name, 1);
             return new SecondaryReply.Acknowledged();

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.notify.SecondaryState.Reachability;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ class SecondaryLagMonitorTest {
         new SecondaryServer(
             ServerAddress.parse("2001:db8:0::53"),
             new NotifyOptions(Optional.empty(), List.of(), Map.of()));
-    var examples = behind == 0 ? List.<DomainName>of() : List.of(DomainName.parse("example.org"));
+    var examples = behind == 0 ? List.<ZoneId>of() : List.of(ZoneId.ofOrigin("example.org"));
     return monitor.check(
         List.of(
             new SecondaryState(

@@ -14,6 +14,7 @@ import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SwarmPolicy;
 import io.swarmdns.zone.memory.Region;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.SerialArithmetic;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -251,7 +252,8 @@ final class ClusterSimulation {
     var leader = leader();
     return leader != null
         && world.primaries().stream()
-            .allMatch(it -> leader.state().settings().primarySource(it.origin()).isPresent());
+            .allMatch(
+                it -> leader.state().settings().primarySource(ZoneId.of(it.origin())).isPresent());
   }
 
   /// Tests behaviour that takes longer than the injected faults last: a dead voter is replaced,

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneDigest;
 import io.swarmdns.zone.store.ZoneStore;
 import java.nio.ByteBuffer;
@@ -25,7 +26,7 @@ final class FinalChecks {
   static void checkContent(SimNode node, SortedMap<DomainName, ModelZone> zones) {
     var here = new TreeMap<DomainName, ModelZone>();
     for (var zone : node.store().current().zones()) {
-      try (var lease = node.store().lease(zone.origin()).orElseThrow()) {
+      try (var lease = node.store().lease(zone.id()).orElseThrow()) {
         here.put(zone.origin(), ModelZone.read(lease.get()));
       }
     }
@@ -43,7 +44,7 @@ final class FinalChecks {
       byte[] hash;
       try {
         var sha256 = MessageDigest.getInstance("SHA-256");
-        sha256.update(zone.getKey().wire());
+        sha256.update(zone.getKey().origin().wire());
         sha256.update(serial.array());
         hash = sha256.digest(zone.getValue().digest().bytes());
       } catch (NoSuchAlgorithmException e) {
@@ -79,7 +80,7 @@ final class FinalChecks {
       String node,
       GroupState state,
       ZoneStore store,
-      Collection<DomainName> zones,
+      Collection<ZoneId> zones,
       Collection<ByteString> requests) {
     var position = state.position();
     boolean isEmpty =
@@ -114,13 +115,9 @@ final class FinalChecks {
     equal(one, other, "digest", one.state().position().digest(), other.state().position().digest());
     equal(one, other, "settings", one.state().settings(), other.state().settings());
     equal(one, other, "zones", contents(one), contents(other));
-    for (var origin : contents(one).keySet()) {
+    for (var zone : contents(one).keySet()) {
       equal(
-          one,
-          other,
-          "history of " + origin,
-          one.state().history(origin),
-          other.state().history(origin));
+          one, other, "history of " + zone, one.state().history(zone), other.state().history(zone));
     }
     for (var request : requests) {
       equal(
@@ -146,11 +143,11 @@ final class FinalChecks {
     }
   }
 
-  private static Map<DomainName, Content> contents(SimNode node) {
-    var contents = new TreeMap<DomainName, Content>();
+  private static Map<ZoneId, Content> contents(SimNode node) {
+    var contents = new TreeMap<ZoneId, Content>();
     for (var zone : node.store().current().zones()) {
-      try (var lease = node.store().lease(zone.origin()).orElseThrow()) {
-        contents.put(zone.origin(), new Content(lease.get().serial(), lease.get().digest()));
+      try (var lease = node.store().lease(zone.id()).orElseThrow()) {
+        contents.put(zone.id(), new Content(lease.get().serial(), lease.get().digest()));
       }
     }
     return contents;

@@ -21,6 +21,7 @@ import io.swarmdns.proto.FinishedChangeset;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
@@ -131,7 +132,7 @@ final class GroupStateModelCheck {
   private static ZoneEditRequest set(String label, int ttl, int bytes) {
     var owner = DomainName.parse(label + "." + ORIGIN);
     return new ZoneEditRequest.Incremental(
-        ORIGIN,
+        ZoneId.of(ORIGIN),
         List.of(new EditOperation.SetRRset(owner, TYPE_TXT, ttl, List.of(text(bytes, ttl)))));
   }
 
@@ -227,7 +228,7 @@ final class GroupStateModelCheck {
   private void checkReplay() {
     follower.state.clear();
     FinalChecks.checkEmpty(
-        "the follower", follower.state, follower.store, List.of(ORIGIN), log.requests);
+        "the follower", follower.state, follower.store, List.of(ZoneId.of(ORIGIN)), log.requests);
     for (int i = 0; i < log.entries.size(); i++) {
       follower.state.apply(1, i, log.entries.get(i));
     }

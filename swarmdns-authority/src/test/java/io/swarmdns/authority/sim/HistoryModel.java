@@ -10,8 +10,8 @@ import io.swarmdns.proto.LogEntry;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingsChange;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.DigestSum;
 import io.swarmdns.zone.store.ZoneDigest;
 import java.util.ArrayList;
@@ -28,16 +28,16 @@ final class HistoryModel {
   private static final int STEPS_MAX = 1_000;
   private static final long BYTES_MAX = 4L << 20;
 
-  private final Map<DomainName, List<HistoryRecord>> histories = new TreeMap<>();
+  private final Map<ZoneId, List<HistoryRecord>> histories = new TreeMap<>();
   private final Map<SettingKey, Setting> settings = new HashMap<>();
 
   /// Records a committed changeset.
   void onCommitted(LogEntry entry, FinishedChangeset changeset) {
     for (var zone : changeset.getZonesList()) {
-      var origin = DomainName.ofWire(zone.getOrigin().toByteArray(), 0, zone.getOrigin().size());
-      boolean kept = entry.getFormat() >= 2 && !isMoveCopy(origin);
-      if (!kept && (!zone.hasAfter() || isDeleted(origin))) {
-        histories.remove(origin);
+      var id = ZoneId.decode(zone.getOrigin().toByteArray());
+      boolean kept = entry.getFormat() >= 2 && !isMoveCopy(id);
+      if (!kept && (!zone.hasAfter() || isDeleted(id))) {
+        histories.remove(id);
       }
       if (!kept && !zone.hasAfter()) {
         continue;
@@ -56,18 +56,18 @@ final class HistoryModel {
       if (zone.hasChanges() || !zone.hasAfter()) {
         record.setChanges(zone.getChanges());
       }
-      histories.computeIfAbsent(origin, _ -> new ArrayList<>()).add(record.build());
+      histories.computeIfAbsent(id, _ -> new ArrayList<>()).add(record.build());
     }
   }
 
-  private boolean isDeleted(DomainName origin) {
-    return histories.containsKey(origin) && histories.get(origin).getLast().getDeleted();
+  private boolean isDeleted(ZoneId zone) {
+    return histories.containsKey(zone) && histories.get(zone).getLast().getDeleted();
   }
 
   /// Whether the zone is being created or removed by a move between placement groups, and not by a
   /// user.
-  private boolean isMoveCopy(DomainName origin) {
-    var key = Settings.key(SettingKey.Kind.PLACED_ZONE, origin.toString());
+  private boolean isMoveCopy(ZoneId zone) {
+    var key = Settings.key(SettingKey.Kind.PLACED_ZONE, zone.toString());
     var placed = settings.getOrDefault(key, Setting.getDefaultInstance()).getPlacedZone();
     return !placed.getMove().isEmpty() && (!placed.hasMovesFrom() || placed.getGroup() != 0);
   }
@@ -123,8 +123,7 @@ final class HistoryModel {
           all.zoneFileNode(name).equals(Optional.of(setting.getFollowedZone().getNode()));
       case FEATURE_LEVEL -> all.featureLevel() == setting.getFeatureLevel();
       case PLACED_GROUP -> all.group(Integer.parseInt(name)).equals(setting.getPlacedGroup());
-      case PLACED_ZONE ->
-          setting.getPlacedZone().equals(all.placedZones().get(DomainName.parse(name)));
+      case PLACED_ZONE -> setting.getPlacedZone().equals(all.placedZones().get(ZoneId.parse(name)));
       case SAVED_GROUP ->
           all.savedGroup(Integer.parseInt(name)).equals(Optional.of(setting.getSavedGroup()));
       // The accessor returns nothing for the journal of an older backup.
@@ -195,20 +194,20 @@ final class HistoryModel {
         throw new InvariantViolation("a lookup on " + node + " does not return setting " + setting);
       }
     }
-    histories.forEach((origin, records) -> {
+    histories.forEach((zone, records) -> {
       var expected = retained(records).reversed();
-      var here = state.history(origin).orElse(List.of());
+      var here = state.history(zone).orElse(List.of());
       boolean same = here.size() == expected.size();
       for (int i = 0; same && i < here.size(); i++) {
         same = asLogged(here.get(i), expected.get(i)).equals(expected.get(i));
       }
       if (!same) {
         throw new InvariantViolation(
-            node + " has history " + here + " for " + origin + ", but should have " + expected);
+            node + " has history " + here + " for " + zone + ", but should have " + expected);
       }
       var newest = here.stream().findFirst().filter(step -> !step.getDeleted());
-      if (!state.lastChange(origin).equals(newest)) {
-        throw new InvariantViolation(node + " reports the wrong last change for " + origin);
+      if (!state.lastChange(zone).equals(newest)) {
+        throw new InvariantViolation(node + " reports the wrong last change for " + zone);
       }
     });
   }

@@ -25,6 +25,7 @@ import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import java.net.UnknownHostException;
 import java.util.Optional;
 
@@ -125,7 +126,7 @@ final class NodeTransfers {
 
   /// Delivers a NOTIFY message from a primary server.
   void onNotify(DomainName origin, ServerAddress by) {
-    primaries.onNotify(origin, new Requester(by.ip(), Optional.empty()));
+    primaries.onNotify(ZoneId.of(origin), new Requester(by.ip(), Optional.empty()));
   }
 
   void end() {

@@ -25,6 +25,7 @@ import io.swarmdns.proto.UploadPart;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.check.ZoneChecks;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Zone;
 import io.swarmdns.zone.store.ZoneStore;
 import java.io.ByteArrayOutputStream;
@@ -275,7 +276,7 @@ final class SimNode {
   /// Compacts the overlay of a random zone, as the background compactor does.
   private void fold() {
     store.current().zones().stream()
-        .map(zone -> zone.origin())
+        .map(Zone::id)
         .sorted()
         .skip(process.random().nextInt(3))
         .findFirst()
@@ -544,13 +545,13 @@ final class SimNode {
           switch (zone) {
             case SimEdit.Incremental(var origin, var operations, boolean byUpdate) ->
                 byUpdate
-                    ? new ZoneEditRequest.DnsUpdate(origin, operations)
-                    : new ZoneEditRequest.Incremental(origin, operations);
+                    ? new ZoneEditRequest.DnsUpdate(ZoneId.of(origin), operations)
+                    : new ZoneEditRequest.Incremental(ZoneId.of(origin), operations);
             case SimEdit.FullZone(var origin, var content, boolean mustBeNew) ->
                 new ZoneEditRequest.FullZone(content.build(origin, hasher), mustBeNew, upload);
-            case SimEdit.Removal(var origin) -> new ZoneEditRequest.Removal(origin);
+            case SimEdit.Removal(var origin) -> new ZoneEditRequest.Removal(ZoneId.of(origin));
             case SimEdit.RollBack(var origin, int serial) ->
-                new ZoneEditRequest.RollBack(origin, serial);
+                new ZoneEditRequest.RollBack(ZoneId.of(origin), serial);
           });
     }
     return new EditRequest(
@@ -574,7 +575,7 @@ final class SimNode {
     serial.now = Runnable::run;
     log.close();
     editorListeners.forEach(listener -> listener.leadershipLost(0));
-    var zones = store.current().zones().stream().map(Zone::origin).toList();
+    var zones = store.current().zones().stream().map(Zone::id).toList();
     state.clear();
     FinalChecks.checkEmpty(name(), state, store, zones, oracle.requests());
     store.epochs().collect();

@@ -19,8 +19,8 @@ import io.swarmdns.proto.ZoneResult;
 import io.swarmdns.proto.ZoneSerial;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.check.ZoneTextLoader;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.VersionStamp;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 /// Tests the data that is retained for deleted zones: its dependence on the feature level of the
 /// deleting entry, its limits, and its restoration from a snapshot.
 final class DeletedZoneStoreTest {
-  private static final DomainName ZONE = DomainName.parse("a.example.");
+  private static final ZoneId ZONE = ZoneId.parse("a.example.");
   private static final int OLD = FeatureLevel.FIRST;
   private static final int NOW = FeatureLevel.DELETED_ZONES_KEPT;
 
@@ -85,7 +85,7 @@ final class DeletedZoneStoreTest {
 
   /// Returns the creation of a zone with an SOA record, an NS record and the given number of A
   /// records.
-  private ZoneResult creation(DomainName origin, int serial, int addresses) {
+  private ZoneResult creation(ZoneId zone, int serial, int addresses) {
     var text = new StringBuilder("@ 300 SOA ns host " + serial + " 7200 3600 1209600 300\n");
     text.append("@ 300 NS ns.example.\n");
     for (int i = 0; i < addresses; i++) {
@@ -93,12 +93,12 @@ final class DeletedZoneStoreTest {
     }
     byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
     var source = new TextSource("text", bytes.length, () -> new ByteArrayInputStream(bytes));
-    var version = loader.load(source, origin, _ -> {}).version().orElseThrow();
+    var version = loader.load(source, zone, _ -> {}).version().orElseThrow();
     var stream = new ByteArrayOutputStream();
     try {
       CanonicalZoneWriter.write(version, stream);
       return ZoneResult.newBuilder()
-          .setOrigin(ZoneMessages.name(origin))
+          .setOrigin(ZoneMessages.zone(zone))
           .setAfter(ZoneMessages.state(VersionStamp.of(version)))
           .setStream(ByteString.copyFrom(stream.toByteArray()))
           .build();
@@ -116,8 +116,8 @@ final class DeletedZoneStoreTest {
         .build();
   }
 
-  private void createAndDelete(int format, DomainName origin, int serial, int addresses) {
-    var creation = creation(origin, serial, addresses);
+  private void createAndDelete(int format, ZoneId zone, int serial, int addresses) {
+    var creation = creation(zone, serial, addresses);
     apply(format, List.of(creation));
     apply(format, List.of(removal(creation)));
   }
@@ -154,7 +154,7 @@ final class DeletedZoneStoreTest {
     assertEquals(List.of("step 2", "step 1"), comments());
     assertTrue(state.lastChange(ZONE).isEmpty());
     var deleted = state.deletedZones().getFirst();
-    assertEquals(ZONE, deleted.origin());
+    assertEquals(ZONE, deleted.zone());
     assertEquals(5, deleted.serial());
     assertEquals(3, deleted.records().orElseThrow());
     assertEquals("alice", deleted.deletion().getAuthor());
@@ -195,8 +195,8 @@ final class DeletedZoneStoreTest {
   @Test
   void aSnapshotContainsTombstones() throws IOException {
     createAndDelete(NOW, ZONE, 5, 1);
-    createAndDelete(NOW, DomainName.parse("b.example."), 7, 2);
-    apply(NOW, List.of(creation(DomainName.parse("c.example."), 1, 1)));
+    createAndDelete(NOW, ZoneId.parse("b.example."), 7, 2);
+    apply(NOW, List.of(creation(ZoneId.parse("c.example."), 1, 1)));
 
     var written = snapshot(state);
     var another = state();
@@ -227,7 +227,7 @@ final class DeletedZoneStoreTest {
   @Test
   void aBackupHasDeletedZonesAfterItsTail() throws IOException {
     createAndDelete(NOW, ZONE, 5, 1);
-    apply(NOW, List.of(creation(DomainName.parse("c.example."), 1, 1)));
+    apply(NOW, List.of(creation(ZoneId.parse("c.example."), 1, 1)));
     var names = new ArrayList<String>();
     var streams = new ByteArrayOutputStream();
     SnapshotStreams.split(
@@ -261,34 +261,34 @@ final class DeletedZoneStoreTest {
   void theOldestTombstonesAreEvictedFirst() {
     var zones = new ArrayList<ZoneResult>();
     for (int i = 0; i < DeletedZoneStore.ZONES_MAX + 2; i++) {
-      zones.add(creation(DomainName.parse("z" + i + ".example."), 1, 0));
+      zones.add(creation(ZoneId.parse("z" + i + ".example."), 1, 0));
     }
     apply(NOW, zones);
     apply(NOW, zones.stream().map(DeletedZoneStoreTest::removal).toList());
     var left = state.deletedZones();
     assertEquals(DeletedZoneStore.ZONES_MAX, left.size());
-    assertEquals("z2.example.", left.getLast().origin().toString());
+    assertEquals("z2.example.", left.getLast().zone().toString());
 
     millis += DeletedZoneStore.RETENTION_MILLIS;
     createAndDelete(NOW, ZONE, 1, 1);
     assertEquals(DeletedZoneStore.ZONES_MAX, state.deletedZones().size());
     millis++;
     apply(NOW, List.of());
-    assertEquals(List.of(ZONE), state.deletedZones().stream().map(DeletedZone::origin).toList());
+    assertEquals(List.of(ZONE), state.deletedZones().stream().map(DeletedZone::zone).toList());
   }
 
   @Test
   void anOversizedZoneKeepsOnlyHistoryAndSerial() {
     int half = (int) DeletedZoneStore.RECORDS_MAX / 2;
     createAndDelete(NOW, ZONE, 5, half);
-    createAndDelete(NOW, DomainName.parse("b.example."), 6, half);
+    createAndDelete(NOW, ZoneId.parse("b.example."), 6, half);
     var left = state.deletedZones();
     assertTrue(left.getFirst().records().isPresent());
     assertTrue(left.getLast().records().isEmpty());
     assertEquals(5, left.getLast().serial());
     assertTrue(state.leaseDeleted(ZONE).isEmpty());
 
-    createAndDelete(NOW, DomainName.parse("c.example."), 7, 2 * half);
+    createAndDelete(NOW, ZoneId.parse("c.example."), 7, 2 * half);
     assertFalse(serials.getFirst().getRecoverable());
     assertEquals(7, state.deletedZones().getFirst().serial());
     assertTrue(state.deletedZones().get(1).records().isPresent());

@@ -4,19 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Tests the size limits and the eviction order of the IXFR journal.
 final class IxfrJournalTest {
-  private static final DomainName ZONE = DomainName.parse("a.example.");
+  private static final ZoneId ZONE = ZoneId.parse("a.example.");
   private static final int STEP_BYTES = 64 << 10;
 
   private int records;
   private final IxfrJournal steps = new IxfrJournal(_ -> records);
 
-  private byte[] add(DomainName zone) {
+  private byte[] add(ZoneId zone) {
     byte[] step = new byte[STEP_BYTES];
     steps.add(zone, step);
     return step;
@@ -45,11 +45,11 @@ final class IxfrJournalTest {
   @Test
   void theLeastRecentlyChangedZoneIsEvicted() {
     add(ZONE);
-    var other = DomainName.parse("other.example.");
+    var other = ZoneId.parse("other.example.");
     add(other);
     add(ZONE);
     for (int zone = 0; steps.bytes() + STEP_BYTES <= IxfrJournal.BYTES_MAX; zone++) {
-      add(DomainName.parse("z" + zone + ".example."));
+      add(ZoneId.parse("z" + zone + ".example."));
     }
     add(ZONE);
     assertEquals(List.of(), steps.of(other));

@@ -19,6 +19,7 @@ import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.VersionStamp;
 import io.swarmdns.zone.store.ZoneResult;
@@ -90,8 +91,8 @@ class RecoverySerialsTest {
   void noIxfrStartsFromALostSerial() throws Exception {
     create("own.", UNSIGNED);
     recover();
-    var origin = DomainName.parse("own.");
-    assertTrue(state.changesBetween(origin, SERIAL + 1, RAISED).isEmpty());
+    var zone = ZoneId.parse("own.");
+    assertTrue(state.changesBetween(zone, SERIAL + 1, RAISED).isEmpty());
   }
 
   @Test

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.submit.Orphans.Orphan;
 import io.swarmdns.proto.PlacedZone;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,17 +14,15 @@ import org.junit.jupiter.api.Test;
 /// Tests the detection of inconsistencies between the zones of placement group 2 and the zone name
 /// registry.
 class OrphansTest {
-  private static final DomainName A = DomainName.parse("a.");
-  private static final DomainName B = DomainName.parse("b.");
+  private static final ZoneId A = ZoneId.parse("a.");
+  private static final ZoneId B = ZoneId.parse("b.");
   private static final ByteString MOVE = ByteString.copyFromUtf8("move");
   private static final PlacedZone HERE = PlacedZone.newBuilder().setGroup(2).build();
   private static final PlacedZone ELSEWHERE = PlacedZone.newBuilder().setGroup(3).build();
   private static final PlacedZone MARK = PlacedZone.newBuilder().setMove(MOVE).build();
 
   private static Set<Orphan> orphans(
-      Map<DomainName, PlacedZone> placed,
-      List<DomainName> zones,
-      Map<DomainName, PlacedZone> marks) {
+      Map<ZoneId, PlacedZone> placed, List<ZoneId> zones, Map<ZoneId, PlacedZone> marks) {
     return Orphans.find(2, placed, zones, marks);
   }
 

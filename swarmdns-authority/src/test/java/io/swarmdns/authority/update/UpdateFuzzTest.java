@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.text.RecordTable;
 import java.io.IOException;
@@ -43,7 +43,7 @@ class UpdateFuzzTest {
     try {
       var update = UpdateMessage.of(message);
       for (var step : update.operations()) {
-        assertTrue(step.owner().isAtOrBelow(update.zone()));
+        assertTrue(step.owner().isAtOrBelow(update.zone().origin()));
         switch (step) {
           case EditOperation.AddRecords add -> fits(add.type(), add.records());
           case EditOperation.RemoveRecords remove -> fits(remove.type(), remove.records());
@@ -53,7 +53,7 @@ class UpdateFuzzTest {
               throw new AssertionError("an UPDATE must not produce " + step);
         }
       }
-      assertEquals(update.zone(), DomainName.parse(update.zone().toString()));
+      assertEquals(update.zone(), ZoneId.ofOrigin(update.zone().toString()));
     } catch (UpdateRefused e) {
       assertTrue(e.rcode() != 0);
     }

@@ -14,6 +14,7 @@ import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.TextSource;
 import java.io.ByteArrayInputStream;
@@ -176,7 +177,7 @@ final class AnswerReaderFuzzTest {
   /// or is rejected.
   private static Optional<ZoneVersion> zone(List<byte[]> messages) {
     var reader = new DnsResponseReader();
-    try (var zone = new AxfrReceiver(ZONE, HASHER, RECORDS_MAX)) {
+    try (var zone = new AxfrReceiver(ZoneId.of(ZONE), HASHER, RECORDS_MAX)) {
       boolean hasBegun = false;
       for (var message : messages) {
         reader.beginResponse(message);

@@ -6,6 +6,7 @@ import io.swarmdns.authority.client.DnsResponseReader;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -72,7 +73,7 @@ class CorruptResponseTest {
 
   private static boolean isRead(byte[] bytes) {
     var reader = new DnsResponseReader();
-    try (var zone = new AxfrReceiver(ZONE, new NameHash(3), 1_000)) {
+    try (var zone = new AxfrReceiver(ZoneId.of(ZONE), new NameHash(3), 1_000)) {
       reader.beginResponse(bytes);
       while (reader.next()) {
         zone.add(reader);

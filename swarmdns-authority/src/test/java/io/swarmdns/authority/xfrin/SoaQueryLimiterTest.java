@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.xfrin.SoaQueryLimiter.QueueKey;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
@@ -28,8 +28,8 @@ class SoaQueryLimiterTest {
     }
   }
 
-  private static DomainName zone(int number) {
-    return DomainName.parse("z" + number + ".example");
+  private static ZoneId zone(int number) {
+    return ZoneId.ofOrigin("z" + number + ".example");
   }
 
   private int startAll() {

@@ -15,6 +15,7 @@ import io.swarmdns.authority.xfrin.ScriptedPrimary.Script;
 import io.swarmdns.authority.xfrin.XfrClient.Received;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -30,7 +31,7 @@ import org.xbill.DNS.Rcode;
 /// Tests zone transfers from a scripted primary server. Each protocol violation must be rejected
 /// with a specific reason.
 class XfrClientTest {
-  private static final DomainName ZONE = DomainName.parse("z.example");
+  private static final ZoneId ZONE = ZoneId.ofOrigin("z.example");
   private static final NameHash HASHER = new NameHash(3);
   private static final String SOA = "z.example. 60 SOA ns.z.example. m.z.example. 7 60 60 600 60";
   private static final String OLD_SOA =

@@ -16,6 +16,7 @@ import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetEdit;
@@ -39,6 +40,7 @@ final class EditedZone {
   private static final NameHash HASHER = new NameHash(11);
 
   final DomainName origin;
+  private final ZoneId id;
   private final ZoneStore leader = new ZoneStore(HASHER, ZoneValidator.NONE);
   private ZoneStore store = new ZoneStore(HASHER, ZoneValidator.NONE);
   private GroupState state = new GroupState(store, new ProposedVersions(store));
@@ -51,6 +53,7 @@ final class EditedZone {
   /// @param before the zone's history from another placement group, oldest first
   EditedZone(String origin, String text, List<HistoryRecord> before) {
     this.origin = DomainName.parse(origin);
+    id = ZoneId.of(this.origin);
     replace(text, before);
   }
 
@@ -101,11 +104,11 @@ final class EditedZone {
   }
 
   Optional<List<RRsetChange>> changes(int fromSerial, int toSerial) throws InterruptedException {
-    return state.changesBetween(origin, fromSerial, toSerial);
+    return state.changesBetween(id, fromSerial, toSerial);
   }
 
   Lease<ZoneVersion> lease() {
-    return store.lease(origin).orElseThrow();
+    return store.lease(id).orElseThrow();
   }
 
   int serial() {
@@ -116,7 +119,7 @@ final class EditedZone {
 
   /// Returns the history records that snapshots contain, oldest first.
   List<HistoryRecord> history() {
-    return state.history(origin).orElseThrow().reversed();
+    return state.history(id).orElseThrow().reversed();
   }
 
   /// Replaces the whole content of the zone.
@@ -129,7 +132,7 @@ final class EditedZone {
   }
 
   boolean hadHigherSerial() {
-    return state.hadHigherSerial(origin, serial());
+    return state.hadHigherSerial(id, serial());
   }
 
   void edit(List<RRsetEdit> edits) {

@@ -21,6 +21,7 @@ import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.proto.Succession;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.SerialArithmetic;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -52,7 +53,7 @@ public final class ClusterRestore implements LogSnapshot {
   private final List<GroupBackupReader> groups = new ArrayList<>();
 
   /// The zones to restore from each group, in the order of `groups`.
-  private final List<Set<DomainName>> zones = new ArrayList<>();
+  private final List<Set<ZoneId>> zones = new ArrayList<>();
 
   private final RestoreSerials serials;
   private final GroupBackupReader.Source source;
@@ -64,7 +65,7 @@ public final class ClusterRestore implements LogSnapshot {
   private final Set<Integer> damaged = new HashSet<>();
   private List<Succession> successions = List.of();
   private UnaryOperator<Setting> settings = UnaryOperator.identity();
-  private List<DomainName> signedZones = List.of();
+  private List<ZoneId> signedZones = List.of();
   private Settings newest = Settings.EMPTY;
   private boolean isNewestComplete = true;
 
@@ -171,7 +172,11 @@ public final class ClusterRestore implements LogSnapshot {
     var problems = new ArrayList<String>();
     var noZones =
         new GroupBackupReader.Source(
-            source.vault(), source.signer(), source.keys(), Optional.of(DomainName.ROOT), problems);
+            source.vault(),
+            source.signer(),
+            source.keys(),
+            Optional.of(ZoneId.of(DomainName.ROOT)),
+            problems);
     try (var last =
         GroupBackupReader.open(noZones, points, Limit.NONE, new RestoreSerials(nowMillis))) {
       var settings = last.state().settings();
@@ -190,15 +195,15 @@ public final class ClusterRestore implements LogSnapshot {
   /// Selects one copy of each zone that is in several groups, which happens during a move or when a
   /// move has left a copy behind. The copy with the higher serial is used.
   private void deduplicateZones() throws IOException {
-    var seen = new HashSet<DomainName>();
-    var twice = new HashSet<DomainName>();
+    var seen = new HashSet<ZoneId>();
+    var twice = new HashSet<ZoneId>();
     for (var group : groups) {
       var here = group.state().zones();
       here.stream().filter(zone -> !seen.add(zone)).forEach(twice::add);
       zones.add(here);
     }
     var placed = groups.getFirst().state().settings().placedZones();
-    Map<DomainName, ZoneCopy> best = new HashMap<>();
+    Map<ZoneId, ZoneCopy> best = new HashMap<>();
     if (!twice.isEmpty()) {
       for (int i = 0; i < groups.size(); i++) {
         int number = groups.get(i).number();
@@ -245,7 +250,7 @@ public final class ClusterRestore implements LogSnapshot {
   record Found(RestoredGroup group, int serial) {}
 
   /// Finds the group that contains a zone. Returns empty if the zone is not in the backup.
-  Optional<Found> find(DomainName zone) throws IOException {
+  Optional<Found> find(ZoneId zone) throws IOException {
     for (int i = 0; i < groups.size(); i++) {
       if (zones.get(i).contains(zone)) {
         var group = groups.get(i).state();
@@ -310,8 +315,8 @@ public final class ClusterRestore implements LogSnapshot {
     return MissingBackupData.find(groups, damaged, allZones());
   }
 
-  private Set<DomainName> allZones() {
-    var all = new HashSet<DomainName>();
+  private Set<ZoneId> allZones() {
+    var all = new HashSet<ZoneId>();
     zones.forEach(all::addAll);
     return all;
   }
@@ -399,7 +404,7 @@ public final class ClusterRestore implements LogSnapshot {
 
   /// Returns the signed zones that keep their serials, because only a zone's signer can change the
   /// serial. The result is valid after [#writeTo].
-  public List<DomainName> signedZones() {
+  public List<ZoneId> signedZones() {
     return signedZones;
   }
 

@@ -12,7 +12,7 @@ import io.swarmdns.cluster.backup.JournalScan.Limit;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +45,7 @@ record GroupBackupReader(
       Vault vault,
       SignerKeys signer,
       EpochKeys keys,
-      Optional<DomainName> onlyZone,
+      Optional<ZoneId> onlyZone,
       List<String> problems) {
     private long readJournal(int group, long after, Journal.Sink sink) throws IOException {
       return Journal.read(vault, group, after, signer, keys, sink, problems);

@@ -5,7 +5,7 @@ import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.backup.archive.Journal;
 import io.swarmdns.proto.JournalEntry;
 import io.swarmdns.proto.LogEntry;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.SerialArithmetic;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -20,12 +20,12 @@ import java.util.Set;
 /// including the entries after the limit.
 final class JournalScan implements Journal.Sink {
   private final Limit limit;
-  private final Set<DomainName> touched = new HashSet<>();
+  private final Set<ZoneId> touched = new HashSet<>();
 
   /// Maps each zone to the zones that were changed in the same changeset.
-  private final Map<DomainName, Set<DomainName>> changedTogether = new HashMap<>();
+  private final Map<ZoneId, Set<ZoneId>> changedTogether = new HashMap<>();
 
-  private final Map<DomainName, Integer> serials = new HashMap<>();
+  private final Map<ZoneId, Integer> serials = new HashMap<>();
   private boolean pastLimit;
   private long lastIndex;
   private long newestMillis;
@@ -58,20 +58,20 @@ final class JournalScan implements Journal.Sink {
     try {
       for (var changeset :
           LogEntry.parseFrom(entry.getEntry()).getChangesets().getChangesetsList()) {
-        var origins = new HashSet<DomainName>();
+        var zones = new HashSet<ZoneId>();
         for (var zone : changeset.getZonesList()) {
-          var origin = ZoneMessages.name(zone.getOrigin());
-          origins.add(origin);
+          var id = ZoneMessages.zone(zone.getOrigin());
+          zones.add(id);
           if (!pastLimit) {
-            touched.add(origin);
+            touched.add(id);
           }
           if (zone.hasAfter()) {
-            serials.merge(origin, zone.getAfter().getSerial(), SerialArithmetic::higher);
+            serials.merge(id, zone.getAfter().getSerial(), SerialArithmetic::higher);
           }
         }
-        if (!pastLimit && origins.size() > 1) {
-          origins.forEach(
-              one -> changedTogether.computeIfAbsent(one, _ -> new HashSet<>()).addAll(origins));
+        if (!pastLimit && zones.size() > 1) {
+          zones.forEach(
+              one -> changedTogether.computeIfAbsent(one, _ -> new HashSet<>()).addAll(zones));
         }
       }
     } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
@@ -79,15 +79,15 @@ final class JournalScan implements Journal.Sink {
     }
   }
 
-  Set<DomainName> touched() {
+  Set<ZoneId> touched() {
     return touched;
   }
 
   /// Returns the zones that are needed to replay the changes of one zone: the zone itself and,
   /// transitively, all zones that share a changeset with it.
-  Set<DomainName> relatedZones(DomainName one) {
-    var around = new HashSet<DomainName>();
-    var left = new ArrayDeque<DomainName>(List.of(one));
+  Set<ZoneId> relatedZones(ZoneId one) {
+    var around = new HashSet<ZoneId>();
+    var left = new ArrayDeque<ZoneId>(List.of(one));
     while (!left.isEmpty()) {
       var next = left.remove();
       if (around.add(next)) {
@@ -98,7 +98,7 @@ final class JournalScan implements Journal.Sink {
   }
 
   /// Returns the highest serial of each changed zone, including changes after the limit.
-  Map<DomainName, Integer> serials() {
+  Map<ZoneId, Integer> serials() {
     return serials;
   }
 

@@ -7,7 +7,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.TsigKey;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -168,7 +168,7 @@ public final class LaterRevocations {
       }
       after.values().removeIf(List::isEmpty);
       if (!after.equals(before.all())) {
-        change.addSet(ZoneMetadataView.setting(DomainName.parse(zone), after));
+        change.addSet(ZoneMetadataView.setting(ZoneId.parse(zone), after));
       }
     }
   }

@@ -3,7 +3,7 @@ package io.swarmdns.cluster.backup;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.SavedJournal;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /// @param since edits after this time are missing; empty if the whole group is missing
 /// @param holders the nodes and vaults that are recorded as having the group's backup
 public record MissingBackupData(
-    int group, List<DomainName> zones, Optional<Instant> since, Set<String> holders) {
+    int group, List<ZoneId> zones, Optional<Instant> since, Set<String> holders) {
   private static final int NAMES_SHOWN = 20;
 
   /// Compares the restored data with the former cluster's settings.
@@ -30,7 +30,7 @@ public record MissingBackupData(
   /// @param damaged the groups that cannot be read
   /// @param restored all zones that were read
   static List<MissingBackupData> find(
-      List<GroupBackupReader> opened, Set<Integer> damaged, Set<DomainName> restored) {
+      List<GroupBackupReader> opened, Set<Integer> damaged, Set<ZoneId> restored) {
     var cluster = opened.getFirst().state().settings();
     var known = new TreeMap<Integer, GroupBackupReader>();
     opened.forEach(group -> known.put(group.number(), group));
@@ -77,8 +77,7 @@ public record MissingBackupData(
 
   /// Returns the zones of a group that were not restored, except zones that were still being
   /// created.
-  private static List<DomainName> missingZones(
-      Settings cluster, int group, Set<DomainName> restored) {
+  private static List<ZoneId> missingZones(Settings cluster, int group, Set<ZoneId> restored) {
     return cluster.placedZones().entrySet().stream()
         .filter(placed -> placed.getValue().getGroup() == group)
         .filter(placed -> placed.getValue().getMaker().isEmpty())
@@ -111,7 +110,7 @@ public record MissingBackupData(
       text.append(
           zones.stream()
               .limit(NAMES_SHOWN)
-              .map(DomainName::toString)
+              .map(ZoneId::toString)
               .collect(Collectors.joining(", ")));
       text.append(zones.size() > NAMES_SHOWN ? ", …" : "");
     }

@@ -2,7 +2,7 @@ package io.swarmdns.cluster.backup;
 
 import io.swarmdns.authority.state.RecoverySerials;
 import io.swarmdns.authority.state.RestoreOptions;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.SerialArithmetic;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,7 +11,7 @@ import java.util.Map;
 /// (RFC 1982), so that secondary servers transfer the zone. Serials that were published after the
 /// end of the backup are unknown, and are estimated by [RecoverySerials#step].
 final class RestoreSerials implements RestoreOptions.Serials {
-  private final Map<DomainName, Integer> published = new HashMap<>();
+  private final Map<ZoneId, Integer> published = new HashMap<>();
   private long knownUntilMillis;
   private final long nowMillis;
 
@@ -20,8 +20,8 @@ final class RestoreSerials implements RestoreOptions.Serials {
   }
 
   /// Records serials that zones are known to have had at any time.
-  void published(Map<DomainName, Integer> serials) {
-    serials.forEach((origin, serial) -> published.merge(origin, serial, SerialArithmetic::higher));
+  void published(Map<ZoneId, Integer> serials) {
+    serials.forEach((zone, serial) -> published.merge(zone, serial, SerialArithmetic::higher));
   }
 
   /// Records the time up to which the backup contains all published serials.
@@ -30,13 +30,13 @@ final class RestoreSerials implements RestoreOptions.Serials {
   }
 
   /// Returns the highest serial that a zone is known to have had.
-  int highest(DomainName origin, int serial) {
-    return SerialArithmetic.higher(serial, published.getOrDefault(origin, serial));
+  int highest(ZoneId zone, int serial) {
+    return SerialArithmetic.higher(serial, published.getOrDefault(zone, serial));
   }
 
   @Override
-  public int next(DomainName origin, int serial) {
+  public int next(ZoneId zone, int serial) {
     int step = RecoverySerials.step(nowMillis - knownUntilMillis);
-    return SerialArithmetic.raised(highest(origin, serial), step);
+    return SerialArithmetic.raised(highest(zone, serial), step);
   }
 }

@@ -7,7 +7,7 @@ import io.swarmdns.backup.archive.EpochKeys;
 import io.swarmdns.backup.archive.Journal;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.SignerKeys;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ public record ZoneBackupReader(Vault vault, SignerKeys signer) {
   /// @return whether the zone existed at that time
   /// @throws IOException if the backup cannot be read
   public boolean read(
-      DomainName zone, long untilMillis, Map<ByteString, ByteString> keys, Reader reader)
+      ZoneId zone, long untilMillis, Map<ByteString, ByteString> keys, Reader reader)
       throws IOException, InterruptedException {
     return read(zone, untilMillis, keys, ClusterRestore.Found::serial, reader);
   }
@@ -67,7 +67,7 @@ public record ZoneBackupReader(Vault vault, SignerKeys signer) {
   ///
   /// @return whether the backup contains the zone
   public boolean readLost(
-      DomainName zone, RecoverySerials serials, Map<ByteString, ByteString> keys, Reader reader)
+      ZoneId zone, RecoverySerials serials, Map<ByteString, ByteString> keys, Reader reader)
       throws IOException, InterruptedException {
     return read(
         zone,
@@ -78,7 +78,7 @@ public record ZoneBackupReader(Vault vault, SignerKeys signer) {
   }
 
   private boolean read(
-      DomainName zone,
+      ZoneId zone,
       long untilMillis,
       Map<ByteString, ByteString> keys,
       ToIntFunction<ClusterRestore.Found> serial,

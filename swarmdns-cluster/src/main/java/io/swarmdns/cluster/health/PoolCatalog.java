@@ -2,7 +2,7 @@ package io.swarmdns.cluster.health;
 
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.SteeringSettings;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.HealthCheck;
 import io.swarmdns.zone.steer.Pool;
 import io.swarmdns.zone.steer.Target;
@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 /// the zones that it holds. LUA records and restored zones have only such copies. Thread-safe.
 final class PoolCatalog {
   /// A zone is in two stores while it moves to another placement group.
-  private record StoredZone(ZoneStore store, DomainName origin) {}
+  private record StoredZone(ZoneStore store, ZoneId zone) {}
 
   /// Identifies copies of a pool, which may have the targets of only one address family.
   private record PoolMember(String pool, Optional<HealthCheck> check, Target target) {}
@@ -56,13 +56,13 @@ final class PoolCatalog {
   /// Includes the zones of a store, which must still be empty.
   @SuppressWarnings("ReferenceEquality") // an edit that changes no note keeps the same object
   void watch(ZoneStore store) {
-    store.subscribe((origin, before, after) -> {
+    store.addListener((zone, before, after) -> {
       if (after != null && after.hasSteering()) {
-        if (steeredZones.put(new StoredZone(store, origin), after.notes()) != after.notes()) {
+        if (steeredZones.put(new StoredZone(store, zone), after.notes()) != after.notes()) {
           scheduleScan();
         }
       } else if (before != null && before.hasSteering()) {
-        steeredZones.remove(new StoredZone(store, origin));
+        steeredZones.remove(new StoredZone(store, zone));
         scheduleScan();
       }
     });

@@ -9,7 +9,7 @@ import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.cluster.status.ClusterSummary;
 import io.swarmdns.cluster.status.HealthSnapshot;
 import io.swarmdns.cluster.status.NodeWarning;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ public record ClusterHealth(ClusterContext context, ClockSkewMonitor clocks) {
   }
 
   /// Returns whether the current version of a local zone was transferred from a primary server.
-  public boolean wasTransferred(DomainName zone) {
+  public boolean wasTransferred(ZoneId zone) {
     return context
         .groups()
         .apply(context.state().settings().placedZone(zone).getGroup())

@@ -68,7 +68,7 @@ final class LeaderlessZoneExpiry {
     if (silent < nextLogSeconds) {
       return;
     }
-    var expired = store.expired();
+    var expired = store.expiredZones();
     if (expired.size() != loggedExpired) {
       LOG.error(
           "{} of {} zones have expired after {} s without contact with a"

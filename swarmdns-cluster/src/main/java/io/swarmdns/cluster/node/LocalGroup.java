@@ -374,7 +374,7 @@ final class LocalGroup implements AutoCloseable {
 
   /// Returns the number of zones that have expired for lack of contact with a leader.
   int expiredZoneCount() {
-    return store.expired().size();
+    return store.expiredZones().size();
   }
 
   /// Returns the components of the group that the admin and DNS services need, or empty before

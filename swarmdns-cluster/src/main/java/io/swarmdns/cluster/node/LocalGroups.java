@@ -10,7 +10,7 @@ import io.swarmdns.proto.GroupPart;
 import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.ZoneStore;
 import java.io.IOException;
@@ -105,21 +105,20 @@ final class LocalGroups implements LocalCopies, AutoCloseable {
     var state = group.group().state();
     state.setHistoryReceiver(this::transferHistory);
     state.setHeldGroups(number -> get(number).map(held -> held.group().state()));
-    state.setDeletedElsewhere(origin -> {
+    state.setDeletedElsewhere(zone -> {
       var others =
           groups.values().stream()
               .filter(other -> other != group)
               .map(other -> other.group().state());
-      return new DeletedZoneSerials(context.settings().get())
-          .outside(group.number(), origin, others);
+      return new DeletedZoneSerials(context.settings().get()).outside(group.number(), zone, others);
     });
   }
 
   /// Passes the change history of a moved zone to the zone's new group, if this node holds that
   /// group.
-  private void transferHistory(DomainName origin, List<byte[]> steps) {
-    get(context.settings().get().placedZone(origin).getGroup())
-        .ifPresent(group -> group.group().state().inheritHistory(origin, steps));
+  private void transferHistory(ZoneId zone, List<byte[]> steps) {
+    get(context.settings().get().placedZone(zone).getGroup())
+        .ifPresent(group -> group.group().state().inheritHistory(zone, steps));
   }
 
   /// Returns the groups other than group 0 that are assigned to this node, by number.

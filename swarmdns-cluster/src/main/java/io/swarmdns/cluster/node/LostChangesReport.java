@@ -6,6 +6,7 @@ import io.swarmdns.gossip.identity.PrivateFiles;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeRRsets;
@@ -38,7 +39,7 @@ final class LostChangesReport {
   private final ZoneStore store;
   private final Writer out;
   private final ZoneTextWriter records;
-  private final Set<DomainName> wholeZones = new LinkedHashSet<>();
+  private final Set<ZoneId> wholeZones = new LinkedHashSet<>();
   private int changes;
 
   /// Reads the entries to report.
@@ -131,18 +132,17 @@ final class LostChangesReport {
   }
 
   private void zone(io.swarmdns.proto.ZoneResult result) throws IOException {
-    var origin = ZoneMessages.name(result.getOrigin());
+    var id = ZoneMessages.zone(result.getOrigin());
     if (!result.hasAfter()) {
-      comment("zone " + origin + " deleted");
+      comment("zone " + id + " deleted");
     } else if (!result.hasChanges()) {
-      comment(
-          "zone " + origin + " created or replaced; its last content is at the end of this file");
-      wholeZones.add(origin);
+      comment("zone " + id + " created or replaced; its last content is at the end of this file");
+      wholeZones.add(id);
     } else {
       for (var change :
           DerivedData.authored(
               state.withoutDnssec(
-                  origin, ZoneMessages.changes(result.getChanges().getChangesList())))) {
+                  id, ZoneMessages.changes(result.getChanges().getChangesList())))) {
         rrset("-", change.owner(), change.type(), change.before());
         rrset("+", change.owner(), change.type(), change.after());
       }
@@ -167,12 +167,12 @@ final class LostChangesReport {
   }
 
   private void wholeZones() throws IOException {
-    for (var origin : wholeZones) {
-      var lease = store.lease(origin);
+    for (var zone : wholeZones) {
+      var lease = store.lease(zone);
       if (lease.isPresent()) {
         try (var held = lease.get()) {
           out.append('\n');
-          records.origin(origin);
+          records.origin(zone.origin());
           records.flush();
           wholeZone(held.get());
         }

@@ -2,7 +2,7 @@ package io.swarmdns.cluster.node;
 
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.SettingKey;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ServedZones;
 import java.util.HashMap;
 import java.util.Set;
@@ -16,23 +16,23 @@ record ServedZoneUpdater(ServedZones served) {
       Set.of(SettingKey.Kind.FOLLOWED_CATALOG, SettingKey.Kind.OFFERED_CATALOG);
 
   void onSettingsChanged(Settings settings, Set<SettingKey> changed) {
-    var groupOf = new HashMap<DomainName, Integer>();
+    var groupOf = new HashMap<ZoneId, Integer>();
     for (var key : changed) {
       if (key.getKind() == SettingKey.Kind.PLACED_ZONE) {
-        var origin = DomainName.parse(key.getName());
-        var zone = settings.placedZone(origin);
+        var id = ZoneId.parse(key.getName());
+        var zone = settings.placedZone(id);
         // While a zone is still being created, its parent zone answers for its names.
-        groupOf.put(origin, zone.getMaker().isEmpty() ? zone.getGroup() : 0);
+        groupOf.put(id, zone.getMaker().isEmpty() ? zone.getGroup() : 0);
       }
     }
     if (!groupOf.isEmpty()) {
-      served.placed(groupOf);
+      served.placeZones(groupOf);
     }
     if (changed.stream().anyMatch(key -> CATALOGS.contains(key.getKind()))) {
-      served.restrict(
+      served.restrictZones(
           CATALOGS.stream()
               .flatMap(kind -> settings.all(kind).stream())
-              .map(setting -> DomainName.parse(setting.getKey().getName()))
+              .map(setting -> ZoneId.parse(setting.getKey().getName()))
               .collect(Collectors.toSet()));
     }
   }

@@ -55,28 +55,27 @@ public final class StandaloneZoneImporter {
   }
 
   private boolean importZones(StandaloneLog log, Zone zone) throws InterruptedException {
-    var lease = log.store().lease(zone.origin());
+    var lease = log.store().lease(zone.id());
     if (lease.isEmpty()) {
       return true;
     }
     try (Lease<ZoneVersion> held = lease.get()) {
       return switch (adoption.adopt("node " + context.name(), "the node had it", held.get())) {
         case EditOutcome.Committed _ -> {
-          LOG.info(
-              "imported zone {} from this node's standalone data into the cluster", zone.origin());
+          LOG.info("imported zone {} from this node's standalone data into the cluster", zone.id());
           yield true;
         }
         case EditOutcome.Rejected(var why) when why.getKind() == Refused.Kind.ZONE_EXISTS -> {
           LOG.warn(
               "zone {} already exists in the cluster; the copy from"
                   + " this node's standalone data is not imported",
-              zone.origin());
+              zone.id());
           yield true;
         }
         case EditOutcome.Rejected(var why) -> {
           LOG.warn(
               "import of zone {} into the cluster was rejected, retrying later: {}",
-              zone.origin(),
+              zone.id(),
               why.getProblemsList());
           yield false;
         }

@@ -15,6 +15,7 @@ import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Rcode;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.net.InetAddress;
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
 public record DnsRequestHandler(
     ServedZones zones,
     Supplier<Settings> settings,
-    Function<DomainName, List<InetAddress>> nameServers,
+    Function<ZoneId, List<InetAddress>> nameServers,
     XfrResponder transfers,
     QueryResponder queries,
     NotifyListener notifies,
@@ -74,7 +75,7 @@ public record DnsRequestHandler(
   @FunctionalInterface
   public interface NotifyListener {
     /// @return whether the sender may send NOTIFY for this zone
-    boolean onNotify(DomainName zone, Requester requester) throws InterruptedException;
+    boolean onNotify(ZoneId zone, Requester requester) throws InterruptedException;
   }
 
   /// The result of handling a request.
@@ -183,14 +184,14 @@ public record DnsRequestHandler(
         yield answer.isPresent() && sink.send(answer.get()) ? Outcome.ANSWERED : Outcome.UNANSWERED;
       }
       case NOTIFY -> {
-        boolean isOurs = notifies.onNotify(request.name(), requester);
+        boolean isOurs = notifies.onNotify(request.zone(), requester);
         sink.send(request.response(isOurs ? Rcode.NOERROR : Rcode.NOTAUTH));
         yield Outcome.ANSWERED;
       }
       case UPDATE -> {
         int rcode =
             handleUpdate(
-                request.name(), new UpdateHandler.UpdateRequest(plain, asReceived, requester));
+                request.zone(), new UpdateHandler.UpdateRequest(plain, asReceived, requester));
         sink.send(request.response(rcode));
         yield Outcome.ANSWERED;
       }
@@ -198,7 +199,7 @@ public record DnsRequestHandler(
     };
   }
 
-  private int handleUpdate(DomainName zone, UpdateHandler.UpdateRequest updateRequest)
+  private int handleUpdate(ZoneId zone, UpdateHandler.UpdateRequest updateRequest)
       throws InterruptedException {
     var result = updates.handle(updateRequest, zone);
     metrics.countUpdate(result.rcode());
@@ -211,7 +212,7 @@ public record DnsRequestHandler(
   /// Logs an UPDATE that made no change. Rejections of unsigned requests are rate-limited, because
   /// any client could otherwise flood the log.
   private static void logUnappliedUpdate(
-      DomainName zone, Requester requester, UpdateHandler.Result result) {
+      ZoneId zone, Requester requester, UpdateHandler.Result result) {
     String rcode = Rcode.name(result.rcode());
     switch (result.rcode()) {
       case Rcode.NOERROR, Rcode.NXDOMAIN, Rcode.YXDOMAIN, Rcode.NXRRSET, Rcode.YXRRSET ->
@@ -229,11 +230,12 @@ public record DnsRequestHandler(
   /// Returns whether the requester may query a name. A catalog zone may only be queried by clients
   /// that may transfer it (RFC 9432 §7).
   private boolean mayQuery(DomainName name, Requester requester) {
-    var restricted = zones.restricted();
+    var restricted = zones.restrictedZones();
     if (restricted.isEmpty()) {
       return true;
     }
     return name.upwards()
+        .map(ZoneId::of)
         .filter(zone -> zones.current().get(zone) != null)
         .findFirst()
         .filter(restricted::contains)
@@ -250,15 +252,15 @@ public record DnsRequestHandler(
       return Outcome.ANSWERED;
     }
     // Check the ACL first, so that an unauthorized client cannot learn whether the zone exists.
-    var decision = acl().decide(Verb.TRANSFER, request.name(), requester);
+    var decision = acl().decide(Verb.TRANSFER, request.zone(), requester);
     if (!decision.allowed()) {
       metrics.countRefused();
       REFUSAL_LOG.warn(
-          "transfer of {} denied for {}: {}", request.name(), requester, decision.reason());
+          "transfer of {} denied for {}: {}", request.zone(), requester, decision.reason());
       sink.send(request.response(Rcode.REFUSED));
       return Outcome.ANSWERED;
     }
-    try (var held = zones.lease(request.name()).orElse(null)) {
+    try (var held = zones.lease(request.zone()).orElse(null)) {
       if (held == null || hasExpired(held.get())) {
         sink.send(request.response(held == null ? Rcode.NOTAUTH : Rcode.SERVFAIL));
       } else {
@@ -269,7 +271,7 @@ public record DnsRequestHandler(
   }
 
   private boolean hasExpired(ZoneVersion version) {
-    var zone = zones.current().get(version.origin());
+    var zone = zones.current().get(version.id());
     return zone != null && zones.isSilent() && version.hasExpired(zone.silentSeconds());
   }
 
@@ -290,7 +292,7 @@ public record DnsRequestHandler(
     metrics.countTransfer(sent);
     LOG.info(
         "transfer of {} at serial {} to {}: {}, {} records, {} bytes, {} ms{}",
-        request.name(),
+        version.id(),
         Integer.toUnsignedString(version.serial()),
         requester,
         switch (sent.kind()) {

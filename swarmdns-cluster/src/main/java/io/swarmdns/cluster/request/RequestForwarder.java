@@ -11,6 +11,7 @@ import io.swarmdns.cluster.request.DnsRequestHandler.Outcome;
 import io.swarmdns.proto.RelayedQuery;
 import io.swarmdns.proto.RequestsGrpc;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.Zone;
@@ -41,7 +42,9 @@ public record RequestForwarder(ServedZones zones, IntFunction<List<Channel>> rem
 
   private Optional<Zone> enclosingZone(DomainName name) {
     var table = zones.current();
-    return name.upwards().flatMap(zone -> Stream.ofNullable(table.get(zone))).findFirst();
+    return name.upwards()
+        .flatMap(zone -> Stream.ofNullable(table.get(ZoneId.of(zone))))
+        .findFirst();
   }
 
   /// Forwards a request to one node, and passes the response to `sink`. Blocks.

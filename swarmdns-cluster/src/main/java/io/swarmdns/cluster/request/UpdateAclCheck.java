@@ -8,6 +8,7 @@ import io.swarmdns.authority.update.UpdateMessage;
 import io.swarmdns.authority.update.UpdateRefused;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Rcode;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.EditOperation;
 import java.util.List;
 import java.util.function.Function;
@@ -28,7 +29,7 @@ record UpdateAclCheck(Settings settings, Function<DomainName, List<Integer>> typ
     }
   }
 
-  private Decision decide(Acl acl, DomainName zone, Requester requester, EditOperation step) {
+  private Decision decide(Acl acl, ZoneId zone, Requester requester, EditOperation step) {
     var owner = step.owner();
     return switch (step) {
       case EditOperation.SetRRset set -> acl.decideUpdate(zone, requester, owner, set.type());

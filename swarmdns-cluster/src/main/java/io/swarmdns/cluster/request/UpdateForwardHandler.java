@@ -59,7 +59,7 @@ public final class UpdateForwardHandler {
   Optional<byte[]> forward(byte[] message, Received received, ClientAddress client) {
     var request =
         DnsRequest.isUpdate(message) ? DnsRequest.parse(message) : Optional.<DnsRequest>empty();
-    var source = request.flatMap(it -> settings.get().primarySource(it.name()));
+    var source = request.flatMap(it -> settings.get().primarySource(it.zone()));
     if (source.isEmpty() || request.get().hasUnknownEdnsVersion()) {
       return Optional.empty();
     }

@@ -18,6 +18,7 @@ import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Rcode;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.EditOperation;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +66,7 @@ public record UpdateHandler(
   /// @param reason the explanation for the log; empty if the zone was changed
   record Result(int rcode, String reason) {}
 
-  Result handle(UpdateRequest updateRequest, DomainName zone) throws InterruptedException {
+  Result handle(UpdateRequest updateRequest, ZoneId zone) throws InterruptedException {
     UpdateMessage update;
     try {
       update = UpdateMessage.of(updateRequest.withoutTsig);
@@ -84,7 +85,7 @@ public record UpdateHandler(
   /// Returns the result for a zone that this node does not hold. If the zone exists in another
   /// placement group, the failure is temporary, and SERVFAIL makes the client try another server
   /// (RFC 2136 §4.6).
-  Result notHeld(DomainName zone) {
+  Result notHeld(ZoneId zone) {
     int group = settings.get().placedZone(zone).getGroup();
     return group != 0
         ? new Result(
@@ -97,12 +98,17 @@ public record UpdateHandler(
 
   /// Finds the zone that contains a name, to help diagnose clients that are configured with a host
   /// name instead of the zone.
-  private Optional<DomainName> enclosing(DomainName name) {
-    return name.upwards().skip(1).filter(above -> localGroup(above).isPresent()).findFirst();
+  private Optional<ZoneId> enclosing(ZoneId zone) {
+    return zone.origin()
+        .upwards()
+        .skip(1)
+        .map(zone::withOrigin)
+        .filter(above -> localGroup(above).isPresent())
+        .findFirst();
   }
 
   /// Returns the placement group that contains the zone, if this node holds the zone.
-  private Optional<GroupContext> localGroup(DomainName zone) {
+  private Optional<GroupContext> localGroup(ZoneId zone) {
     return groups
         .apply(settings.get().placedZone(zone).getGroup())
         .filter(group -> group.store().current().get(zone) != null);
@@ -166,7 +172,7 @@ public record UpdateHandler(
   private static boolean isPresignedZoneRefusal(
       Refused refused, UpdateMessage update, GroupContext group) {
     return refused.getKind() == Refused.Kind.INVALID
-        && group.store().types(update.zone(), update.zone()).contains(RrType.RRSIG);
+        && group.store().types(update.zone(), update.zone().origin()).contains(RrType.RRSIG);
   }
 
   /// Builds the comment for the zone's history from the changed owner names.

@@ -31,6 +31,7 @@ import io.swarmdns.zone.memory.Region;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
@@ -125,10 +126,9 @@ class ClusterRestoreTest {
     assertEquals(0, state.settings().placedGroups(), "all zones must be restored into group 0");
     var zones = new TreeMap<String, Zone>();
     for (var zone : store.current().zones()) {
-      int steps = state.history(zone.origin()).orElseThrow().size();
+      int steps = state.history(zone.id()).orElseThrow().size();
       zones.put(
-          zone.origin().toString(),
-          new Zone(address(zone.current()), zone.current().serial(), steps));
+          zone.id().toString(), new Zone(address(zone.current()), zone.current().serial(), steps));
     }
     state.clear();
     store.epochs().collect();
@@ -210,7 +210,7 @@ class ClusterRestoreTest {
         () -> {
           var shown = new StringBuilder();
           for (String name : List.of("busy.", "coming.", "quiet.")) {
-            var zone = served.current().get(DomainName.parse(name));
+            var zone = served.current().get(ZoneId.ofOrigin(name));
             shown.append(zone == null ? '-' : zone.held() == null ? '?' : '+');
           }
           seen.add(shown.toString());
@@ -467,13 +467,13 @@ class ClusterRestoreTest {
     var read = new ArrayList<Zone>();
     ZoneBackupReader.Reader reader =
         (zone, serial, _) -> read.add(new Zone(address(zone), serial, 0));
-    assertTrue(saved.read(DomainName.parse("busy."), END, keys, reader));
-    assertTrue(saved.read(DomainName.parse("busy."), thenMillis, keys, reader));
-    assertTrue(saved.read(DomainName.parse("going."), thenMillis - 1_000, keys, reader));
-    assertFalse(saved.read(DomainName.parse("going."), END, keys, reader));
+    assertTrue(saved.read(ZoneId.ofOrigin("busy."), END, keys, reader));
+    assertTrue(saved.read(ZoneId.ofOrigin("busy."), thenMillis, keys, reader));
+    assertTrue(saved.read(ZoneId.ofOrigin("going."), thenMillis - 1_000, keys, reader));
+    assertFalse(saved.read(ZoneId.ofOrigin("going."), END, keys, reader));
     assertEquals(List.of(new Zone(9, 9, 0), new Zone(2, 9, 0), new Zone(-1, 5, 0)), read);
     assertThrows(
-        IOException.class, () -> saved.read(DomainName.parse("busy."), END, Map.of(), reader));
+        IOException.class, () -> saved.read(ZoneId.ofOrigin("busy."), END, Map.of(), reader));
   }
 
   /// The digest covers every record of every zone.
@@ -505,8 +505,8 @@ class ClusterRestoreTest {
     state.restore(new ByteArrayInputStream(snapshot(untilMillis)), 1, 1);
     var deleted = new ArrayList<String>();
     for (var zone : state.deletedZones()) {
-      try (var content = state.leaseDeleted(zone.origin()).orElseThrow()) {
-        deleted.add(zone.origin() + " " + content.get().serial());
+      try (var content = state.leaseDeleted(zone.zone()).orElseThrow()) {
+        deleted.add(zone.zone() + " " + content.get().serial());
       }
     }
     state.clear();

@@ -13,7 +13,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SwarmPolicy;
 import io.swarmdns.proto.TsigKey;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,7 @@ class LaterRevocationsTest {
   }
 
   private static Setting metadata(Map<String, List<String>> values) {
-    return ZoneMetadataView.setting(DomainName.parse("example."), values);
+    return ZoneMetadataView.setting(ZoneId.ofOrigin("example."), values);
   }
 
   private static Setting recipient(String name) {

@@ -7,8 +7,8 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.backup.keys.IdentityFile;
 import io.swarmdns.backup.vault.DirectoryVault;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
 import java.io.ByteArrayInputStream;
@@ -52,7 +52,7 @@ class ReleasedBackupTest {
             LATER_MILLIS,
             refused)) {
       backup.writeTo(snapshot);
-      assertEquals(List.of(DomainName.parse("signed.test.")), backup.signedZones());
+      assertEquals(List.of(ZoneId.ofOrigin("signed.test.")), backup.signedZones());
     }
     assertEquals(List.of(), refused);
     var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
@@ -60,12 +60,12 @@ class ReleasedBackupTest {
     state.restore(new ByteArrayInputStream(snapshot.toByteArray()), 1, 1);
     var records = new TreeMap<String, Integer>();
     for (var zone : store.current().zones()) {
-      records.put(zone.origin().toString(), zone.current().recordCount());
+      records.put(zone.id().toString(), zone.current().recordCount());
     }
     // The last record of second.test was added after the restore point, so it comes from the
     // journal.
     assertEquals(Map.of("plain.test.", 8, "second.test.", 6, "signed.test.", 20), records);
-    assertTrue(state.history(DomainName.parse("plain.test.")).orElseThrow().size() >= 5);
+    assertTrue(state.history(ZoneId.ofOrigin("plain.test.")).orElseThrow().size() >= 5);
     state.clear();
     store.epochs().collect();
   }

@@ -16,8 +16,8 @@ import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedZone;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
 import java.io.ByteArrayInputStream;
@@ -53,7 +53,7 @@ class RestoredSerialsTest {
   }
 
   private static int serial(GroupState state, String zone) {
-    return state.lastChange(DomainName.parse(zone)).orElseThrow().getAfter().getSerial();
+    return state.lastChange(ZoneId.ofOrigin(zone)).orElseThrow().getAfter().getSerial();
   }
 
   @Test
@@ -79,11 +79,11 @@ class RestoredSerialsTest {
       state.restore(new ByteArrayInputStream(restore(group, directory)), 1, 1);
 
       assertEquals(SERIAL, serial(state, "plain."));
-      assertTrue(state.settings().primaryContact(DomainName.parse("plain.")).isEmpty());
+      assertTrue(state.settings().primaryContact(ZoneId.ofOrigin("plain.")).isEmpty());
       assertTrue(serial(state, "own.") > SERIAL);
       for (var zone : List.of("signed.", "once-signed.")) {
         assertTrue(serial(state, zone) > SERIAL, zone);
-        var restored = state.settings().primaryContact(DomainName.parse(zone)).orElseThrow();
+        var restored = state.settings().primaryContact(ZoneId.ofOrigin(zone)).orElseThrow();
         assertTrue(restored.hasSerial(), "the first transfer must not adopt the primary's serial");
         assertEquals(0, restored.getTaken(), "the first refresh must transfer the whole zone");
       }

@@ -10,8 +10,8 @@ import io.swarmdns.transport.core.Relay;
 import io.swarmdns.zone.answer.Responder;
 import io.swarmdns.zone.answer.ResponderSettings;
 import io.swarmdns.zone.check.ZoneTextLoader;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneChange;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
@@ -39,9 +39,9 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 class LeaderlessZoneExpiryTest {
-  private static final DomainName SHORT = DomainName.parse("short.test");
-  private static final DomainName LONG = DomainName.parse("long.test");
-  private static final DomainName NONE = DomainName.parse("none.test");
+  private static final ZoneId SHORT = ZoneId.ofOrigin("short.test");
+  private static final ZoneId LONG = ZoneId.ofOrigin("long.test");
+  private static final ZoneId NONE = ZoneId.ofOrigin("none.test");
 
   @TempDir private Path directory = Path.of("contact");
   private final ZoneStore store = new ZoneStore(new NameHash(4), ZoneValidator.NONE);
@@ -54,11 +54,11 @@ class LeaderlessZoneExpiryTest {
     load(NONE, "0");
   }
 
-  private void load(DomainName origin, String expire) {
+  private void load(ZoneId id, String expire) {
     var text = "@ 300 SOA ns1 host 1 3600 600 " + expire + " 300\n@ 300 NS ns1.example.\n";
     var zone =
         new ZoneTextLoader(store.hasher(), InstantSource.system())
-            .load(TextSource.of("text", text), origin, _ -> {})
+            .load(TextSource.of("text", text), id, _ -> {})
             .version()
             .orElseThrow();
     store.commit(List.of(new ZoneChange.Replace(zone)));
@@ -78,24 +78,24 @@ class LeaderlessZoneExpiryTest {
     seconds += 59;
     expiry.update(false);
     assertEquals(0, store.silentSeconds(), "a period as short as an election does not count");
-    assertEquals(List.of(), store.expired());
+    assertEquals(List.of(), store.expiredZones());
     seconds += 1;
     expiry.update(false);
     assertEquals(60, store.silentSeconds());
-    assertEquals(List.of(NONE), store.expired());
+    assertEquals(List.of(NONE), store.expiredZones());
     seconds += 3540;
     expiry.update(false);
     assertEquals(
-        List.of(NONE), store.expired(), "a zone is still served at exactly its EXPIRE time");
+        List.of(NONE), store.expiredZones(), "a zone is still served at exactly its EXPIRE time");
     seconds += 1;
     expiry.update(false);
-    assertEquals(List.of(NONE, SHORT), store.expired());
+    assertEquals(List.of(NONE, SHORT), store.expiredZones());
     seconds += Duration.ofDays(365).toSeconds() * 68;
     expiry.update(false);
-    assertEquals(List.of(NONE, SHORT), store.expired(), "EXPIRE is unsigned");
+    assertEquals(List.of(NONE, SHORT), store.expiredZones(), "EXPIRE is unsigned");
     expiry.update(true);
     assertEquals(0, store.silentSeconds());
-    assertEquals(List.of(), store.expired());
+    assertEquals(List.of(), store.expiredZones());
   }
 
   @Test
@@ -135,6 +135,6 @@ class LeaderlessZoneExpiryTest {
     seconds += 4000;
     expiry.update(false);
     load(SHORT, "3601");
-    assertEquals(List.of(NONE, SHORT), store.expired());
+    assertEquals(List.of(NONE, SHORT), store.expiredZones());
   }
 }

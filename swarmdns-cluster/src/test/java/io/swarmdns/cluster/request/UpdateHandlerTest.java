@@ -11,8 +11,8 @@ import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
 import java.util.Optional;
@@ -34,7 +34,7 @@ class UpdateHandlerTest {
             .setSettings(SettingsChange.newBuilder().addSet(placed));
     state.apply(1, 0, entry.build().toByteArray());
     var updates = new UpdateHandler(state::settings, _ -> Optional.empty());
-    assertEquals(Rcode.SERVFAIL, updates.notHeld(DomainName.parse("placed.example.")).rcode());
-    assertEquals(Rcode.NOTAUTH, updates.notHeld(DomainName.parse("other.example.")).rcode());
+    assertEquals(Rcode.SERVFAIL, updates.notHeld(ZoneId.ofOrigin("placed.example.")).rcode());
+    assertEquals(Rcode.NOTAUTH, updates.notHeld(ZoneId.ofOrigin("other.example.")).rcode());
   }
 }

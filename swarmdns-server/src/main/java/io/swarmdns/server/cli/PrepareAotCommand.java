@@ -19,6 +19,7 @@ import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.server.log.Logging;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Commit;
 import io.swarmdns.zone.store.RRsetEdit;
 import io.swarmdns.zone.store.ZoneChange;
@@ -160,15 +161,15 @@ public final class PrepareAotCommand implements Callable<Integer> {
         node.awaitReady(READY_TIMEOUT);
         if (first) {
           edit(node.leader());
-          awaitZone(node.store(), DomainName.parse(ORIGIN));
+          awaitZone(node.store(), ZoneId.ofOrigin(ORIGIN));
         }
       }
     }
   }
 
-  private static void awaitZone(ZoneStore store, DomainName origin) throws InterruptedException {
+  private static void awaitZone(ZoneStore store, ZoneId zone) throws InterruptedException {
     long begun = System.nanoTime();
-    while (store.current().get(origin) == null) {
+    while (store.current().get(zone) == null) {
       if (System.nanoTime() - begun > READY_TIMEOUT.toNanos()) {
         throw new IllegalStateException("timed out waiting for the training zone to be imported");
       }

@@ -22,7 +22,7 @@ import io.swarmdns.server.daemon.DataDirectory;
 import io.swarmdns.server.daemon.LocalHostAddress;
 import io.swarmdns.server.daemon.NodeOptions;
 import io.swarmdns.server.daemon.ServerVersion;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -338,7 +338,7 @@ public final class RestoreCommand implements Callable<Integer> {
     return terminal().isPresent() ? new RestoreProgress(backup, backup.bytes(), out) : backup;
   }
 
-  private static void printSignedZones(List<DomainName> signed, PrintWriter out) {
+  private static void printSignedZones(List<ZoneId> signed, PrintWriter out) {
     if (!signed.isEmpty()) {
       out.printf(
           "%d zones are signed by an external signer and keep their old"

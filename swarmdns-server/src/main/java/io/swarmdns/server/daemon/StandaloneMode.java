@@ -178,8 +178,7 @@ final class StandaloneMode implements NodeMode {
 
   @Override
   public void reloadZoneFiles() throws InterruptedException {
-    var report =
-        directory.load(origin -> cluster().filter(it -> it.state().has(origin)).isPresent());
+    var report = directory.load(zone -> cluster().filter(it -> it.state().has(zone)).isPresent());
     context.loadStatus().update(report);
     gcAfterLargeLoad(report);
   }

@@ -1,6 +1,6 @@
 package io.swarmdns.server.daemon;
 
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.Set;
@@ -45,7 +45,7 @@ final class ZoneCompactor implements AutoCloseable {
   private static final int BYTES_PER_EDITED = 4;
 
   /// A zone that is queued for compaction.
-  private record PendingCompaction(ZoneStore store, DomainName origin) {}
+  private record PendingCompaction(ZoneStore store, ZoneId zone) {}
 
   private final Set<PendingCompaction> pending = ConcurrentHashMap.newKeySet();
   private final ExecutorService thread =
@@ -53,16 +53,16 @@ final class ZoneCompactor implements AutoCloseable {
 
   /// Starts monitoring the zones of a store, to compact them when needed.
   void watch(ZoneStore store) {
-    store.subscribe((origin, _, after) -> onChange(store, origin, after));
+    store.addListener((zone, _, after) -> onChange(store, zone, after));
   }
 
-  private void onChange(ZoneStore store, DomainName origin, @Nullable ZoneVersion after) {
-    var zone = new PendingCompaction(store, origin);
-    if (after != null && isDue(after) && pending.add(zone)) {
+  private void onChange(ZoneStore store, ZoneId zone, @Nullable ZoneVersion after) {
+    var compaction = new PendingCompaction(store, zone);
+    if (after != null && isDue(after) && pending.add(compaction)) {
       try {
-        thread.execute(() -> compact(zone));
+        thread.execute(() -> compact(compaction));
       } catch (RejectedExecutionException _) {
-        pending.remove(zone); // the node is shutting down
+        pending.remove(compaction); // the node is shutting down
       }
     }
   }
@@ -74,15 +74,15 @@ final class ZoneCompactor implements AutoCloseable {
         || version.editedBytes() >= Math.max(bytesMin, version.imageLength() / BYTES_PER_EDITED);
   }
 
-  private void compact(PendingCompaction zone) {
-    pending.remove(zone);
-    var origin = zone.origin();
+  private void compact(PendingCompaction compaction) {
+    pending.remove(compaction);
+    var zone = compaction.zone();
     long begun = System.nanoTime();
     try {
-      zone.store().fold(origin);
-      LOG.debug("compacted zone {} in {} ms", origin, (System.nanoTime() - begun) / 1_000_000);
+      compaction.store().fold(zone);
+      LOG.debug("compacted zone {} in {} ms", zone, (System.nanoTime() - begun) / 1_000_000);
     } catch (OutOfMemoryError e) {
-      LOG.error("cannot compact zone {}: out of memory; the zone is still served", origin, e);
+      LOG.error("cannot compact zone {}: out of memory; the zone is still served", zone, e);
     }
   }
 

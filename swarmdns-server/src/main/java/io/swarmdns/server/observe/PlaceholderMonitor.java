@@ -1,7 +1,7 @@
 package io.swarmdns.server.observe;
 
 import io.swarmdns.cluster.status.NodeWarning;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Placeholders;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
@@ -21,7 +21,7 @@ public final class PlaceholderMonitor {
 
   /// The zones with placeholders in each store. A zone that moves is in two stores for a while. The
   /// keys are weak, because a node discards the store of a placement group that it has left.
-  private final Map<ZoneStore, Set<DomainName>> byStore =
+  private final Map<ZoneStore, Set<ZoneId>> byStore =
       Collections.synchronizedMap(new WeakHashMap<>());
 
   public PlaceholderMonitor(ServedZones served) {
@@ -31,21 +31,22 @@ public final class PlaceholderMonitor {
   /// Includes the zones of a store, which must still be empty.
   public void watch(ZoneStore store) {
     var zones = byStore.computeIfAbsent(store, _ -> ConcurrentHashMap.newKeySet());
-    store.subscribe((origin, _, after) -> {
+    store.addListener((zone, _, after) -> {
       if (after != null && Placeholders.existIn(after)) {
-        zones.add(origin);
+        zones.add(zone);
       } else {
-        zones.remove(origin);
+        zones.remove(zone);
       }
     });
   }
 
   public Optional<NodeWarning> check() {
+    var restricted = served.restrictedZones();
     var zones =
         List.copyOf(byStore.values()).stream()
             .flatMap(Set::stream)
             .distinct()
-            .filter(zone -> !served.restricted().contains(zone)) // A catalog needs no name servers.
+            .filter(zone -> !restricted.contains(zone)) // A catalog needs no name servers.
             .filter(this::isServedWithPlaceholder)
             .toList();
     return zones.stream()
@@ -60,8 +61,8 @@ public final class PlaceholderMonitor {
                     + zone));
   }
 
-  private boolean isServedWithPlaceholder(DomainName origin) {
-    try (var zone = served.lease(origin).orElse(null)) {
+  private boolean isServedWithPlaceholder(ZoneId id) {
+    try (var zone = served.lease(id).orElse(null)) {
       return zone != null && Placeholders.existIn(zone.get());
     }
   }

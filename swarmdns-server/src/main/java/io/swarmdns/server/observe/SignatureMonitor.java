@@ -5,7 +5,7 @@ import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.cluster.status.NodeWarning;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.ValidityPeriod;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
@@ -44,13 +44,13 @@ public final class SignatureMonitor implements MetricSource {
   private final ServedZones served;
 
   /// The signed zones that have changed since their last scan. The value is false after a removal.
-  private final Map<DomainName, Boolean> changed = new ConcurrentHashMap<>();
+  private final Map<ZoneId, Boolean> changed = new ConcurrentHashMap<>();
 
-  private final Map<DomainName, Scan> scans = new HashMap<>();
+  private final Map<ZoneId, Scan> scans = new HashMap<>();
   private long checks;
 
   /// The scanned zones without a primary server, which the cluster does not sign either.
-  private List<DomainName> unmaintained = List.of();
+  private List<ZoneId> unmaintained = List.of();
 
   private Settings lastSettings = Settings.EMPTY;
   private volatile Optional<Summary> summary = Optional.empty();
@@ -70,9 +70,9 @@ public final class SignatureMonitor implements MetricSource {
 
   /// Includes the zones of a store, which must still be empty.
   public void watch(ZoneStore store) {
-    store.subscribe((origin, before, after) -> {
+    store.addListener((zone, before, after) -> {
       if (before != null && before.isSigned() || after != null && after.isSigned()) {
-        changed.put(origin, after != null);
+        changed.put(zone, after != null);
       }
     });
   }
@@ -85,7 +85,7 @@ public final class SignatureMonitor implements MetricSource {
     checks++;
     if (!changed.isEmpty() || !cluster.equals(lastSettings) || checks % IDLE_CHECKS == 0) {
       lastSettings = cluster;
-      List.copyOf(changed.keySet()).forEach(origin -> scan(origin, now));
+      List.copyOf(changed.keySet()).forEach(id -> scan(id, now));
       summary = scans.isEmpty() ? Optional.empty() : Optional.of(summarize(cluster, now));
       unmaintained =
           scans.keySet().stream()
@@ -101,7 +101,7 @@ public final class SignatureMonitor implements MetricSource {
   /// this method after [#check], on the same thread.
   ///
   /// @param wasTransferred whether a zone's current version came from a primary server
-  public Optional<NodeWarning> checkReleased(Predicate<DomainName> wasTransferred) {
+  public Optional<NodeWarning> checkReleased(Predicate<ZoneId> wasTransferred) {
     var released = unmaintained.stream().filter(wasTransferred).toList();
     return released.stream()
         .min(Comparator.comparing(this::expiry).thenComparing(Comparator.naturalOrder()))
@@ -113,7 +113,7 @@ public final class SignatureMonitor implements MetricSource {
                 "Import the keys with swarmctl dnssec import " + zone + " KEY-FILES"));
   }
 
-  private Instant expiry(DomainName zone) {
+  private Instant expiry(ZoneId zone) {
     return Instant.ofEpochSecond(Objects.requireNonNull(scans.get(zone)).period().endSeconds());
   }
 
@@ -121,27 +121,27 @@ public final class SignatureMonitor implements MetricSource {
     return others == 0 ? "" : " (and " + others + " more)";
   }
 
-  private void scan(DomainName origin, Instant now) {
-    var last = scans.get(origin);
+  private void scan(ZoneId id, Instant now) {
+    var last = scans.get(id);
     if (last != null && checks < last.nextCheck()) {
       return;
     }
-    boolean exists = Boolean.TRUE.equals(changed.remove(origin));
-    scans.remove(origin);
-    try (var zone = served.lease(origin).orElse(null)) {
+    boolean exists = Boolean.TRUE.equals(changed.remove(id));
+    scans.remove(id);
+    try (var zone = served.lease(id).orElse(null)) {
       if (zone != null) {
         long nextCheck = checks + 1 + zone.get().recordCount() / RECORDS_PER_SKIP;
         ValidityPeriod.of(zone.get(), now)
-            .ifPresent(period -> scans.put(origin, new Scan(period, nextCheck)));
+            .ifPresent(period -> scans.put(id, new Scan(period, nextCheck)));
       } else if (exists) {
-        changed.putIfAbsent(origin, true); // The zone's placement group is not served yet.
+        changed.putIfAbsent(id, true); // The zone's placement group is not served yet.
       }
     }
   }
 
   private Summary summarize(Settings cluster, Instant now) {
     long secondsLeft = Long.MAX_VALUE;
-    var atRisk = new ArrayList<Map.Entry<DomainName, Long>>();
+    var atRisk = new ArrayList<Map.Entry<ZoneId, Long>>();
     for (var zone : scans.entrySet()) {
       var period = zone.getValue().period();
       long left = period.secondsLeft(now);
@@ -153,12 +153,12 @@ public final class SignatureMonitor implements MetricSource {
     long invalid = atRisk.stream().filter(zone -> zone.getValue() < 0).count();
     var warning =
         atRisk.stream()
-            .min(Map.Entry.<DomainName, Long>comparingByValue().thenComparing(Map.Entry::getKey))
+            .min(Map.Entry.<ZoneId, Long>comparingByValue().thenComparing(Map.Entry::getKey))
             .map(zone -> warning(cluster, zone.getKey(), atRisk.size() - 1, now));
     return new Summary(secondsLeft, atRisk.size() - invalid, invalid, warning);
   }
 
-  private static long warningSeconds(Settings cluster, DomainName zone, ValidityPeriod period) {
+  private static long warningSeconds(Settings cluster, ZoneId zone, ValidityPeriod period) {
     boolean isRenewedEarly =
         cluster
             .signedZone(zone)
@@ -171,7 +171,7 @@ public final class SignatureMonitor implements MetricSource {
         : Math.clamp(share, WARNING_SECONDS_MIN, WARNING_SECONDS_MAX);
   }
 
-  private NodeWarning warning(Settings cluster, DomainName zone, int others, Instant now) {
+  private NodeWarning warning(Settings cluster, ZoneId zone, int others, Instant now) {
     var period = Objects.requireNonNull(scans.get(zone)).period();
     var begin = Instant.ofEpochSecond(period.beginSeconds());
     var end = Instant.ofEpochSecond(period.endSeconds());
@@ -185,7 +185,7 @@ public final class SignatureMonitor implements MetricSource {
         advice(cluster, zone));
   }
 
-  private static String advice(Settings cluster, DomainName zone) {
+  private static String advice(Settings cluster, ZoneId zone) {
     if (cluster.signedZone(zone).isPresent()) {
       return "Check the clocks, the leader's log and swarmctl dnssec status " + zone;
     }

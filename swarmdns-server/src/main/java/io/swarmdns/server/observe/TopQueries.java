@@ -2,6 +2,7 @@ package io.swarmdns.server.observe;
 
 import io.swarmdns.zone.answer.QueryTap;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ServedZones;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -104,7 +105,8 @@ public final class TopQueries {
         return;
       }
       var above = DomainName.ofWire(query.name(), 0, query.name().length).upwards().toList();
-      var zone = above.stream().filter(name -> zones.current().get(name) != null).findFirst();
+      var zone =
+          above.stream().filter(name -> zones.current().get(ZoneId.of(name)) != null).findFirst();
       var shown = zone.orElse(above.get(Math.max(0, above.size() - 1 - NOT_SERVED_LABELS)));
       (zone.isPresent() ? served : notServed).merge(shown.toString(), weight, Double::sum);
     }

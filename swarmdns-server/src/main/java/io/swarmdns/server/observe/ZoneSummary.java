@@ -1,6 +1,6 @@
 package io.swarmdns.server.observe;
 
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Map;
 
 /// Totals over all zones of the node, for metrics.
@@ -13,7 +13,7 @@ import java.util.Map;
 /// @param serials the SOA serial of each zone, as an unsigned number; empty if there are more than
 ///   [#SERIALS_MAX] zones
 public record ZoneSummary(
-    int unsigned, int signed, int failed, long records, Map<DomainName, Long> serials) {
+    int unsigned, int signed, int failed, long records, Map<ZoneId, Long> serials) {
   /// The maximum number of zones for which the serials are exported, as one time series per zone.
   public static final int SERIALS_MAX = 100;
 

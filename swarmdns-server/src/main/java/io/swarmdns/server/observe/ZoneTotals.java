@@ -1,6 +1,6 @@
 package io.swarmdns.server.observe;
 
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -31,11 +31,11 @@ public final class ZoneTotals implements Supplier<ZoneSummary> {
     if (store.current().size() > 0) {
       throw new IllegalStateException("the zone store must be empty when counting starts");
     }
-    store.subscribe(this::changed);
+    store.addListener(this::changed);
   }
 
   private synchronized void changed(
-      DomainName origin, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
+      ZoneId zone, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
     if (before != null) {
       count(before, -1);
     }
@@ -61,18 +61,18 @@ public final class ZoneTotals implements Supplier<ZoneSummary> {
     }
   }
 
-  private Map<DomainName, Long> serials() {
+  private Map<ZoneId, Long> serials() {
     var table = served.current();
     if (table.size() > ZoneSummary.SERIALS_MAX) {
       return Map.of();
     }
-    Map<DomainName, Long> serials = new HashMap<>();
+    Map<ZoneId, Long> serials = new HashMap<>();
     for (var zone : table.zones()) {
       served
-          .lease(zone.origin())
+          .lease(zone.id())
           .ifPresent(lease -> {
             try (lease) {
-              serials.put(zone.origin(), Integer.toUnsignedLong(lease.get().serial()));
+              serials.put(zone.id(), Integer.toUnsignedLong(lease.get().serial()));
             }
           });
     }

@@ -150,12 +150,12 @@ public final class NodeWarnings {
     return zones.stream()
         .min(
             Comparator.comparing((UnconfirmedZone zone) -> zone.expiry().orElse(Instant.MAX))
-                .thenComparing(UnconfirmedZone::origin))
+                .thenComparing(UnconfirmedZone::zone))
         .map(zone ->
             new NodeWarning(
                 "primaries",
                 "cannot refresh zone "
-                    + (zone.origin() + andMore(zones.size()))
+                    + (zone.zone() + andMore(zones.size()))
                     + " from any primary server ("
                     + truncate(zone.reason())
                     + "); the zone "

@@ -24,7 +24,7 @@ import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.check.LoadedZone;
 import io.swarmdns.zone.check.ZoneFileLoader;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.text.Problem;
 import io.swarmdns.zone.text.Problem.Severity;
@@ -73,7 +73,7 @@ public final class FollowedDirectory {
   private final ZoneFileLayout zoneFiles;
   private final Context context;
   private final StableFileReader reader;
-  private final Map<DomainName, ZoneFileState> known = new HashMap<>();
+  private final Map<ZoneId, ZoneFileState> known = new HashMap<>();
 
   /// The components through which zones and settings are changed.
   ///
@@ -97,14 +97,14 @@ public final class FollowedDirectory {
   ///
   /// @return false if the cluster could not accept edits
   public boolean release() throws InterruptedException {
-    for (var origins = List.copyOf(followedZones()); !origins.isEmpty(); ) {
-      var batch = origins.subList(0, Math.min(MARKS_MAX, origins.size()));
+    for (var zones = List.copyOf(followedZones()); !zones.isEmpty(); ) {
+      var batch = zones.subList(0, Math.min(MARKS_MAX, zones.size()));
       try {
         change(now -> unmarkChange(now, batch));
       } catch (EditsUnavailableException e) {
         return false;
       }
-      origins = origins.subList(batch.size(), origins.size());
+      zones = zones.subList(batch.size(), zones.size());
     }
     return true;
   }
@@ -158,21 +158,21 @@ public final class FollowedDirectory {
     return new Outcome(report, complete);
   }
 
-  private Set<DomainName> followedZones() {
-    var origins = new TreeSet<DomainName>();
+  private Set<ZoneId> followedZones() {
+    var zones = new TreeSet<ZoneId>();
     for (var setting : context.state().settings().all(Kind.FOLLOWED_ZONE)) {
       if (setting.getFollowedZone().getNode().equals(context.node())) {
-        origins.add(DomainName.parse(setting.getKey().getName()));
+        zones.add(ZoneId.parse(setting.getKey().getName()));
       }
     }
-    return origins;
+    return zones;
   }
 
-  private void remove(Collection<DomainName> origins, LoadReportBuilder builder)
+  private void remove(Collection<ZoneId> zones, LoadReportBuilder builder)
       throws InterruptedException, EditsUnavailableException {
-    for (var origin : origins) {
-      if (context.store().current().get(origin) != null) {
-        var zone = ZoneEdit.newBuilder().setOrigin(origin.toString()).setRemove(true);
+    for (var zone : zones) {
+      if (context.store().current().get(zone) != null) {
+        var edit = ZoneEdit.newBuilder().setOrigin(zone.toString()).setRemove(true);
         var outcome =
             context
                 .imports()
@@ -182,28 +182,28 @@ public final class FollowedDirectory {
                             Changeset.newBuilder()
                                 .setRequestId(EditRequest.newId(context.random()))
                                 .setComment("its file is gone")
-                                .addZones(zone)
+                                .addZones(edit)
                                 .build())
                         .build());
         var refused = refusal(outcome).filter(why -> why.getKind() != Refused.Kind.NO_SUCH_ZONE);
         if (refused.isPresent()) {
           fail(
-              new ZoneFileEntry(origin, SourceFile.look(zoneFiles.directory())),
+              new ZoneFileEntry(zone, SourceFile.look(zoneFiles.directory())),
               refused.get(),
               builder);
           continue;
         }
         builder.removed(1);
       }
-      known.remove(origin);
-      change(now -> unmarkChange(now, List.of(origin)));
+      known.remove(zone);
+      change(now -> unmarkChange(now, List.of(zone)));
     }
   }
 
-  private Optional<SettingsChange.Builder> unmarkChange(Settings now, List<DomainName> origins) {
+  private Optional<SettingsChange.Builder> unmarkChange(Settings now, List<ZoneId> zones) {
     var change = SettingsChange.newBuilder();
-    for (var origin : origins) {
-      now.get(Kind.FOLLOWED_ZONE, origin.toString())
+    for (var zone : zones) {
+      now.get(Kind.FOLLOWED_ZONE, zone.toString())
           .filter(setting -> setting.getFollowedZone().getNode().equals(context.node()))
           .ifPresent(setting -> change.addExpected(setting).addRemove(setting.getKey()));
     }
@@ -214,17 +214,17 @@ public final class FollowedDirectory {
   /// allowed to import, sorted by zone name, and reports the other files as failed.
   private List<ZoneFileEntry> markFiles(Collection<ZoneFileEntry> files, LoadReportBuilder builder)
       throws InterruptedException, EditsUnavailableException {
-    var sorted = files.stream().sorted(Comparator.comparing(ZoneFileEntry::origin)).toList();
+    var sorted = files.stream().sorted(Comparator.comparing(ZoneFileEntry::zone)).toList();
     boolean creates = !NodePermissions.isRestricted(context.state().settings(), context.node());
     if (creates) {
-      markNewZones(sorted.stream().map(ZoneFileEntry::origin).toList());
+      markNewZones(sorted.stream().map(ZoneFileEntry::zone).toList());
     }
     var marked = new ArrayList<ZoneFileEntry>();
     for (var file : sorted) {
       var obstacle =
-          !creates && isNew(context.state().settings(), file.origin())
-              ? Optional.of(notCreated(file.origin()))
-              : ZoneFileGuard.rejection(context.state(), file.origin(), context.node());
+          !creates && isNew(context.state().settings(), file.zone())
+              ? Optional.of(notCreated(file.zone()))
+              : ZoneFileGuard.rejection(context.state(), file.zone(), context.node());
       if (obstacle.isEmpty()) {
         marked.add(file);
       } else {
@@ -237,9 +237,9 @@ public final class FollowedDirectory {
   /// Marks the zones that do not exist yet. A mark allows the file to replace the zone's content,
   /// so it must never remain on a zone that was created in another way. This node may not have
   /// applied such a creation yet, or the creation may be committed just before the mark.
-  private void markNewZones(List<DomainName> origins)
+  private void markNewZones(List<ZoneId> zones)
       throws InterruptedException, EditsUnavailableException {
-    if (newZones(origins).isEmpty()) {
+    if (newZones(zones).isEmpty()) {
       return;
     }
     try {
@@ -247,47 +247,47 @@ public final class FollowedDirectory {
     } catch (StatusRuntimeException e) {
       throw new EditsUnavailableException("this node has not caught up with a leader");
     }
-    for (var batch : newZones(origins).stream().gather(Gatherers.windowFixed(MARKS_MAX)).toList()) {
+    for (var batch : newZones(zones).stream().gather(Gatherers.windowFixed(MARKS_MAX)).toList()) {
       change(now -> markChange(now, batch));
       var created = batch.stream().filter(context.state()::has).toList();
       change(now -> unmarkChange(now, created));
     }
   }
 
-  private List<DomainName> newZones(List<DomainName> origins) {
-    return origins.stream().filter(origin -> isNew(context.state().settings(), origin)).toList();
+  private List<ZoneId> newZones(List<ZoneId> zones) {
+    return zones.stream().filter(zone -> isNew(context.state().settings(), zone)).toList();
   }
 
-  private Refused notCreated(DomainName origin) {
+  private Refused notCreated(ZoneId zone) {
     return Refusals.of(
         Refused.Kind.NOT_ALLOWED,
-        origin,
+        zone,
         "cannot create the zone from its file: " + context.node() + " is not a primary node",
         "create the zone at a primary node, then run: swarmctl zone follow "
-            + origin
+            + zone
             + " --node "
             + context.node());
   }
 
-  private boolean isNew(Settings settings, DomainName origin) {
-    return context.store().current().get(origin) == null
-        && settings.zoneFileNode(origin.toString()).isEmpty()
-        && settings.primarySource(origin).isEmpty()
-        && !settings.placedZones().containsKey(origin);
+  private boolean isNew(Settings settings, ZoneId zone) {
+    return context.store().current().get(zone) == null
+        && settings.zoneFileNode(zone.toString()).isEmpty()
+        && settings.primarySource(zone).isEmpty()
+        && !settings.placedZones().containsKey(zone);
   }
 
-  private Setting mark(DomainName origin) {
+  private Setting mark(ZoneId zone) {
     return Setting.newBuilder()
-        .setKey(Settings.key(Kind.FOLLOWED_ZONE, origin.toString()))
+        .setKey(Settings.key(Kind.FOLLOWED_ZONE, zone.toString()))
         .setFollowedZone(FollowedZone.newBuilder().setNode(context.node()))
         .build();
   }
 
-  private Optional<SettingsChange.Builder> markChange(Settings now, List<DomainName> origins) {
+  private Optional<SettingsChange.Builder> markChange(Settings now, List<ZoneId> zones) {
     var change = SettingsChange.newBuilder();
-    for (var origin : origins) {
-      if (isNew(now, origin)) {
-        var mark = mark(origin);
+    for (var zone : zones) {
+      if (isNew(now, zone)) {
+        var mark = mark(zone);
         change
             .addSet(mark)
             .addAbsent(mark.getKey())
@@ -312,7 +312,7 @@ public final class FollowedDirectory {
   /// @return whether the file is new or has changed, even if its import failed
   private boolean importIfChanged(ZoneFileEntry file, LoadReportBuilder builder)
       throws InterruptedException, EditsUnavailableException {
-    var before = known.get(file.origin());
+    var before = known.get(file.zone());
     if (before != null && before.isUpToDate(file) && hasSerial(file, before.serial())) {
       return false;
     }
@@ -327,9 +327,8 @@ public final class FollowedDirectory {
                   new ZoneImport.Job(
                       this::submission,
                       header(file),
-                      file.origin(),
-                      (origin, progress, serial) ->
-                          reading.keep(reader.read(file, progress, serial)),
+                      file.zone(),
+                      (_, progress, serial) -> reading.keep(reader.read(file, progress, serial)),
                       context.node(),
                       stage));
     } catch (IOException e) {
@@ -354,9 +353,9 @@ public final class FollowedDirectory {
         }
       }
       case EditOutcome.Rejected(var refused) -> {
-        known.computeIfPresent(file.origin(), (_, zone) -> zone.asFailed());
+        known.computeIfPresent(file.zone(), (_, zone) -> zone.asFailed());
         if (last != null && last.problems().refuse()) {
-          builder.failed(file.origin(), LoadReportBuilder.firstError(file, last));
+          builder.failed(file.zone(), LoadReportBuilder.firstError(file, last));
         } else {
           throwIfTransient(refused);
           fail(file, refused, builder);
@@ -387,7 +386,7 @@ public final class FollowedDirectory {
   }
 
   private boolean hasSerial(ZoneFileEntry file, int serial) {
-    var lease = context.store().lease(file.origin());
+    var lease = context.store().lease(file.zone());
     if (lease.isEmpty()) {
       return false;
     }
@@ -397,10 +396,10 @@ public final class FollowedDirectory {
   }
 
   private void remember(ZoneFileEntry file, @Nullable LoadedZone read) {
-    var lease = context.store().lease(file.origin());
+    var lease = context.store().lease(file.zone());
     if (lease.isPresent() && read != null) {
       try (var held = lease.get()) {
-        known.put(file.origin(), ZoneFileState.of(file, read.files(), held.get().serial()));
+        known.put(file.zone(), ZoneFileState.of(file, read.files(), held.get().serial()));
       }
     }
   }
@@ -408,7 +407,7 @@ public final class FollowedDirectory {
   private ImportHeader header(ZoneFileEntry file) {
     var name = zoneFiles.directory().relativize(file.path().toAbsolutePath()).toString();
     return ImportHeader.newBuilder()
-        .setOrigin(file.origin().toString())
+        .setOrigin(file.zone().toString())
         .setRequestId(EditRequest.newId(context.random()))
         .setComment("file " + name.substring(0, Math.min(name.length(), COMMENT_NAME_MAX)))
         .build();
@@ -448,6 +447,6 @@ public final class FollowedDirectory {
     var advice = refused.getProblemsCount() == 0 ? "" : refused.getProblems(0).getAdvice();
     var problem = LoadReportBuilder.error(file.path().toString(), Refusals.text(refused), advice);
     builder.problem(problem);
-    builder.failed(file.origin(), problem);
+    builder.failed(file.zone(), problem);
   }
 }

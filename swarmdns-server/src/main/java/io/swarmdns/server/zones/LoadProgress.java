@@ -92,7 +92,7 @@ final class LoadProgress {
         ? line
         : line
             + "; reading "
-            + largest.origin()
+            + largest.zone()
             + " ("
             + percent(largestRead, largest.sizeBytes())
             + " %)";

@@ -1,6 +1,6 @@
 package io.swarmdns.server.zones;
 
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.Problem;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +45,7 @@ public record LoadReport(
   /// A zone whose file was rejected.
   ///
   /// @param cause the first error in the file
-  public record Failure(DomainName zone, Problem cause) {}
+  public record Failure(ZoneId zone, Problem cause) {}
 
   /// Returns a one-line summary for the log.
   @Override

@@ -1,7 +1,7 @@
 package io.swarmdns.server.zones;
 
 import io.swarmdns.zone.check.LoadedZone;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.Problem;
 import io.swarmdns.zone.text.Problem.Severity;
 import java.time.Duration;
@@ -68,10 +68,10 @@ final class LoadReportBuilder {
   }
 
   /// @param cause the zone's first error, which must already have been added to the report
-  void failed(DomainName origin, Problem cause) {
+  void failed(ZoneId zone, Problem cause) {
     failed++;
     if (failures.size() < LoadReport.FAILURES_MAX) {
-      failures.add(new LoadReport.Failure(origin, cause));
+      failures.add(new LoadReport.Failure(zone, cause));
     }
   }
 

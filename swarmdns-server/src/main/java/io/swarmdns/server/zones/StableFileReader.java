@@ -33,7 +33,7 @@ record StableFileReader(ZoneFileLoader loader) {
   LoadedZone read(ZoneFileEntry file, LongConsumer progress, IntUnaryOperator serial) {
     try {
       for (int attempt = 1; ; attempt++) {
-        var zone = loader.load(file.path(), file.origin(), progress, serial);
+        var zone = loader.load(file.path(), file.zone().requireDefaultView(), progress, serial);
         if (zone.version().isEmpty() || zone.files().stream().noneMatch(SourceFile::changed)) {
           return zone;
         }

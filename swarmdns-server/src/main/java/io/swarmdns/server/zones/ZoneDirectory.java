@@ -2,7 +2,7 @@ package io.swarmdns.server.zones;
 
 import io.swarmdns.authority.state.ZoneFileInventory;
 import io.swarmdns.zone.check.ZoneFileLoader;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.text.Problem;
 import io.swarmdns.zone.text.Problem.Severity;
@@ -30,7 +30,7 @@ public final class ZoneDirectory {
   private final ZoneStore store;
   private final Supplier<ZoneFileLoader> loaders;
   private final ZoneImageCache cache;
-  private final Map<DomainName, ZoneFileState> known = new ConcurrentHashMap<>();
+  private final Map<ZoneId, ZoneFileState> known = new ConcurrentHashMap<>();
   private volatile ZoneFileInventory inventory = ZoneFileInventory.LOADING;
 
   /// @param threads the number of files to read in parallel, at least 1
@@ -54,8 +54,8 @@ public final class ZoneDirectory {
   }
 
   /// Returns whether this zone is currently served from a zone file.
-  public boolean hasRead(DomainName origin) {
-    return known.containsKey(origin);
+  public boolean hasRead(ZoneId zone) {
+    return known.containsKey(zone);
   }
 
   /// Returns the state of the directory after the last load.
@@ -74,7 +74,7 @@ public final class ZoneDirectory {
   /// @param released tests whether a zone is managed through the replicated log instead; the file
   ///   of such a zone is not read
   /// @throws InterruptedException if interrupted; zones that are already published stay in service
-  public synchronized LoadReport load(Predicate<DomainName> released) throws InterruptedException {
+  public synchronized LoadReport load(Predicate<ZoneId> released) throws InterruptedException {
     var pass = new ZoneLoadPass(store, loaders, known, System::nanoTime);
     var scan = zoneFiles.scan();
     scan.problems().forEach(pass::report);
@@ -84,7 +84,7 @@ public final class ZoneDirectory {
     pass.restore(cache.take(), files);
     List<ZoneFileEntry> toRead = new ArrayList<>();
     for (var file : files.values()) {
-      var before = known.get(file.origin());
+      var before = known.get(file.zone());
       if (before == null || !before.isUpToDate(file)) {
         toRead.add(file);
       }
@@ -93,7 +93,7 @@ public final class ZoneDirectory {
         scan.removedZones(
             known.keySet(), "to stop serving all zones, stop the node", pass::report));
     pass.load(toRead, threads);
-    inventory = scan.inventory(origin -> hasRead(origin) || released.test(origin));
+    inventory = scan.inventory(zone -> hasRead(zone) || released.test(zone));
     var report = pass.report(files.size() - toRead.size());
     if (report.loaded() + report.removed() > 0) {
       cache.write(store, known);
@@ -103,8 +103,8 @@ public final class ZoneDirectory {
   }
 
   private static boolean skipIfReleased(
-      ZoneFileEntry file, Predicate<DomainName> released, ZoneLoadPass pass) {
-    if (!released.test(file.origin())) {
+      ZoneFileEntry file, Predicate<ZoneId> released, ZoneLoadPass pass) {
+    if (!released.test(file.zone())) {
       return false;
     }
     pass.report(
@@ -115,7 +115,7 @@ public final class ZoneDirectory {
             "the file is ignored: its zone was released and is now edited with swarmctl",
             "remove the file; or, to serve the zone from the"
                 + " file again, run swarmctl zone delete "
-                + file.origin()
+                + file.zone()
                 + " and reload"));
     return true;
   }

@@ -3,7 +3,7 @@ package io.swarmdns.server.zones;
 import io.swarmdns.authority.state.ZoneFileInventory;
 import io.swarmdns.authority.state.ZoneFileInventory.Status;
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.FileStatus;
 import io.swarmdns.zone.text.Problem;
 import io.swarmdns.zone.text.Problem.Severity;
@@ -57,7 +57,7 @@ final class ZoneDirectoryScan {
 
   /// With the suffix `*`: the zones that are named by a file without a SOA record. Another program
   /// might still be writing such a file.
-  private final Set<DomainName> withoutSoa = new ConcurrentSkipListSet<>();
+  private final Set<ZoneId> withoutSoa = new ConcurrentSkipListSet<>();
 
   /// With the suffix `*`: the files that contain a SOA record, and are therefore zone files.
   private final Set<SourceFile> withSoa = ConcurrentHashMap.newKeySet();
@@ -65,7 +65,7 @@ final class ZoneDirectoryScan {
   /// The files in which the previous scan found a SOA record.
   private final Set<SourceFile> known;
 
-  private final Map<DomainName, ZoneFileEntry> files = new HashMap<>();
+  private final Map<ZoneId, ZoneFileEntry> files = new HashMap<>();
   private final List<Problem> problems = new ArrayList<>();
   // Only a complete scan proves that a zone's file was deleted.
   private boolean complete = true;
@@ -95,8 +95,8 @@ final class ZoneDirectoryScan {
     return scan;
   }
 
-  /// Returns the zone files found, by zone name.
-  Map<DomainName, ZoneFileEntry> files() {
+  /// Returns the zone files found, by zone.
+  Map<ZoneId, ZoneFileEntry> files() {
     return files;
   }
 
@@ -112,7 +112,7 @@ final class ZoneDirectoryScan {
   }
 
   /// Returns the zones that have a file but are not served, and whether other zones can have one.
-  ZoneFileInventory inventory(Predicate<DomainName> isServed) {
+  ZoneFileInventory inventory(Predicate<ZoneId> isServed) {
     return new ZoneFileInventory(
         complete && !files.isEmpty() ? Status.COMPLETE : Status.INCOMPLETE,
         Stream.concat(files.keySet().stream(), withoutSoa.stream())
@@ -126,7 +126,7 @@ final class ZoneDirectoryScan {
   ///
   /// @param advice the advice to include in the error about a directory without zone files
   /// @param problems receives the errors about zones that are kept
-  Set<DomainName> removedZones(Set<DomainName> served, String advice, Consumer<Problem> problems) {
+  Set<ZoneId> removedZones(Set<ZoneId> served, String advice, Consumer<Problem> problems) {
     if (!complete || served.isEmpty()) {
       return Set.of();
     }
@@ -144,8 +144,8 @@ final class ZoneDirectoryScan {
     }
     var gone = new TreeSet<>(served);
     gone.removeAll(files.keySet());
-    gone.removeIf(origin -> {
-      boolean stays = withoutSoa.contains(origin);
+    gone.removeIf(zone -> {
+      boolean stays = withoutSoa.contains(zone);
       if (stays) {
         problems.accept(
             new Problem(
@@ -153,7 +153,7 @@ final class ZoneDirectoryScan {
                 directory.toString(),
                 0,
                 "the zone file of "
-                    + origin
+                    + zone
                     + " no longer contains a SOA record; the zone is kept unchanged",
                 "correct the file, or delete it to remove the zone"));
       }
@@ -241,7 +241,7 @@ final class ZoneDirectoryScan {
       return source;
     }
     try {
-      withoutSoa.add(names.zone(name));
+      withoutSoa.add(ZoneId.of(names.zone(name)));
     } catch (IllegalArgumentException _) {
       // The file is not named after a zone either.
     }
@@ -276,9 +276,9 @@ final class ZoneDirectoryScan {
   private void add(SourceFile source) {
     var path = source.path();
     var fileName = path.getFileName().toString();
-    DomainName origin;
+    ZoneId zone;
     try {
-      origin = names.zone(fileName);
+      zone = ZoneId.of(names.zone(fileName));
     } catch (IllegalArgumentException e) {
       problem(
           path,
@@ -287,10 +287,10 @@ final class ZoneDirectoryScan {
               + " \\047, and use @.zone or ..zone for the root zone");
       return;
     }
-    var file = new ZoneFileEntry(origin, source);
-    var other = files.get(origin);
+    var file = new ZoneFileEntry(zone, source);
+    var other = files.get(zone);
     if (other == null) {
-      files.put(origin, file);
+      files.put(zone, file);
       return;
     }
     // Two files hold the same zone. Choose between them by name, because the order of directory
@@ -300,13 +300,13 @@ final class ZoneDirectoryScan {
         isOwn == ZoneFileNames.hasDefaultSuffix(other.path().getFileName().toString())
             ? path.compareTo(other.path()) < 0
             : isOwn;
-    files.put(origin, first ? file : other);
+    files.put(zone, first ? file : other);
     problem(
         first ? other.path() : path,
         "the file is skipped because zone "
-            + origin
+            + zone
             + " is already loaded from "
-            + files.get(origin).path(),
+            + files.get(zone).path(),
         "remove one of the two files");
   }
 

@@ -1,14 +1,14 @@
 package io.swarmdns.server.zones;
 
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.SourceFile;
 import java.nio.file.Path;
 
 /// A zone file found by a directory scan.
 ///
-/// @param origin the zone's name, derived from the file name
+/// @param zone the zone's ID, derived from the file name
 /// @param source the file's absolute path and its metadata at the time of the scan
-record ZoneFileEntry(DomainName origin, SourceFile source) {
+record ZoneFileEntry(ZoneId zone, SourceFile source) {
   Path path() {
     return source.path();
   }

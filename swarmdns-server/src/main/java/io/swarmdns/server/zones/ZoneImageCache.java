@@ -5,8 +5,8 @@ import io.swarmdns.zone.cache.ImageFile;
 import io.swarmdns.zone.cache.ImageFile.Outcome;
 import io.swarmdns.zone.cache.ImageFile.StoredZone;
 import io.swarmdns.zone.memory.Lease;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
@@ -46,7 +46,7 @@ public final class ZoneImageCache implements AutoCloseable {
       Executors.newSingleThreadExecutor(Thread.ofPlatform().name("zone-image").daemon().factory());
 
   private CompletableFuture<List<StoredZone>> stored;
-  private final AtomicReference<@Nullable Map<DomainName, ZoneFileState>> next =
+  private final AtomicReference<@Nullable Map<ZoneId, ZoneFileState>> next =
       new AtomicReference<>();
 
   private ZoneImageCache(@Nullable Path file, NameHash hasher) {
@@ -115,7 +115,7 @@ public final class ZoneImageCache implements AutoCloseable {
   /// Rewrites the cache file in the background.
   ///
   /// @param known the zones that are served from files
-  void write(ZoneStore store, Map<DomainName, ZoneFileState> known) {
+  void write(ZoneStore store, Map<ZoneId, ZoneFileState> known) {
     if (file == null || worker.isShutdown()) {
       return;
     }
@@ -144,11 +144,11 @@ public final class ZoneImageCache implements AutoCloseable {
   /// Iterates over the zone images, holding a lease on the current zone only.
   private static final class Items implements Iterator<ImageFile.Item> {
     private final ZoneStore store;
-    private final Iterator<Map.Entry<DomainName, ZoneFileState>> zones;
+    private final Iterator<Map.Entry<ZoneId, ZoneFileState>> zones;
     private @Nullable Lease<ZoneVersion> lease;
     private ImageFile.@Nullable Item next;
 
-    Items(ZoneStore store, Iterator<Map.Entry<DomainName, ZoneFileState>> zones) {
+    Items(ZoneStore store, Iterator<Map.Entry<ZoneId, ZoneFileState>> zones) {
       this.store = store;
       this.zones = zones;
     }
@@ -164,9 +164,9 @@ public final class ZoneImageCache implements AutoCloseable {
 
     /// Returns the zone's image, or null if the served version differs from the zone's files, for
     /// example after an edit.
-    private ImageFile.@Nullable Item item(DomainName origin, ZoneFileState known) {
+    private ImageFile.@Nullable Item item(ZoneId id, ZoneFileState known) {
       close();
-      lease = store.lease(origin).orElse(null);
+      lease = store.lease(id).orElse(null);
       if (lease == null) {
         return null;
       }
@@ -176,7 +176,11 @@ public final class ZoneImageCache implements AutoCloseable {
       }
       byte[] identity = SourceFileCodec.encode(known.files());
       return new ImageFile.Item(
-          origin, identity, known.serial(), version.imageAddress(), version.imageLength());
+          id.requireDefaultView(),
+          identity,
+          known.serial(),
+          version.imageAddress(),
+          version.imageLength());
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.swarmdns.server.zones;
 import io.swarmdns.zone.cache.ImageFile.StoredZone;
 import io.swarmdns.zone.check.LoadedZone;
 import io.swarmdns.zone.check.ZoneFileLoader;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Commit;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.SourceRecord;
@@ -38,7 +38,7 @@ final class ZoneLoadPass {
 
   private final ZoneStore store;
   private final Supplier<ZoneFileLoader> loaders;
-  private final Map<DomainName, ZoneFileState> known;
+  private final Map<ZoneId, ZoneFileState> known;
   private final LongSupplier nanoTime;
   private final LoadReportBuilder builder;
   private long nextCommitNanos;
@@ -61,7 +61,7 @@ final class ZoneLoadPass {
   ZoneLoadPass(
       ZoneStore store,
       Supplier<ZoneFileLoader> loaders,
-      Map<DomainName, ZoneFileState> known,
+      Map<ZoneId, ZoneFileState> known,
       LongSupplier nanoTime) {
     this.store = store;
     this.loaders = loaders;
@@ -98,21 +98,21 @@ final class ZoneLoadPass {
   ///
   /// @param stored the cached zones; this method consumes one reference to each zone's memory
   ///   region
-  void restore(Collection<StoredZone> stored, Map<DomainName, ZoneFileEntry> files) {
+  void restore(Collection<StoredZone> stored, Map<ZoneId, ZoneFileEntry> files) {
     var restored =
         stored.parallelStream()
-            .map(zone -> restored(zone, files.get(zone.origin())))
+            .map(zone -> restored(zone, files.get(ZoneId.of(zone.origin()))))
             .flatMap(Optional::stream)
             .toList();
     var changes =
         restored.stream().<ZoneChange>map(zone -> new ZoneChange.Restore(zone.version)).toList();
     if (!changes.isEmpty() && store.commitInTurn(changes) instanceof Commit.Done) {
-      restored.forEach(zone -> known.put(zone.origin, zone.known));
+      restored.forEach(zone -> known.put(zone.id, zone.known));
     }
   }
 
   /// A zone restored from the image cache. The store owns the version after the commit.
-  private record Restored(DomainName origin, ZoneVersion version, ZoneFileState known) {}
+  private record Restored(ZoneId id, ZoneVersion version, ZoneFileState known) {}
 
   private static Optional<Restored> restored(StoredZone zone, @Nullable ZoneFileEntry file) {
     var sources = SourceFileCodec.decode(zone.identity());
@@ -121,8 +121,9 @@ final class ZoneLoadPass {
       if (known.isUpToDate(file)) {
         try {
           var version =
-              ZoneVersion.ofImage(zone.region(), zone.address(), zone.length(), file.origin());
-          return Optional.of(new Restored(file.origin(), version, known));
+              ZoneVersion.ofImage(
+                  zone.region(), zone.address(), zone.length(), file.zone().requireDefaultView());
+          return Optional.of(new Restored(file.zone(), version, known));
         } catch (IllegalArgumentException e) {
           LOG.warn(
               "cannot use the cached image of zone {}, loading the zone from its file: {}",
@@ -164,7 +165,7 @@ final class ZoneLoadPass {
               "POOL, STEER, ALIAS and LUA records do not work in a zone that is served directly"
                   + " from its file, because the server must store the records derived from them",
               "move the file out of the zone directory, reload, and run: swarmctl zone import "
-                  + file.file().origin()
+                  + file.file().zone()
                   + " FILE");
       report(cause);
       failed(file.file(), cause);
@@ -179,7 +180,7 @@ final class ZoneLoadPass {
   /// Warns if the zone has changed but its serial has not increased (RFC 1982). Secondary servers
   /// transfer a zone only after its serial increases (RFC 5936).
   private void compareSerials(Pending zone) {
-    var before = known.get(zone.file.origin());
+    var before = known.get(zone.file.zone());
     int serial = zone.known.serial();
     if (before == null || SerialArithmetic.isAbove(serial, before.serial())) {
       return;
@@ -205,7 +206,7 @@ final class ZoneLoadPass {
 
   /// Returns whether the served version of the zone has the same content as `version`.
   private boolean isServed(ZoneVersion version) {
-    var served = store.lease(version.origin());
+    var served = store.lease(version.id());
     if (served.isEmpty()) {
       return false;
     }
@@ -242,7 +243,7 @@ final class ZoneLoadPass {
   /// causes the whole batch to be rejected.
   private void commitSeparately(Pending zone) {
     var file = zone.file;
-    var again = loaders.get().load(file.path(), file.origin(), _ -> {});
+    var again = loaders.get().load(file.path(), file.zone().requireDefaultView(), _ -> {});
     again
         .version()
         .ifPresentOrElse(
@@ -255,7 +256,7 @@ final class ZoneLoadPass {
 
   private void onCommitted(Pending zone) {
     builder.loaded(zone.records);
-    known.put(zone.file.origin(), zone.known);
+    known.put(zone.file.zone(), zone.known);
   }
 
   private void onRejected(Pending zone, List<String> errors) {
@@ -269,18 +270,21 @@ final class ZoneLoadPass {
   }
 
   private void failed(ZoneFileEntry file, Problem cause) {
-    builder.failed(file.origin(), cause);
-    known.computeIfPresent(file.origin(), (_, before) -> before.asFailed());
+    builder.failed(file.zone(), cause);
+    known.computeIfPresent(file.zone(), (_, before) -> before.asFailed());
   }
 
   /// Stops serving these zones.
-  void remove(Collection<DomainName> origins) {
-    if (origins.isEmpty()) {
+  void remove(Collection<ZoneId> zones) {
+    if (zones.isEmpty()) {
       return;
     }
-    store.commitInTurn(origins.stream().<ZoneChange>map(ZoneChange.Remove::new).toList());
-    origins.forEach(known::remove);
-    builder.removed(origins.size());
+    store.commitInTurn(
+        zones.stream()
+            .<ZoneChange>map(zone -> new ZoneChange.Remove(zone.requireDefaultView()))
+            .toList());
+    zones.forEach(known::remove);
+    builder.removed(zones.size());
   }
 
   /// Adds a problem to the report and logs it.

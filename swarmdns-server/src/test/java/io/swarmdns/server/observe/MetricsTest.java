@@ -29,7 +29,7 @@ import io.swarmdns.zone.answer.AnswerKind;
 import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.answer.QueryEvent;
 import io.swarmdns.zone.answer.ZoneClass;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.HealthCheck;
 import io.swarmdns.zone.steer.Pool;
 import io.swarmdns.zone.steer.Target;
@@ -62,7 +62,7 @@ class MetricsTest {
   private final EngineCounters counters = new EngineCounters();
   private final ApiMetrics requests = new ApiMetrics();
   private final ZoneSummary zones =
-      new ZoneSummary(3, 2, 1, 4711, Map.of(DomainName.parse("example.org"), 4294967295L));
+      new ZoneSummary(3, 2, 1, 4711, Map.of(ZoneId.ofOrigin("example.org"), 4294967295L));
   private final ClusterSummary cluster =
       new ClusterSummary(
           "n1",
@@ -304,10 +304,10 @@ class MetricsTest {
 
   @Test
   void moreZonesThanTheBoundHaveNoSeriesOfTheirOwn() {
-    Map<DomainName, Long> serials =
+    Map<ZoneId, Long> serials =
         IntStream.rangeClosed(0, ZoneSummary.SERIALS_MAX)
             .boxed()
-            .collect(Collectors.toMap(i -> DomainName.parse("z" + i), i -> 1L));
+            .collect(Collectors.toMap(i -> ZoneId.ofOrigin("z" + i), i -> 1L));
     assertThrows(IllegalArgumentException.class, () -> new ZoneSummary(101, 0, 0, 101, serials));
   }
 

@@ -13,6 +13,7 @@ import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.sign.Signature;
 import io.swarmdns.zone.sign.ZoneKey;
@@ -135,7 +136,7 @@ class SignatureMonitorTest {
   private String releaseWarning(Settings cluster) {
     assertEquals("", warning(cluster, NOW));
     return monitor
-        .checkReleased(DomainName.parse("moved.test")::equals)
+        .checkReleased(ZoneId.ofOrigin("moved.test")::equals)
         .map(NodeWarning::text)
         .orElse("");
   }

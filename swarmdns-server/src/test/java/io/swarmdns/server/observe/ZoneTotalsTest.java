@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneBuilder;
 import io.swarmdns.zone.store.ZoneChange;
@@ -46,10 +47,10 @@ class ZoneTotalsTest {
     put("a.test", 7, 3);
     assertEquals(
         new ZoneSummary(
-            2, 0, 3, 10, Map.of(DomainName.parse("a.test"), 7L, DomainName.parse("b.test"), 2L)),
+            2, 0, 3, 10, Map.of(ZoneId.ofOrigin("a.test"), 7L, ZoneId.ofOrigin("b.test"), 2L)),
         totals.get());
     store.commit(List.of(new ZoneChange.Remove(DomainName.parse("b.test"))));
-    assertEquals(new ZoneSummary(1, 0, 3, 4, Map.of(DomainName.parse("a.test"), 7L)), totals.get());
+    assertEquals(new ZoneSummary(1, 0, 3, 4, Map.of(ZoneId.ofOrigin("a.test"), 7L)), totals.get());
   }
 
   @Test

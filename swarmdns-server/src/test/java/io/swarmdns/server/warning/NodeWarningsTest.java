@@ -11,7 +11,7 @@ import io.swarmdns.authority.xfrin.UnconfirmedZone;
 import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.server.observe.SecondarySummary;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -136,9 +136,8 @@ class NodeWarningsTest {
   void theWarningNamesTheZoneThatExpiresFirst() {
     var zones =
         List.of(
-            new UnconfirmedZone(DomainName.parse("a."), "refused", Optional.empty()),
-            new UnconfirmedZone(
-                DomainName.parse("b."), "silent", Optional.of(NOW.plusSeconds(60))));
+            new UnconfirmedZone(ZoneId.ofOrigin("a."), "refused", Optional.empty()),
+            new UnconfirmedZone(ZoneId.ofOrigin("b."), "silent", Optional.of(NOW.plusSeconds(60))));
     assertEquals(
         "cannot refresh zone b. (and 1 more) from any primary server"
             + " (silent); the zone expires at 2026-01-10T03:01:00Z",

@@ -24,7 +24,7 @@ import io.swarmdns.proto.Sockets;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.proto.ZoneText;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -99,7 +99,7 @@ class FollowedDirectoryTest {
 
   private Optional<Integer> serial(String origin) {
     return node.store
-        .lease(DomainName.parse(origin))
+        .lease(ZoneId.ofOrigin(origin))
         .map(lease -> {
           try (var held = lease) {
             return held.get().serial();

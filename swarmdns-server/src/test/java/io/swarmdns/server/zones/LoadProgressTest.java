@@ -2,7 +2,7 @@ package io.swarmdns.server.zones;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.SourceFile;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -14,7 +14,7 @@ class LoadProgressTest {
 
   private static ZoneFileEntry file(String origin, long bytes) {
     return new ZoneFileEntry(
-        DomainName.parse(origin),
+        ZoneId.ofOrigin(origin),
         new SourceFile(Path.of(origin), bytes, FileTime.fromMillis(0), ""));
   }
 

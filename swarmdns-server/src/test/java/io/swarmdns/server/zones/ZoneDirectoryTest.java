@@ -11,6 +11,7 @@ import io.swarmdns.zone.check.ZoneChecks;
 import io.swarmdns.zone.memory.Region;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -69,13 +70,13 @@ class ZoneDirectoryTest {
   }
 
   private int serial(String origin) {
-    try (var lease = store.lease(DomainName.parse(origin)).orElseThrow()) {
+    try (var lease = store.lease(ZoneId.ofOrigin(origin)).orElseThrow()) {
       return lease.get().serial();
     }
   }
 
   private boolean isServed(String origin) {
-    return store.current().get(DomainName.parse(origin)) != null;
+    return store.current().get(ZoneId.ofOrigin(origin)) != null;
   }
 
   private static boolean hasProblem(LoadReport report, Severity severity, String text) {
@@ -119,7 +120,7 @@ class ZoneDirectoryTest {
     write("typo.example.zone", zone(1) + "mail A 192.0.2.256\n");
     write("db.empty.example", "");
     all.load();
-    var rejected = Set.of(DomainName.parse("typo.example."), DomainName.parse("empty.example."));
+    var rejected = Set.of(ZoneId.ofOrigin("typo.example."), ZoneId.ofOrigin("empty.example."));
     assertEquals(new ZoneFileInventory(Status.COMPLETE, rejected), all.inventory());
 
     Files.move(directory, directory.resolveSibling(directory.getFileName() + "-away"));

@@ -2,6 +2,7 @@ package io.swarmdns.zone.check;
 
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.TextSource;
 import io.swarmdns.zone.text.ZoneTextReader;
 import java.time.InstantSource;
@@ -28,6 +29,11 @@ public record ZoneTextLoader(NameHash hasher, InstantSource clock) {
     return load(text, origin, progress, IntUnaryOperator.identity());
   }
 
+  /// Like [#load(TextSource, DomainName, LongConsumer)].
+  public LoadedZone load(TextSource text, ZoneId zone, LongConsumer progress) {
+    return load(text, zone.requireDefaultView(), progress);
+  }
+
   /// Loads a zone and replaces its SOA serial.
   ///
   /// @param serial maps the serial in the text to the serial of the loaded zone
@@ -41,5 +47,11 @@ public record ZoneTextLoader(NameHash hasher, InstantSource clock) {
               return new CheckedLoad.Reading(text.name(), List.of());
             },
             progress);
+  }
+
+  /// Like [#load(TextSource, DomainName, LongConsumer, IntUnaryOperator)].
+  public LoadedZone load(
+      TextSource text, ZoneId zone, LongConsumer progress, IntUnaryOperator serial) {
+    return load(text, zone.requireDefaultView(), progress, serial);
   }
 }

@@ -1,6 +1,7 @@
 package io.swarmdns.zone.store;
 
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 
 /// The outcome of [ZoneStore#commit] or [ZoneStore#apply].
@@ -13,6 +14,10 @@ public sealed interface Commit {
     /// Returns the zone that caused the rejection.
     public DomainName origin() {
       return refusal.origin();
+    }
+
+    public ZoneId zone() {
+      return refusal.zone();
     }
 
     public List<String> errors() {

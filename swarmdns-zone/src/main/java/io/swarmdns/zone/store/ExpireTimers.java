@@ -1,6 +1,7 @@
 package io.swarmdns.zone.store;
 
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -18,12 +19,12 @@ public final class ExpireTimers {
 
   ExpireTimers() {}
 
-  public void set(DomainName origin, Timer timer) {
-    timers.put(origin, timer);
+  public void set(ZoneId zone, Timer timer) {
+    timers.put(zone.requireDefaultView(), timer);
   }
 
-  public void remove(DomainName origin) {
-    timers.remove(origin);
+  public void remove(ZoneId zone) {
+    timers.remove(zone.requireDefaultView());
   }
 
   Timer get(DomainName origin) {

@@ -1,6 +1,7 @@
 package io.swarmdns.zone.store;
 
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,11 @@ public final class Proposal implements Proposed {
         .findFirst()
         .map(ZoneStep::next)
         .orElse(null);
+  }
+
+  /// Like [#version(DomainName)].
+  public @Nullable ZoneVersion version(ZoneId zone) {
+    return version(zone.requireDefaultView());
   }
 
   List<ZoneStep> steps() {

@@ -240,7 +240,7 @@ final class Proposer {
     if (edit instanceof ZoneChange.Authored || edit instanceof ZoneChange.Dynamic) {
       Placeholders.removeIfSuperseded(draft);
     }
-    if (signer.get().isUnsigning(base.origin())) {
+    if (signer.get().isUnsigning(base.id())) {
       DraftSigner.unsignEdit(base, draft);
     } else if (edit instanceof ZoneChange.Authored && base.isSigned() && signing.isEmpty()) {
       steering.rejectInExternallySignedZone();

@@ -44,7 +44,7 @@ record ResultChecks(ZoneValidator validator, @Nullable ZoneVersion base, ZoneVer
     if (refusal == null) {
       refusal = EditChecks.nameServerRefusal(before, changes);
     }
-    boolean mayBeUnsigned = isZoneFile && !next.isSigned() || signer.isUnsigning(next.origin());
+    boolean mayBeUnsigned = isZoneFile && !next.isSigned() || signer.isUnsigning(next.id());
     return refusal == null && before.isSigned() && !mayBeUnsigned
         ? invalid(next.origin(), validator.unsignedBy(before, next, NoteKind.without(changes)))
         : refusal;

@@ -4,6 +4,7 @@ import io.swarmdns.zone.memory.Epochs;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.select.Steering;
 import io.swarmdns.zone.select.VariantIndex;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -121,6 +123,11 @@ public final class ServedZones {
         });
   }
 
+  /// Like [#lease(DomainName)].
+  public Optional<Lease<ZoneVersion>> lease(ZoneId zone) {
+    return lease(zone.requireDefaultView());
+  }
+
   /// Returns the value of the EDNS EXPIRE option for a local version. See
   /// [Zone#secondsUntilExpiry].
   public long secondsUntilExpiry(ZoneVersion version) {
@@ -163,9 +170,23 @@ public final class ServedZones {
     return restricted;
   }
 
+  /// Like [#restricted].
+  public Set<ZoneId> restrictedZones() {
+    return restricted.stream().map(ZoneId::of).collect(Collectors.toUnmodifiableSet());
+  }
+
   /// Replaces the set of [#restricted] zones.
   public void restrict(Set<DomainName> origins) {
     restricted = Set.copyOf(origins);
+  }
+
+  /// Like [#restrict].
+  public void restrictZones(Set<ZoneId> zones) {
+    restrict(origins(zones));
+  }
+
+  static Set<DomainName> origins(Set<ZoneId> zones) {
+    return zones.stream().map(ZoneId::requireDefaultView).collect(Collectors.toSet());
   }
 
   /// Starts serving the zones of a placement group from the given store.
@@ -231,6 +252,13 @@ public final class ServedZones {
     }
   }
 
+  /// Like [#placed].
+  public void placeZones(Map<ZoneId, Integer> changed) {
+    var byOrigin = new HashMap<DomainName, Integer>();
+    changed.forEach((zone, group) -> byOrigin.put(zone.requireDefaultView(), group));
+    placed(byOrigin);
+  }
+
   /// Sets whether this node's list of zones might be incomplete. If so, a name outside all known
   /// zones is treated as part of a remote zone in group 0.
   public void incomplete(boolean incomplete) {
@@ -251,6 +279,11 @@ public final class ServedZones {
       expected = Set.copyOf(origins);
       switchTo(tables, changed);
     }
+  }
+
+  /// Like [#expect].
+  public void expectZones(Set<ZoneId> zones) {
+    expect(origins(zones));
   }
 
   private void joinFirst() {

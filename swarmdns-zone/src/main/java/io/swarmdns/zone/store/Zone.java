@@ -2,6 +2,7 @@ package io.swarmdns.zone.store;
 
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,10 @@ public final class Zone {
     this.originWire = originWire;
     this.hash = hasher.hash(originWire);
     this.group = group;
+  }
+
+  public ZoneId id() {
+    return ZoneId.of(origin);
   }
 
   public DomainName origin() {

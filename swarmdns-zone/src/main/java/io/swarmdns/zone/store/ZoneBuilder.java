@@ -3,6 +3,7 @@ package io.swarmdns.zone.store;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.RecordSink;
 import io.swarmdns.zone.text.RecordTypes;
 import java.util.ArrayList;
@@ -47,6 +48,11 @@ public final class ZoneBuilder implements RecordSink, AutoCloseable {
   /// @param hasher the name hash function of the store that will serve the zone
   public ZoneBuilder(DomainName origin, NameHash hasher) {
     this(origin, new Workbench(hasher));
+  }
+
+  /// @param hasher the name hash function of the store that will serve the zone
+  public ZoneBuilder(ZoneId zone, NameHash hasher) {
+    this(zone.requireDefaultView(), hasher);
   }
 
   /// Creates a builder that reuses existing buffers.

@@ -1,6 +1,7 @@
 package io.swarmdns.zone.store;
 
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +10,10 @@ import org.jspecify.annotations.Nullable;
 /// leader's validation or signing.
 public sealed interface ZoneResult {
   DomainName origin();
+
+  default ZoneId zone() {
+    return ZoneId.of(origin());
+  }
 
   /// Identifies the zone's content before the change, or is null if the zone did not exist.
   @Nullable VersionStamp predecessor();

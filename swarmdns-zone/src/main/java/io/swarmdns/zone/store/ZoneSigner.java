@@ -1,6 +1,7 @@
 package io.swarmdns.zone.store;
 
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,7 @@ public interface ZoneSigner {
 
   /// Returns whether the zone's signatures are this signer's and are about to be removed. Edits
   /// then need no signatures.
-  default boolean isUnsigning(DomainName origin) {
+  default boolean isUnsigning(ZoneId zone) {
     return false;
   }
 

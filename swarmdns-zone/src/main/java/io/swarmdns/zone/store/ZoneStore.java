@@ -5,6 +5,7 @@ import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -131,6 +132,11 @@ public final class ZoneStore {
     return epochs.lease(() -> currentVersion(origin));
   }
 
+  /// Like [#lease(DomainName)].
+  public Optional<Lease<ZoneVersion>> lease(ZoneId zone) {
+    return lease(zone.requireDefaultView());
+  }
+
   /// Returns the record types at a name, with one RRSIG entry for all signatures. The list is empty
   /// if the name or the zone does not exist.
   public List<Integer> types(DomainName zone, DomainName owner) {
@@ -142,6 +148,11 @@ public final class ZoneStore {
       var version = held.get();
       return new ZoneDraft(version, new OwnerLookup(hasher), new NodeRRsets(zone)).types(owner);
     }
+  }
+
+  /// Like [#types(DomainName, DomainName)].
+  public List<Integer> types(ZoneId zone, DomainName owner) {
+    return types(zone.requireDefaultView(), owner);
   }
 
   /// Sets the time since the zones were last confirmed to be current. If this time exceeds a zone's
@@ -167,6 +178,11 @@ public final class ZoneStore {
     publisher.expiryChanged();
   }
 
+  /// Like [#expire].
+  public void expireZones(Set<ZoneId> zones) {
+    expire(ServedZones.origins(zones));
+  }
+
   /// Returns the expire timers of the secondary zones, which the EDNS EXPIRE option reports.
   public ExpireTimers expireTimers() {
     return group.timers();
@@ -186,6 +202,11 @@ public final class ZoneStore {
   /// all zones, unless [#silentSeconds] is 0.
   public List<DomainName> expired() {
     return group.expiredBySilence(current());
+  }
+
+  /// Like [#expired].
+  public List<ZoneId> expiredZones() {
+    return expired().stream().map(ZoneId::of).toList();
   }
 
   /// Returns the publisher, whose table may only be changed under this store's commit lock.
@@ -219,6 +240,11 @@ public final class ZoneStore {
   /// Registers a listener for all subsequent changes.
   public void subscribe(ZoneListener listener) {
     publisher.subscribe(listener);
+  }
+
+  /// Like [#subscribe].
+  public void addListener(ZoneChangeListener listener) {
+    subscribe((origin, before, after) -> listener.changed(ZoneId.of(origin), before, after));
   }
 
   /// Validates and publishes the changes atomically. The list must not contain more than one change
@@ -430,6 +456,11 @@ public final class ZoneStore {
         replaceImage(before, ImageCompaction.imageOf(before, hasher));
       }
     }
+  }
+
+  /// Like [#fold(DomainName)].
+  public void fold(ZoneId zone) {
+    fold(zone.requireDefaultView());
   }
 
   /// Replaces the base image of `before` with the compacted image, keeping any later edits.

@@ -3,6 +3,7 @@ package io.swarmdns.zone.store;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ParsedName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -214,6 +215,10 @@ public final class ZoneTable {
     long hash = hasher.hash(origin.wire());
     var zones = segments[segment(hash, segments)];
     return zones[find(zones, hash, origin)];
+  }
+
+  public @Nullable Zone get(ZoneId zone) {
+    return get(zone.requireDefaultView());
   }
 
   /// Returns all zones in no particular order.

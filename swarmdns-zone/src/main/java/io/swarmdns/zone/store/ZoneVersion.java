@@ -6,6 +6,7 @@ import io.swarmdns.zone.memory.Region;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ParsedName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.select.VariantIndex;
 import org.jspecify.annotations.Nullable;
 
@@ -123,6 +124,10 @@ public final class ZoneVersion extends Counted {
       edits.memory().rewind(edits.begin(), edits.end());
     }
     release();
+  }
+
+  public ZoneId id() {
+    return ZoneId.of(origin);
   }
 
   public DomainName origin() {

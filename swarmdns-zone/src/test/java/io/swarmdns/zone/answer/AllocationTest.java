@@ -11,6 +11,7 @@ import io.swarmdns.zone.limit.RateTable;
 import io.swarmdns.zone.memory.Epochs;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.steer.ClientMatch;
 import io.swarmdns.zone.steer.Pool;
@@ -177,7 +178,9 @@ final class AllocationTest {
       var store = ResponderFixture.store(new Epochs(), "example.test.", zone);
       store
           .expireTimers()
-          .set(DomainName.parse("example.test"), new ExpireTimers.Timer(Long.MAX_VALUE, false));
+          .set(
+              ZoneId.of(DomainName.parse("example.test")),
+              new ExpireTimers.Timer(Long.MAX_VALUE, false));
       var served = new ServedZones(store);
       served.placed(Map.of(DomainName.parse("elsewhere.test"), 1));
       try (var fixture = new ResponderFixture(settings, store, served)) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ExpireTimers;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -59,7 +60,7 @@ final class ExpireOptionTest {
   @Test
   void aSecondaryZoneReportsItsExpireTimer() {
     long end = System.currentTimeMillis() + 10_000_000;
-    fixture.store.expireTimers().set(ORIGIN, new ExpireTimers.Timer(end, false));
+    fixture.store.expireTimers().set(ZoneId.of(ORIGIN), new ExpireTimers.Timer(end, false));
     int seconds = expire(APEX, Type.SOA, REQUEST).getFirst();
     assertTrue(
         seconds <= 10_000 && seconds >= (end - System.currentTimeMillis()) / 1_000, seconds + " s");
@@ -73,7 +74,10 @@ final class ExpireOptionTest {
     assertEquals(List.of(86_000), expire(APEX, Type.SOA, REQUEST));
     fixture.store.silentFor(90_000);
     assertEquals(List.of(ORIGIN), fixture.store.expired());
-    fixture.store.expireTimers().set(ORIGIN, new ExpireTimers.Timer(Long.MAX_VALUE, true));
+    fixture
+        .store
+        .expireTimers()
+        .set(ZoneId.of(ORIGIN), new ExpireTimers.Timer(Long.MAX_VALUE, true));
     assertEquals(List.of(86_400), expire(APEX, Type.SOA, REQUEST));
     assertEquals(List.of(), fixture.store.expired());
   }

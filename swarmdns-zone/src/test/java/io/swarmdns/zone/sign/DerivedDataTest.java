@@ -16,6 +16,7 @@ import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.HealthCheck;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
 import io.swarmdns.zone.steer.Pool;
@@ -272,7 +273,7 @@ class DerivedDataTest {
           }
 
           @Override
-          public boolean isUnsigning(DomainName origin) {
+          public boolean isUnsigning(ZoneId zone) {
             return true;
           }
         });

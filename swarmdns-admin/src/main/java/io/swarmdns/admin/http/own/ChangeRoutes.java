@@ -69,10 +69,10 @@ public final class ChangeRoutes {
     if (changeset.getZonesList().stream().anyMatch(zone -> zone.hasRemove() && !zone.getRemove())) {
       throw ApiException.invalid("'remove' must be true or absent");
     }
-    changeset.getZonesList().forEach(zone -> call.requireZone(ApiNames.of(zone.getOrigin())));
+    changeset.getZonesList().forEach(zone -> call.requireZone(ApiNames.zone(zone.getOrigin())));
     changeset
         .getPreconditionsList()
-        .forEach(condition -> call.requireZone(ApiNames.of(condition.getOrigin())));
+        .forEach(condition -> call.requireZone(ApiNames.zone(condition.getOrigin())));
     commitOrPlan(call, changeset);
   }
 

@@ -17,7 +17,7 @@ import io.swarmdns.proto.StatusRequest;
 import io.swarmdns.proto.SwarmStatus;
 import io.swarmdns.proto.ZoneSerial;
 import io.swarmdns.transport.http.WebExchange;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -136,7 +136,7 @@ public final class ServerSentEvents {
       throws IOException, InterruptedException {
     for (long end = System.nanoTime() + PERIOD_NANOS; end - System.nanoTime() > 0; ) {
       var zone = waiting.poll(end - System.nanoTime(), TimeUnit.NANOSECONDS);
-      if (zone != null && call.scope().coversZone(DomainName.parse(zone.getOrigin()))) {
+      if (zone != null && call.scope().coversZone(ZoneId.parse(zone.getOrigin()))) {
         body.write(event("zone", zone));
         if (waiting.isEmpty()) {
           body.flush();
@@ -164,7 +164,7 @@ public final class ServerSentEvents {
   private void publish(GroupState state, ApplyResult result) {
     if (!listeners.isEmpty() && result instanceof ApplyResult.Done done) {
       done.zones().stream()
-          .filter(zone -> !state.settings().isMoveCopy(DomainName.parse(zone.getOrigin())))
+          .filter(zone -> !state.settings().isMoveCopy(ZoneId.parse(zone.getOrigin())))
           .forEach(zone -> listeners.removeIf(waiting -> !waiting.offer(zone)));
     }
   }

@@ -23,7 +23,7 @@ import io.swarmdns.proto.SteeringExplanation;
 import io.swarmdns.proto.SteeringName;
 import io.swarmdns.proto.SteeringPolicySpec;
 import io.swarmdns.proto.TargetStatus;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -141,7 +141,7 @@ public final class SteeringRoutes {
   private static boolean isVisible(ApiCall call, String owner) {
     return owner.isEmpty()
         ? call.scope().isUnrestricted()
-        : call.scope().coversZone(DomainName.parse(owner));
+        : call.scope().coversZone(ZoneId.parse(owner));
   }
 
   private static PoolInfo putPool(ApiCall call) throws IOException, InterruptedException {
@@ -179,7 +179,7 @@ public final class SteeringRoutes {
       throw ApiException.invalid("parameter 'name' is required; give the queried name");
     }
     var name = ApiNames.of(call.parameter("name"));
-    call.requireZone(name);
+    call.requireZone(ZoneId.of(name));
     var explanation =
         call.admin()
             .explainSteering(
@@ -190,7 +190,7 @@ public final class SteeringRoutes {
                     .setRegion(call.parameter("region"))
                     .build());
     // The name may belong to a parent of the key's zones.
-    call.requireZone(DomainName.parse(explanation.getZone()));
+    call.requireZone(ZoneId.parse(explanation.getZone()));
     return explanation;
   }
 
@@ -204,7 +204,7 @@ public final class SteeringRoutes {
   private static SteeringName sameName(ApiCall call, String bodyName, String bodyZone) {
     var name = name(call);
     if ((!bodyName.isEmpty() && !bodyName.equalsIgnoreCase(name.getName()))
-        || (!bodyZone.isEmpty() && !ApiNames.of(bodyZone).toString().equals(name.getZone()))) {
+        || (!bodyZone.isEmpty() && !ApiNames.zone(bodyZone).toString().equals(name.getZone()))) {
       throw ApiException.invalid(
           "the name or zone in the body differs from the one in the URL; omit it from the body");
     }
@@ -221,7 +221,7 @@ public final class SteeringRoutes {
   /// Returns the zone in the parameter `zone`, or an empty string for the cluster.
   private static String owner(ApiCall call) {
     String typed = call.parameter("zone");
-    String owner = typed.isEmpty() ? "" : ApiNames.of(typed).toString();
+    String owner = typed.isEmpty() ? "" : ApiNames.zone(typed).toString();
     if (!isVisible(call, owner)) {
       throw new ApiException(
           403,

@@ -28,7 +28,7 @@ record ZoneFileMerge(Operations operations, List<TextProblem> warnings) {
 
   /// @throws ApiException if the file is invalid or has no records
   static ZoneFileMerge read(ApiCall call, byte[] file) throws IOException {
-    var origin = call.zone();
+    var origin = call.zone().origin();
     var problems = new Problems();
     var merged = new MergedRRsets(origin, problems);
     RecordSink sink =
@@ -39,7 +39,7 @@ record ZoneFileMerge(Operations operations, List<TextProblem> warnings) {
     var text = new TextSource(FILE, file.length, () -> new ByteArrayInputStream(file));
     ZoneExportReader.read(text, List.of(), origin, sink, problems);
     if (problems.refuse()) {
-      throw ApiException.of(ChangesetParser.refusedText(origin, problems));
+      throw ApiException.of(ChangesetParser.refusedText(call.zone(), problems));
     }
     var operations = Operations.newBuilder();
     for (var rrset : merged.rrsets()) {

@@ -11,13 +11,13 @@ import io.swarmdns.proto.MetadataChange;
 import io.swarmdns.proto.OfferCatalogRequest;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.ZoneRequest;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 
 /// Applies the zone kind `Producer` and the zone field `catalog` of a PowerDNS request. A Producer
 /// zone is a catalog zone (RFC 9432) that lists the zones that name it in `catalog`. As in
 /// PowerDNS, a zone can name a catalog that does not exist yet.
-record CatalogFields(ApiCall call, DomainName origin, JsonFields fields) {
+record CatalogFields(ApiCall call, ZoneId zone, JsonFields fields) {
   private static final String PRODUCER = "Producer";
 
   /// Returns the catalog that lists a zone, or an empty string if there is none.
@@ -45,27 +45,27 @@ record CatalogFields(ApiCall call, DomainName origin, JsonFields fields) {
       }
     }
     var wanted = wantedCatalog();
-    if (wanted.isEmpty() || wanted.equals(catalog(now, origin.toString()))) {
+    if (wanted.isEmpty() || wanted.equals(catalog(now, zone.toString()))) {
       return;
     }
-    if (!consumedCatalog(now, origin.toString()).isEmpty()
+    if (!consumedCatalog(now, zone.toString()).isEmpty()
         || now.get(Kind.FOLLOWED_CATALOG, wanted).isPresent()) {
       throw ApiException.invalid(
           "cannot add "
-              + origin
+              + zone
               + " to catalog "
               + wanted
               + ", because the members of a Consumer zone are chosen by its primary server");
     }
-    if (wanted.equals(origin.toString())) {
+    if (wanted.equals(zone.toString())) {
       throw ApiException.invalid("a zone cannot be its own catalog");
     }
-    call.requireZone(ApiNames.of(wanted));
+    call.requireZone(ApiNames.zone(wanted));
     DnssecFields.requireUpgraded(call, "setting 'catalog'");
   }
 
   private boolean isProducer() {
-    return call.settings().get(Kind.OFFERED_CATALOG, origin.toString()).isPresent();
+    return call.settings().get(Kind.OFFERED_CATALOG, zone.toString()).isPresent();
   }
 
   private boolean wantsProducer() {
@@ -75,12 +75,12 @@ record CatalogFields(ApiCall call, DomainName origin, JsonFields fields) {
 
   private String wantedCatalog() {
     var text = fields.text("catalog", "");
-    return text.isEmpty() ? "" : ApiNames.of(text).toString();
+    return text.isEmpty() ? "" : ApiNames.zone(text).toString();
   }
 
   /// Adds the field `catalog` to a change of the zone's metadata.
   void addTo(MetadataChange.Builder change) {
-    if (fields.has("catalog") && consumedCatalog(call.settings(), origin.toString()).isEmpty()) {
+    if (fields.has("catalog") && consumedCatalog(call.settings(), zone.toString()).isEmpty()) {
       var wanted = wantedCatalog();
       change.addEntries(
           ZoneMetadataView.entry(
@@ -92,7 +92,7 @@ record CatalogFields(ApiCall call, DomainName origin, JsonFields fields) {
   /// changes.
   void stopProducing() throws InterruptedException {
     if (isProducer() && !wantsProducer()) {
-      call.admin().forgetCatalog(ZoneRequest.newBuilder().setOrigin(origin.toString()).build());
+      call.admin().forgetCatalog(ZoneRequest.newBuilder().setOrigin(zone.toString()).build());
       call.edits().awaitSettings();
     }
   }
@@ -104,7 +104,7 @@ record CatalogFields(ApiCall call, DomainName origin, JsonFields fields) {
       call.admin()
           .offerCatalog(
               OfferCatalogRequest.newBuilder()
-                  .setOrigin(origin.toString())
+                  .setOrigin(zone.toString())
                   .setByMetadata(true)
                   .build());
     }

@@ -11,8 +11,8 @@ import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.RRsetPatch;
 import io.swarmdns.proto.ZoneInfo;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.RdataText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -22,7 +22,7 @@ import java.util.stream.Gatherers;
 
 /// Creates a zone through the PowerDNS API. This takes several steps; if a later step is rejected,
 /// the zone is deleted again.
-record CreateZoneAction(ApiCall call, DomainName origin, JsonFields fields) {
+record CreateZoneAction(ApiCall call, ZoneId zone, JsonFields fields) {
 
   static final int TTL_SECONDS = 3600;
 
@@ -30,27 +30,27 @@ record CreateZoneAction(ApiCall call, DomainName origin, JsonFields fields) {
 
   static void handle(ApiCall call) throws IOException, InterruptedException {
     var fields = call.readJson();
-    var origin = ApiNames.canonical(fields.text("name"));
-    RecordChecks.checkName(origin.toString());
-    call.requireZone(origin);
+    var zone = ApiNames.canonicalZone(fields.text("name"));
+    RecordChecks.checkName(zone.origin().toString());
+    call.requireZone(zone);
     call.requireLevel(AdminPolicy.Level.EDITOR, "creating a zone");
-    var reading = new GetZoneAction(call, origin);
+    var reading = new GetZoneAction(call, zone);
     if (reading.find().isPresent()) {
-      throw new ApiException(409, "Conflict: Domain '" + origin + "' already exists");
+      throw new ApiException(409, "Conflict: Domain '" + zone + "' already exists");
     }
-    new CreateZoneAction(call, origin, fields).create();
+    new CreateZoneAction(call, zone, fields).create();
     reading.handle();
   }
 
   private void create() throws IOException, InterruptedException {
-    var properties = new ZoneProperties(call, origin, fields);
-    var nothing = ZoneInfo.newBuilder().setOrigin(origin.toString()).build();
+    var properties = new ZoneProperties(call, zone, fields);
+    var nothing = ZoneInfo.newBuilder().setOrigin(zone.toString()).build();
     var primaries = new ZonePrimaries(call, fields, new ZoneJson(Settings.EMPTY, nothing));
     var kind = ZoneProperties.kind(fields.text("kind"));
     properties.check(nothing);
     primaries.check();
-    var rrsets = RRsetJson.listOf(fields, origin);
-    var text = new NewZoneText(call, origin, fields, rrsets);
+    var rrsets = RRsetJson.listOf(fields, zone.origin());
+    var text = new NewZoneText(call, zone, fields, rrsets);
     if (kind.equals("Consumer") && text.hasData()) {
       throw ApiException.invalid("Zone data MUST NOT be given for Consumer zones");
     }
@@ -61,9 +61,9 @@ record CreateZoneAction(ApiCall call, DomainName origin, JsonFields fields) {
     if (awaitsTransfer) {
       primaries.followAsNew();
     } else {
-      importNew(call, origin, text.build(primaries));
+      importNew(call, zone, text.build(primaries));
     }
-    var reading = new GetZoneAction(call, origin);
+    var reading = new GetZoneAction(call, zone);
     try {
       addNotes(rrsets);
       if (!awaitsTransfer) {
@@ -71,7 +71,7 @@ record CreateZoneAction(ApiCall call, DomainName origin, JsonFields fields) {
       }
       properties.initMetadata(primaries);
       properties.changeSigning(reading.info());
-      new CatalogFields(call, origin, fields).startProducing();
+      new CatalogFields(call, zone, fields).startProducing();
     } catch (ApiException | StatusRuntimeException e) {
       ZoneRoutes.remove(call, reading.info());
       throw e;
@@ -79,15 +79,14 @@ record CreateZoneAction(ApiCall call, DomainName origin, JsonFields fields) {
   }
 
   /// Creates a zone that has only placeholder records.
-  static void createEmpty(ApiCall call, DomainName origin)
-      throws IOException, InterruptedException {
-    importNew(call, origin, NewZoneText.PLACEHOLDER_SOA + NewZoneText.PLACEHOLDER_NS);
+  static void createEmpty(ApiCall call, ZoneId zone) throws IOException, InterruptedException {
+    importNew(call, zone, NewZoneText.PLACEHOLDER_SOA + NewZoneText.PLACEHOLDER_NS);
   }
 
-  private static void importNew(ApiCall call, DomainName origin, String text)
+  private static void importNew(ApiCall call, ZoneId zone, String text)
       throws IOException, InterruptedException {
     var bytes = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
-    var header = ImportHeader.newBuilder().setOrigin(origin.toString()).setMustBeNew(true);
+    var header = ImportHeader.newBuilder().setOrigin(zone.toString()).setMustBeNew(true);
     call.edits().importZone(header.setFileName("zone"), () -> bytes.readNBytes(1 << 16));
   }
 
@@ -108,7 +107,7 @@ record CreateZoneAction(ApiCall call, DomainName origin, JsonFields fields) {
                         : RRsetPatch.Records.EXTEND)
                 .build())
         .gather(Gatherers.windowFixed(PATCHES_PER_EDIT))
-        .forEach(some -> call.edits().commit(ApiEditSubmitter.changeset(origin, some)));
+        .forEach(some -> call.edits().commit(ApiEditSubmitter.changeset(zone, some)));
   }
 
   private boolean hasNotes(RRsetJson sent) {

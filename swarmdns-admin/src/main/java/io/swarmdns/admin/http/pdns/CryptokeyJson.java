@@ -100,7 +100,7 @@ record CryptokeyJson(ApiCall call, List<ZoneKeyInfo> keys) {
 
   private String ds(ZoneKeyInfo key, int digestType) {
     byte[] dnskey = KeyData.of(flags(key), algorithm(key).number(), publicKey(key));
-    return RdataText.of(RrType.DS, Delegations.ds(call.zone(), dnskey, digestType))
+    return RdataText.of(RrType.DS, Delegations.ds(call.zone().origin(), dnskey, digestType))
         .toLowerCase(Locale.ROOT);
   }
 

@@ -10,6 +10,7 @@ import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZonePiece;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import java.util.Optional;
 
 /// Reads a zone for the PowerDNS API. The result includes every edit that any node has acknowledged
 /// before the request, because clients write back the data that they have read.
-record GetZoneAction(ApiCall call, DomainName origin) {
+record GetZoneAction(ApiCall call, ZoneId id) {
 
   /// Limits the RRsets that are held in memory for sorting. A larger zone is sent in several sorted
   /// parts.
@@ -74,9 +75,8 @@ record GetZoneAction(ApiCall call, DomainName origin) {
 
   private Iterator<ZonePiece> read(ReadZoneRequest.Builder request) {
     call.catchUp();
-    boolean isElsewhere = call.settings().placedZone(origin).getGroup() != 0;
-    return call.admin()
-        .readZone(request.setOrigin(origin.toString()).setCurrent(isElsewhere).build());
+    boolean isElsewhere = call.settings().placedZone(id).getGroup() != 0;
+    return call.admin().readZone(request.setOrigin(id.toString()).setCurrent(isElsewhere).build());
   }
 
   void handle() throws IOException {

@@ -6,7 +6,7 @@ import io.swarmdns.admin.http.ApiZonePager;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.proto.ListZonesRequest;
 import io.swarmdns.proto.ZoneInfo;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -34,7 +34,7 @@ final class ListZonesAction {
     if (call.parameter("zone").isEmpty()) {
       addAll();
     } else {
-      add(ApiNames.canonical(call.parameter("zone")));
+      add(ApiNames.canonicalZone(call.parameter("zone")));
     }
     list.end("");
   }
@@ -47,16 +47,16 @@ final class ListZonesAction {
       // A zone that moved between placement groups during the listing may have been missed in both
       // groups.
       for (var zones : List.of(placed, call.settings().placedZones().keySet())) {
-        for (var origin : zones) {
-          add(origin);
+        for (var zone : zones) {
+          add(zone);
         }
       }
     }
   }
 
-  private void add(DomainName origin) throws IOException {
-    if (!listed.contains(origin.toString()) && call.scope().coversZone(origin)) {
-      var zone = new GetZoneAction(call, origin).find();
+  private void add(ZoneId id) throws IOException {
+    if (!listed.contains(id.toString()) && call.scope().coversZone(id)) {
+      var zone = new GetZoneAction(call, id).find();
       if (zone.isPresent()) {
         add(zone.get());
       }

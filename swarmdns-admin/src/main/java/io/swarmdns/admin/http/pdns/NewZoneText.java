@@ -7,6 +7,7 @@ import io.swarmdns.admin.http.JsonFields;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Placeholders;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.text.Problems;
@@ -25,7 +26,7 @@ import java.util.Map;
 
 /// Builds the zone file of a new zone from the fields `zone`, `rrsets`, `nameservers` and `serial`.
 /// Missing SOA and NS records come from the zone defaults, or else are [Placeholders].
-record NewZoneText(ApiCall call, DomainName origin, JsonFields fields, List<RRsetJson> rrsets) {
+record NewZoneText(ApiCall call, ZoneId zone, JsonFields fields, List<RRsetJson> rrsets) {
 
   /// The SOA of a secondary zone without data. Any transferred serial supersedes 0, and the short
   /// MINIMUM limits negative caching until then.
@@ -60,7 +61,7 @@ record NewZoneText(ApiCall call, DomainName origin, JsonFields fields, List<RRse
     if (servers.isEmpty() && !apex.containsKey(RrType.NS) && !isSecondary) {
       servers = call.settings().zoneDefaults().getNameServersList();
     }
-    text.append("$ORIGIN ").append(origin).append('\n');
+    text.append("$ORIGIN ").append(zone.origin()).append('\n');
     servers.forEach(
         server -> text.append("@ %d NS %s\n".formatted(CreateZoneAction.TTL_SECONDS, server)));
     if (servers.isEmpty() && !apex.containsKey(RrType.NS)) {
@@ -92,7 +93,7 @@ record NewZoneText(ApiCall call, DomainName origin, JsonFields fields, List<RRse
   }
 
   private RecordChecks checks() {
-    return RecordChecks.of(Settings.EMPTY, origin);
+    return RecordChecks.of(Settings.EMPTY, zone);
   }
 
   /// Checks each record, and returns the RDATA of the first record of each type at the apex. Syntax
@@ -105,11 +106,11 @@ record NewZoneText(ApiCall call, DomainName origin, JsonFields fields, List<RRse
           var owner = DomainName.ofWire(name, 0, nameLength);
           byte[] rdata = Arrays.copyOfRange(data, offset, offset + length);
           checks.check(owner, type, rdata);
-          if (owner.equals(origin)) {
+          if (owner.equals(zone.origin())) {
             apex.putIfAbsent(type, RdataText.of(type, rdata));
           }
         };
-    ZoneTextReader.read(TextSource.of("zone", text), origin, sink, new Problems(), _ -> {});
+    ZoneTextReader.read(TextSource.of("zone", text), zone.origin(), sink, new Problems(), _ -> {});
     return apex;
   }
 
@@ -121,7 +122,7 @@ record NewZoneText(ApiCall call, DomainName origin, JsonFields fields, List<RRse
       if (!name.endsWith(".")) {
         throw ApiException.invalid("Nameserver is not canonical: '" + name + "'");
       }
-      checks().check(origin, RrType.NS, ApiNames.of(name).wire());
+      checks().check(zone.origin(), RrType.NS, ApiNames.of(name).wire());
     }
     return fields.texts("nameservers");
   }

@@ -10,6 +10,7 @@ import io.swarmdns.proto.RRsetPatch;
 import io.swarmdns.proto.RRsetPatch.Records;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Placeholders;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.Soa;
@@ -32,14 +33,14 @@ final class PatchSubmitter {
   private static final int ATTEMPTS_MAX = 12;
 
   private final ApiCall call;
-  private final DomainName origin;
+  private final ZoneId zone;
   private final List<RRsetPatch> patches;
   private final Map<DomainName, List<RRsetPatch>> byOwner;
 
   PatchSubmitter(ApiCall call, List<RRsetPatch> patches) {
     this.call = call;
     this.patches = patches;
-    origin = call.zone();
+    zone = call.zone();
     byOwner =
         patches.stream()
             .collect(
@@ -52,7 +53,7 @@ final class PatchSubmitter {
   Committed commit() {
     byOwner.forEach((owner, own) -> {
       if (own.stream().anyMatch(PatchSubmitter::needsCheck)) {
-        read(owner).checkConflicts(origin);
+        read(owner).checkConflicts(zone.origin());
       }
     });
     for (int attempt = 0; ; attempt++) {
@@ -82,14 +83,14 @@ final class PatchSubmitter {
       var words = List.of(String.valueOf(rejection.getMessage()).split(":?\\s+"));
       byOwner.keySet().stream()
           .filter(owner -> words.contains(owner.toString()))
-          .forEach(owner -> read(owner).checkConflicts(origin));
+          .forEach(owner -> read(owner).checkConflicts(zone.origin()));
     }
   }
 
   private PatchedName read(DomainName owner) {
     return new PatchedName(
         owner,
-        new GetZoneAction(call, origin).rrsetsAt(owner),
+        new GetZoneAction(call, zone).rrsetsAt(owner),
         byOwner.getOrDefault(owner, List.of()));
   }
 
@@ -103,8 +104,8 @@ final class PatchSubmitter {
   private Changeset.Builder changeset(int serialStep) {
     var all = new ArrayList<>(patches);
     var conditions = Changeset.newBuilder();
-    if (!changes(origin, RrType.SOA).isEmpty()) {
-      var apex = read(origin);
+    if (!changes(zone.origin(), RrType.SOA).isEmpty()) {
+      var apex = read(zone.origin());
       apex.before(RrType.SOA)
           .filter(soa -> !apex.has(RrType.SOA) && soa.getRecordsCount() > 0)
           .ifPresent(soa -> {
@@ -114,8 +115,8 @@ final class PatchSubmitter {
       int next = SerialArithmetic.raised(GetZoneAction.info(call).getSerial(), serialStep);
       all.replaceAll(patch -> withSerialAtLeast(next, patch));
     }
-    if (!changes(origin, RrType.NS).isEmpty()) {
-      var apex = read(origin);
+    if (!changes(zone.origin(), RrType.NS).isEmpty()) {
+      var apex = read(zone.origin());
       apex.before(RrType.NS)
           .filter(servers -> servers.getRecordsCount() > 0)
           .ifPresent(servers -> {
@@ -126,7 +127,7 @@ final class PatchSubmitter {
           });
     }
     requireNoDnameAtDelegations(conditions);
-    return ApiEditSubmitter.changeset(origin, all).mergeFrom(conditions.build());
+    return ApiEditSubmitter.changeset(zone, all).mergeFrom(conditions.build());
   }
 
   /// Builds the patch that adds a placeholder to an RRset. An RRset is shown with the TTL of its
@@ -135,7 +136,7 @@ final class PatchSubmitter {
     var patch = RRsetPatch.newBuilder().setRecords(Records.EXTEND);
     var rrset = patch.getRrsetBuilder().setOwner(current.getOwner()).setType(current.getType());
     rrset.addRecords(rdata).setTtlSeconds(ttlSeconds);
-    changes(origin, PatchedName.type(current)).stream()
+    changes(zone.origin(), PatchedName.type(current)).stream()
         .map(RRsetPatch::getRrset)
         .filter(sent -> sent.getDisabledCount() > 0 && sent.hasTtlSeconds())
         .forEach(sent -> rrset.setTtlSeconds(sent.getTtlSeconds()));
@@ -145,7 +146,7 @@ final class PatchSubmitter {
   private void requireUnchanged(NotedRRset rrset, Changeset.Builder changeset) {
     changeset
         .addPreconditionsBuilder()
-        .setOrigin(origin.toString())
+        .setOrigin(zone.toString())
         .getRrsetEqualsBuilder()
         .setOwner(rrset.getOwner())
         .setType(rrset.getType())
@@ -155,12 +156,12 @@ final class PatchSubmitter {
   /// Leaves this check to the leader, because a request can contain thousands of delegations.
   private void requireNoDnameAtDelegations(Changeset.Builder changeset) {
     for (var owner : byOwner.keySet()) {
-      if (!owner.equals(origin)
+      if (!owner.equals(zone.origin())
           && changes(owner, RrType.NS).stream().anyMatch(PatchedName::adds)
           && changes(owner, RrType.DNAME).isEmpty()) {
         changeset
             .addPreconditionsBuilder()
-            .setOrigin(origin.toString())
+            .setOrigin(zone.toString())
             .getRrsetAbsentBuilder()
             .setOwner(owner.toString())
             .setType("DNAME");

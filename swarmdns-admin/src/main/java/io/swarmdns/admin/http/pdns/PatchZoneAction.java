@@ -45,7 +45,7 @@ record PatchZoneAction(ApiCall call) {
       var change = changeType(each);
       var sent = RRsetJson.of(each);
       if (!change.equals("DELETE")) {
-        sent.requireIn(call.zone());
+        sent.requireIn(call.zone().origin());
       }
       requireEditable(call, sent);
       checkName(sent, change);
@@ -53,7 +53,7 @@ record PatchZoneAction(ApiCall call) {
         throw ApiException.invalid("Duplicate " + sent + " with changetype: " + change);
       }
       // As in PowerDNS, deleting a name outside the zone succeeds, because the zone lacks the name.
-      if (sent.owner().isAtOrBelow(call.zone())) {
+      if (sent.owner().isAtOrBelow(call.zone().origin())) {
         rrsets.add(sent);
       }
     }
@@ -97,7 +97,7 @@ record PatchZoneAction(ApiCall call) {
     if (!call.scope().covers(sent.owner(), sent.type())) {
       throw new ApiException(403, "this API key may not change " + sent);
     }
-    if (SigningPlan.isOurs(sent.type(), sent.owner().equals(call.zone()))
+    if (SigningPlan.isOurs(sent.type(), sent.owner().equals(call.zone().origin()))
         && call.settings().signedZone(call.zone()).isPresent()) {
       throw ApiException.invalid(
           sent

@@ -5,6 +5,7 @@ import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.RecordTypes;
 import java.util.regex.Pattern;
 
@@ -21,9 +22,9 @@ record RecordChecks(DomainName origin, Pattern hostName) {
   private static final Pattern STRICT = Pattern.compile("((?!-)[a-z0-9-]+(?<!-)\\.)+");
   private static final Pattern LENIENT = Pattern.compile("((?!-)[\\w-]+(?<!-)\\.)+");
 
-  static RecordChecks of(Settings settings, DomainName origin) {
-    var conformance = ZoneMetadataView.of(settings, origin.toString()).value(CONFORMANCE, "1");
-    return new RecordChecks(origin, conformance.equals("0") ? LENIENT : STRICT);
+  static RecordChecks of(Settings settings, ZoneId zone) {
+    var conformance = ZoneMetadataView.of(settings, zone.toString()).value(CONFORMANCE, "1");
+    return new RecordChecks(zone.origin(), conformance.equals("0") ? LENIENT : STRICT);
   }
 
   static void checkName(String name) {

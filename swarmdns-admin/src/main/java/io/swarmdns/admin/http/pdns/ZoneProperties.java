@@ -10,13 +10,13 @@ import io.swarmdns.proto.MetadataChange;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneMetadata;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Locale;
 
 /// Applies the zone fields of a PowerDNS request other than the records. A field that the client
 /// sends back unchanged has no effect and requires no permission.
-record ZoneProperties(ApiCall call, DomainName origin, JsonFields fields) {
+record ZoneProperties(ApiCall call, ZoneId id, JsonFields fields) {
 
   /// Normalizes a zone kind to the spelling that PowerDNS uses.
   static String kind(String text) {
@@ -36,15 +36,14 @@ record ZoneProperties(ApiCall call, DomainName origin, JsonFields fields) {
 
   /// Rejects invalid and unsupported fields, before anything is changed.
   void check(ZoneInfo zone) {
-    new CatalogFields(call, origin, fields).check();
+    new CatalogFields(call, id, fields).check();
     if (fields.flag("nsec3narrow", false)) {
       throw ApiException.invalid(
           "'nsec3narrow' is not supported, because SwarmDNS signs zones in advance");
     }
     var _ = metadata();
     var allowed =
-        ZoneMetadataView.of(call.settings(), origin.toString())
-            .keys(ZoneMetadataView.TRANSFER_KEYS);
+        ZoneMetadataView.of(call.settings(), id.toString()).keys(ZoneMetadataView.TRANSFER_KEYS);
     if (!allowed.containsAll(keys(call, fields.texts("master_tsig_key_ids")))) {
       call.requireLevel(AdminPolicy.Level.OWNER, "allowing zone transfers");
     }
@@ -75,8 +74,8 @@ record ZoneProperties(ApiCall call, DomainName origin, JsonFields fields) {
   }
 
   private MetadataChange.Builder metadata() {
-    var change = MetadataChange.newBuilder().setOrigin(origin.toString());
-    new CatalogFields(call, origin, fields).addTo(change);
+    var change = MetadataChange.newBuilder().setOrigin(id.toString());
+    new CatalogFields(call, id, fields).addTo(change);
     if (fields.has("account")) {
       change.addEntries(entry(ZoneMetadataView.ACCOUNT, fields.text("account"), ""));
     }

@@ -25,7 +25,7 @@ record ZoneReplacement(ApiCall call, JsonFields fields) {
     if (!fields.has("rrsets")) {
       return List.of();
     }
-    var sent = RRsetJson.listOf(fields, call.zone());
+    var sent = RRsetJson.listOf(fields, call.zone().origin());
     if (!ZoneProperties.isSecondary(kind) && sent.stream().noneMatch(this::isSoa)) {
       throw ApiException.invalid("Must give SOA record for zone when replacing all RR sets");
     }
@@ -70,7 +70,7 @@ record ZoneReplacement(ApiCall call, JsonFields fields) {
     boolean changesServers =
         !servers.isEmpty()
             && new GetZoneAction(call, call.zone())
-                .rrsetsAt(call.zone()).stream()
+                .rrsetsAt(call.zone().origin()).stream()
                     .filter(rrset -> rrset.getType().equals("NS"))
                     .noneMatch(
                         rrset -> Set.copyOf(rrset.getRecordsList()).equals(Set.copyOf(servers)));

@@ -2,7 +2,7 @@ package io.swarmdns.authority.dnssec.hsm;
 
 import io.swarmdns.system.pkcs11.Pkcs11Exception;
 import io.swarmdns.system.pkcs11.Pkcs11Session;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.sign.SigningAlgorithm;
 import java.io.IOException;
@@ -101,8 +101,7 @@ public final class Hsm {
   /// Generates a key pair with a non-extractable private key.
   ///
   /// @throws HsmException if the HSM cannot generate the key
-  public GeneratedKey generateKey(
-      DomainName zone, SigningAlgorithm algorithm, SecureRandom random) {
+  public GeneratedKey generateKey(ZoneId zone, SigningAlgorithm algorithm, SecureRandom random) {
     byte[] id = new byte[ID_BYTES];
     random.nextBytes(id);
     var digits = HexFormat.of().formatHex(id).substring(0, LABEL_ID_DIGITS);

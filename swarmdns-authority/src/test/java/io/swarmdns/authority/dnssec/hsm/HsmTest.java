@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.system.SystemCall;
 import io.swarmdns.testkit.peer.SoftHsmToken;
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.sign.SigningAlgorithm;
 import java.io.IOException;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests signing with keys that are stored in an HSM. Uses SoftHSM.
 final class HsmTest {
-  private static final DomainName ZONE = DomainName.parse("example.");
+  private static final ZoneId ZONE = ZoneId.ofOrigin("example.");
   private static final SecureRandom RANDOM = new SecureRandom();
 
   @TempDir private static Path directory;

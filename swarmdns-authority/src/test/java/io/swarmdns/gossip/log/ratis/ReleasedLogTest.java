@@ -11,8 +11,8 @@ import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.time.Poll;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
 import java.io.IOException;
@@ -70,13 +70,13 @@ class ReleasedLogTest {
   private Map<String, Integer> serials() {
     var serials = new TreeMap<String, Integer>();
     for (var zone : store.current().zones()) {
-      serials.put(zone.origin().toString(), zone.current().serial());
+      serials.put(zone.id().toString(), zone.current().serial());
     }
     return serials;
   }
 
-  private List<HistoryRecord> history(String origin) {
-    return state.history(DomainName.parse(origin)).orElseThrow();
+  private List<HistoryRecord> history(String zone) {
+    return state.history(ZoneId.parse(zone)).orElseThrow();
   }
 
   /// Opens the log as a starting node does, and checks the resulting state.
