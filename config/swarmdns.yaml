@@ -521,6 +521,11 @@ answers:
   # [zone or server] SWARMDNS_ANSWERS_ALIASES
   #aliases: zone
 
+  # Whether the records of A and AAAA RRsets are rotated (round robin), so that each address
+  # comes first equally often. Zone transfers are not affected.
+  # [true or false] SWARMDNS_ANSWERS_ROTATE
+  #rotate: false
+
   # Name server identifier (NSID, RFC 5001), sent to clients that request it. Empty: no NSID is
   # sent.
   # [text of at most 128 characters] SWARMDNS_ANSWERS_NSID

@@ -37,6 +37,12 @@ public final class ImportNotes {
     ignoredSettings.computeIfAbsent(word, _ -> new TreeSet<>()).add(place);
   }
 
+  /// Adds a note about a setting that makes the old server rotate or shuffle records.
+  public void addRotation(ConfigLocation place, String keyword) {
+    var remedy = "to rotate A and AAAA records, set 'answers.rotate: true' on every node";
+    add(place, keyword + " is not imported; " + remedy);
+  }
+
   /// Reports an unsupported setting that affects all zones.
   public void addUnsupported(UnsupportedSetting setting) {
     global.add(setting);

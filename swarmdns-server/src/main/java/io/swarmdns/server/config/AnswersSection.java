@@ -2,7 +2,13 @@ package io.swarmdns.server.config;
 
 /// The `answers` section: the size and content of DNS responses.
 public record AnswersSection(
-    int udpSizeMaxBytes, Any any, Aliases aliases, String nsid, String version, String identity) {
+    int udpSizeMaxBytes,
+    Any any,
+    Aliases aliases,
+    boolean rotate,
+    String nsid,
+    String version,
+    String identity) {
   static final ConfigSection SECTION =
       new ConfigSection("answers", "Size and content of DNS responses.");
 
@@ -32,6 +38,13 @@ public record AnswersSection(
           resolvers expect. server continues through all zones on this node, for clients that do
           not follow aliases themselves.\
           """);
+  private static final ConfigKey<Boolean> ROTATE =
+      SECTION.key(
+          "rotate",
+          ValueTypes.flag(),
+          "false",
+          "Whether the records of A and AAAA RRsets are rotated (round robin), so that each"
+              + " address comes first equally often. Zone transfers are not affected.");
   private static final ConfigKey<String> NSID =
       SECTION.key(
           "nsid",
@@ -59,6 +72,7 @@ public record AnswersSection(
         values.get(UDP_SIZE_MAX),
         values.get(ANY),
         values.get(ALIASES),
+        values.get(ROTATE),
         values.get(NSID),
         values.get(VERSION),
         values.get(IDENTITY));

@@ -60,7 +60,8 @@ final class ResponderSettingsFactory {
         keepaliveTenths,
         secrets(configuration.cookies()),
         rateLimiting(configuration.rateLimit()),
-        answers.aliases() == AnswersSection.Aliases.SERVER);
+        answers.aliases() == AnswersSection.Aliases.SERVER,
+        answers.rotate());
   }
 
   private @Nullable CookieSecrets secrets(CookiesSection cookies) throws IOException {

@@ -6,6 +6,7 @@ import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.RRset;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import org.jspecify.annotations.Nullable;
 
 /// Writes the record sections of one response, after its header and question.
 ///
@@ -42,6 +43,12 @@ final class MessageWriter {
   private int ownerLength;
 
   private int records;
+  private @Nullable AddressRotation rotation;
+
+  /// Sets the rotation for all later A and AAAA RRsets, or null to keep their stored order.
+  void rotation(@Nullable AddressRotation next) {
+    rotation = next;
+  }
 
   /// Starts a new response at the position after the question.
   ///
@@ -111,7 +118,7 @@ final class MessageWriter {
       shiftPointers(rrset, preparedLength, shift, at, 0);
     }
     at += length;
-    records += RRset.count(rrset);
+    completeRRset(RRset.type(rrset), length, RRset.count(rrset));
     return true;
   }
 
@@ -125,11 +132,21 @@ final class MessageWriter {
       return false;
     }
     Memory.copyFromArray(wire, 0, message + at, wire.length);
-    for (; at < end; records++) {
+    int count = 0;
+    for (; at < end; count++) {
       Memory.putShort(message + at, 0xc000 | ownerAt);
       at += 12 + Memory.getShort(message + at + 10);
     }
+    completeRRset(Memory.getShort(message + end - wire.length + 2), wire.length, count);
     return true;
+  }
+
+  /// Counts and rotates the records that end at the current position.
+  private void completeRRset(int type, int lengthBytes, int count) {
+    records += count;
+    if (rotation != null) {
+      rotation.apply(type, message + at, lengthBytes, count);
+    }
   }
 
   /// Adjusts the compression pointers of the records that were copied to position `to`, starting
@@ -293,7 +310,7 @@ final class MessageWriter {
       Memory.putShort(message + dataLengthAt, at - dataLengthAt - 2);
       from = end;
     }
-    records += RRset.count(rrset);
+    completeRRset(RRset.type(rrset), at - begin, RRset.count(rrset));
     return true;
   }
 

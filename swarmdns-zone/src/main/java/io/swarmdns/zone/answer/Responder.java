@@ -18,6 +18,7 @@ import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneTable;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.Set;
+import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /// The query engine, which turns a batch of queries into their responses.
@@ -38,6 +39,7 @@ public final class Responder implements AutoCloseable {
   private final QueryState[] window = new QueryState[WINDOW];
   private final MemoryPrefetcher readAhead = new MemoryPrefetcher();
   private final MessageWriter out = new MessageWriter();
+  private final AddressRotation rotation = new AddressRotation(new SplittableRandom());
   private final SteeredAnswer steered;
   private final ZoneAnswer zoneAnswer;
   private final ResponseWriter writer;
@@ -105,6 +107,7 @@ public final class Responder implements AutoCloseable {
     nowMillis = start / 1_000_000;
     writer.setTime((int) (System.currentTimeMillis() / 1000));
     var rules = resolved;
+    out.rotation(rules.settings().rotatesAddresses() ? rotation : null);
     steered.beginBatch(batch);
     reader.enter();
     try {

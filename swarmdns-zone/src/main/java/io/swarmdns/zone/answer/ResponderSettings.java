@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param leavesZone whether CNAME and DNAME records are followed into other local zones, for
 ///   queries without the DO bit
 /// @param limiting the rate limits for UDP responses per client network, or null for no limit
+/// @param rotatesAddresses whether the records of A and AAAA RRsets are rotated (round robin)
 public record ResponderSettings(
     int udpAnswerMaxBytes,
     byte[] nsid,
@@ -28,7 +29,8 @@ public record ResponderSettings(
     int keepaliveTenths,
     @Nullable CookieSecrets cookies,
     @Nullable RateLimiting limiting,
-    boolean leavesZone) {
+    boolean leavesZone,
+    boolean rotatesAddresses) {
   /// The default settings. A UDP response of at most 1232 bytes avoids IP fragmentation (DNS Flag
   /// Day 2020).
   public static final ResponderSettings DEFAULT =
@@ -53,6 +55,30 @@ public record ResponderSettings(
         keepaliveTenths,
         cookies,
         limiting,
+        false);
+  }
+
+  /// Creates settings in which records are not rotated.
+  public ResponderSettings(
+      int udpAnswerMaxBytes,
+      byte[] nsid,
+      String version,
+      String identity,
+      boolean anyInFull,
+      int keepaliveTenths,
+      @Nullable CookieSecrets cookies,
+      @Nullable RateLimiting limiting,
+      boolean leavesZone) {
+    this(
+        udpAnswerMaxBytes,
+        nsid,
+        version,
+        identity,
+        anyInFull,
+        keepaliveTenths,
+        cookies,
+        limiting,
+        leavesZone,
         false);
   }
 }

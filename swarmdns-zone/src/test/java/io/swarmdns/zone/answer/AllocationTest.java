@@ -230,6 +230,26 @@ final class AllocationTest {
       batches.getLast().receivedIn("nyc");
       long bytes = bytesAllocated(zone.responder.responder, batches);
       assertTrue(bytes <= BYTES_MAX, bytes + " bytes allocated");
+      zone.responder.responder.settings(AddressRotationTest.ROTATING);
+      bytes = bytesAllocated(zone.responder.responder, batches);
+      assertTrue(bytes <= BYTES_MAX, bytes + " bytes allocated with rotation");
+    }
+  }
+
+  @Test
+  void rotatedAnswersAllocateNothing() {
+    var zone = ZONE + "www A 192.0.2.9\nwww AAAA ::1\nwww AAAA ::2\nns A 192.0.2.8\n";
+    var signed = SignedZone.nsec("example.test.", zone);
+    try (var fixture = new ResponderFixture(AddressRotationTest.ROTATING, "example.test.", signed);
+        var arena = Arena.ofConfined()) {
+      List<byte[]> queries = new ArrayList<>();
+      for (String name : List.of("www.example.test.", "alias.example.test.")) {
+        for (int type : List.of(Type.A, Type.AAAA, Type.MX)) {
+          queries.add(query(name, type, ExtendedFlags.DO));
+        }
+      }
+      long bytes = bytesAllocated(fixture.responder, batches(arena, queries, Transport.UDP));
+      assertTrue(bytes <= BYTES_MAX, bytes + " bytes allocated");
     }
   }
 

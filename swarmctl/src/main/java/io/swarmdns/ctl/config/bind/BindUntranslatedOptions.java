@@ -46,6 +46,11 @@ record BindUntranslatedOptions(BindAddressMatchLists matchLists, ImportNotes rem
 
   private void classify(List<BindStatement> statements, Consumer<UnsupportedSetting> unsupported) {
     for (var statement : statements) {
+      if (statement.is("rrset-order")
+          && statement.block().stream()
+              .anyMatch(rule -> rule.wordAfter("order").matches("(?i)cyclic|random"))) {
+        remarks.addRotation(statement.place(), statement.keyword());
+      }
       if (BindKeywords.HARMLESS.contains(statement.keyword())) {
         remarks.addIgnoredSetting(statement.place(), statement.keyword());
       } else if (!BindKeywords.TRANSLATED.contains(statement.keyword())) {

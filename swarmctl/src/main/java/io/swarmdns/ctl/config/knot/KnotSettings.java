@@ -100,6 +100,9 @@ record KnotSettings(ImportNotes remarks) {
 
   private Stream<UnsupportedSetting> unsupported(LegacyConfigLine line) {
     var keyword = line.keyword();
+    if (keyword.equals("answer-rotation") && line.value(0).matches("(?i)on|true")) {
+      remarks.addRotation(line.place(), keyword);
+    }
     if (HARMLESS.contains(keyword)) {
       remarks.addIgnoredSetting(line.place(), keyword);
       return Stream.empty();

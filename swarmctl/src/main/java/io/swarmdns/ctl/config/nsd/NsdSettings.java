@@ -61,6 +61,9 @@ record NsdSettings(ImportNotes remarks) {
     if (line.keyword().equals("proxy-protocol-port")) {
       return AccessNotes.proxyProtocol(line);
     }
+    if (line.keyword().equals("round-robin") && line.value(0).equals("yes")) {
+      remarks.addRotation(line.place(), line.keyword());
+    }
     if (HARMLESS.contains(line.keyword())) {
       remarks.addIgnoredSetting(line.place(), line.keyword());
     } else if (!TRANSLATED.contains(line.keyword())) {
