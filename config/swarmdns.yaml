@@ -51,6 +51,21 @@ listen:
   # [true or false] SWARMDNS_LISTEN_SEGMENTATION
   #segmentation: true
 
+  # PROXY protocol version 2 for UDP, TCP and TLS, with which a proxy such as dnsdist or HAProxy
+  # passes on the address of its client.
+  proxy-protocol:
+    # Entries of listen.addresses and tls.addresses on which the proxies must send a header.
+    # Empty: the PROXY protocol is disabled.
+    # [list of: IP address with optional :port, default port 53]
+    # SWARMDNS_LISTEN_PROXY_PROTOCOL_ADDRESSES
+    #addresses: []
+
+    # Source addresses of the proxies. These hosts can claim any client address. Messages from
+    # other sources are treated as ordinary DNS.
+    # [list of: network such as 192.0.2.0/24 or 2001:db8::/32]
+    # SWARMDNS_LISTEN_PROXY_PROTOCOL_PROXIES
+    #proxies: []
+
 # DNS over TCP (RFC 7766, RFC 9210). These limits also apply to TLS connections.
 tcp:
   # Maximum concurrent connections from all clients. At the limit, the longest-idle connection

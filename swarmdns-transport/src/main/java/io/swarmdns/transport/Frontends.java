@@ -19,6 +19,7 @@ import io.swarmdns.transport.core.OpenFileLimit;
 import io.swarmdns.transport.core.Relay;
 import io.swarmdns.transport.core.SocketAddressText;
 import io.swarmdns.transport.core.TlsOptions;
+import io.swarmdns.transport.core.TrustedProxies;
 import io.swarmdns.transport.http.HttpVersionDetector;
 import io.swarmdns.transport.tcp.ConnectionTable;
 import io.swarmdns.transport.tcp.NativeTcpContext;
@@ -135,7 +136,7 @@ public final class Frontends implements AutoCloseable {
       tables.add(new ConnectionTable(loop, limits, options.streams(), options.eventLoops()));
       var _ = eventLoop.terminationFuture().addListener(_ -> onLoopTerminated());
     }
-    List<InetSocketAddress> bound = openStreams(tcpOpener(), options.listen(), tcp);
+    List<Endpoint> bound = openStreams(tcpOpener(), options.listen(), tcp);
     openUdp(bound);
     if (!options.tls().listen().isEmpty()) {
       openTls();
@@ -147,6 +148,11 @@ public final class Frontends implements AutoCloseable {
         SocketAddressText.of(udpAddresses()),
         SocketAddressText.of(tcpAddresses()),
         SocketAddressText.of(tlsAddresses()));
+    if (!options.proxy().listeners().isEmpty()) {
+      LOG.info(
+          "requiring PROXY protocol headers from the configured proxies on {}",
+          SocketAddressText.of(options.proxy().listeners()));
+    }
     if (!options.https().listen().isEmpty()) {
       openHttps(options.https());
     }
@@ -163,11 +169,14 @@ public final class Frontends implements AutoCloseable {
     }
   }
 
+  /// A bound address, and the proxies that use the PROXY protocol there.
+  private record Endpoint(InetSocketAddress address, TrustedProxies proxies) {}
+
   /// Opens a listening socket for stream connections.
   @FunctionalInterface
   private interface StreamOpener {
     /// @param loop the index of the event loop that accepts the connections
-    Listener open(int loop, InetSocketAddress address) throws IOException;
+    Listener open(int loop, InetSocketAddress address, TrustedProxies proxies) throws IOException;
   }
 
   private StreamOpener tcpOpener() {
@@ -178,13 +187,15 @@ public final class Frontends implements AutoCloseable {
         services(StreamProtocol.TCP).entrySet().stream()
             .map(service -> new NativeTcpContext(service.getKey(), service.getValue()))
             .toList();
-    return (loop, address) -> NativeTcpListener.open(streams, streams.get(loop), address);
+    return (loop, address, proxies) ->
+        NativeTcpListener.open(streams, streams.get(loop), address, proxies);
   }
 
   private StreamOpener nettyOpener(StreamProtocol protocol, Consumer<Channel> prepare) {
     StreamServer server =
         new StreamServer(protocol, services(protocol), prepare, channels, options.streams());
-    return (loop, address) -> server.open(loops.get(loop).eventLoop(), group, address);
+    return (loop, address, proxies) ->
+        server.open(loops.get(loop).eventLoop(), group, address, proxies);
   }
 
   private Map<IoEventLoop, StreamService> services(StreamProtocol protocol) {
@@ -201,19 +212,22 @@ public final class Frontends implements AutoCloseable {
   ///
   /// @return the bound addresses with their actual ports; wildcards are expanded if the UDP
   ///   transport requires that
-  private List<InetSocketAddress> openStreams(
+  private List<Endpoint> openStreams(
       StreamOpener opener, List<InetSocketAddress> addresses, List<Listener> listeners)
       throws IOException {
-    List<InetSocketAddress> bound = new ArrayList<>();
+    List<Endpoint> bound = new ArrayList<>();
     for (InetSocketAddress configured : addresses) {
       int port = configured.getPort();
+      TrustedProxies proxies = options.proxy().at(configured);
       for (InetSocketAddress address : LocalAddresses.of(configured, transport)) {
         Listener listener =
             opener.open(
-                listeners.size() % loops.size(), new InetSocketAddress(address.getAddress(), port));
+                listeners.size() % loops.size(),
+                new InetSocketAddress(address.getAddress(), port),
+                proxies);
         listeners.add(listener);
         port = listener.address().getPort();
-        bound.add(new InetSocketAddress(address.getAddress(), port));
+        bound.add(new Endpoint(new InetSocketAddress(address.getAddress(), port), proxies));
       }
     }
     if (bound.isEmpty()) {
@@ -227,28 +241,28 @@ public final class Frontends implements AutoCloseable {
 
   /// Opens the UDP sockets. Call this method after binding the TCP sockets, because only a TCP bind
   /// reliably fails if another daemon uses the same address.
-  private void openUdp(List<InetSocketAddress> addresses) throws IOException {
-    for (InetSocketAddress address : addresses) {
+  private void openUdp(List<Endpoint> endpoints) throws IOException {
+    for (Endpoint endpoint : endpoints) {
       switch (transport) {
-        case NATIVE -> LinuxUdpSocket.requireFree(address);
-        case NETTY -> NettyUdpHandler.requireFree(address);
+        case NATIVE -> LinuxUdpSocket.requireFree(endpoint.address());
+        case NETTY -> NettyUdpHandler.requireFree(endpoint.address());
         default -> {} // without SO_REUSEPORT the kernel refuses a second socket
       }
     }
     if (transport == IoTransport.NATIVE) {
-      openNativeUdp(addresses);
+      openNativeUdp(endpoints);
     } else {
-      openNettyUdp(addresses);
+      openNettyUdp(endpoints);
     }
   }
 
-  private void openNativeUdp(List<InetSocketAddress> addresses) throws IOException {
+  private void openNativeUdp(List<Endpoint> endpoints) throws IOException {
     boolean gsoEnabled =
-        options.udp().segmentation() && LinuxUdpSocket.supportsGso(addresses.getFirst());
+        options.udp().segmentation() && LinuxUdpSocket.supportsGso(endpoints.getFirst().address());
     for (DnsEventLoop loop : loops) {
       DatagramRing ring = new DatagramRing(gsoEnabled);
-      for (InetSocketAddress address : addresses) {
-        NativeUdpListener opened = NativeUdpListener.open(loop, ring, address, options.udp());
+      for (Endpoint at : endpoints) {
+        var opened = NativeUdpListener.open(loop, ring, at.address(), options.udp(), at.proxies());
         udp.add(opened);
         if (udp.size() == 1) {
           LinuxUdpSocket.reportBuffers(opened.fd(), options.udp());
@@ -257,12 +271,13 @@ public final class Frontends implements AutoCloseable {
     }
   }
 
-  private void openNettyUdp(List<InetSocketAddress> addresses) throws IOException {
-    for (int i = 0; i < addresses.size(); i++) {
+  private void openNettyUdp(List<Endpoint> endpoints) throws IOException {
+    for (int i = 0; i < endpoints.size(); i++) {
+      Endpoint at = endpoints.get(i);
       List<DnsEventLoop> serving =
           channels.supportsReusePort() ? loops : List.of(loops.get(i % loops.size()));
       for (DnsEventLoop loop : serving) {
-        udp.add(NettyUdpHandler.open(loop, channels, addresses.get(i), options.udp()));
+        udp.add(NettyUdpHandler.open(loop, channels, at.address(), options.udp(), at.proxies()));
       }
     }
   }

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 public record Configuration(
     NodeSection node,
     ListenSection listen,
+    ProxyProtocolSection proxy,
     TcpSection tcp,
     TlsSection tls,
     HttpListenerSection doh,
@@ -45,6 +46,7 @@ public record Configuration(
       List.of(
           NodeSection.SECTION,
           ListenSection.SECTION,
+          ProxyProtocolSection.SECTION,
           TcpSection.SECTION,
           TlsSection.SECTION,
           HttpListenerSection.DOH.section,
@@ -136,8 +138,8 @@ public record Configuration(
   /// Returns the section records in the order of [#SECTIONS].
   private List<Record> sections() {
     return List.of(
-        node, listen, tcp, tls, doh, doq, api, openId, dyndns, zones, cluster, bootstrap, relay,
-        transfers, signing, backup, answers, health, geo, alias, cookies, rateLimit, metrics,
+        node, listen, proxy, tcp, tls, doh, doq, api, openId, dyndns, zones, cluster, bootstrap,
+        relay, transfers, signing, backup, answers, health, geo, alias, cookies, rateLimit, metrics,
         queryLog, log);
   }
 
@@ -149,6 +151,7 @@ public record Configuration(
     return new Configuration(
         NodeSection.of(values),
         ListenSection.of(values),
+        ProxyProtocolSection.of(values),
         TcpSection.of(values),
         TlsSection.of(values),
         HttpListenerSection.DOH.of(values),

@@ -51,6 +51,7 @@ final class ConfigurationReader {
       }
     }
     if (problems.isEmpty()) {
+      ProxyProtocolSection.problem(values).ifPresent(problems::add);
       TlsSection.problem(values).ifPresent(problems::add);
       List.of(HttpListenerSection.DOH, ApiSection.PORT, HttpListenerSection.DYNDNS)
           .forEach(port -> port.problem(values).ifPresent(problems::add));

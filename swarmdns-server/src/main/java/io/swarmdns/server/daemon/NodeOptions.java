@@ -19,6 +19,7 @@ import io.swarmdns.server.zones.ZoneFileLayout;
 import io.swarmdns.transport.core.FrontendOptions;
 import io.swarmdns.transport.core.HttpOptions;
 import io.swarmdns.transport.core.IoTransport;
+import io.swarmdns.transport.core.ProxyOptions;
 import io.swarmdns.transport.core.SocketAddressText;
 import io.swarmdns.transport.core.StreamOptions;
 import io.swarmdns.transport.core.TlsOptions;
@@ -46,7 +47,12 @@ public record NodeOptions(Configuration configuration) {
         streams(configuration.tcp()),
         tls(configuration.tls()),
         http(configuration.doh()),
-        configuration.doq().enabled() ? configuration.doq().addresses() : List.of());
+        configuration.doq().enabled() ? configuration.doq().addresses() : List.of(),
+        new ProxyOptions(
+            configuration.proxy().addresses(),
+            configuration.proxy().proxies().stream()
+                .map(ResponderSettingsFactory::network)
+                .toList()));
   }
 
   HttpOptions http(HttpListenerSection port) {

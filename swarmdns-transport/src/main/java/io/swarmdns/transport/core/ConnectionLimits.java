@@ -16,18 +16,36 @@ public final class ConnectionLimits {
   /// Counts a new connection. Returns false, without counting it, if the client has reached its
   /// connection limit.
   public boolean admit(ClientPrefix client) {
-    int now = byClient.merge(client.truncate(options), 1, Integer::sum);
-    open.incrementAndGet();
-    if (now > options.maxConnectionsPerClient()) {
-      release(client);
+    boolean admitted = addToClient(client);
+    if (admitted) {
+      addToTotal(1);
+    }
+    return admitted;
+  }
+
+  /// Removes a previously admitted connection from the counts.
+  public void release(ClientPrefix client) {
+    addToTotal(-1);
+    removeFromClient(client);
+  }
+
+  /// Adjusts only the total number of connections by `more`, which may be negative.
+  public void addToTotal(int more) {
+    open.addAndGet(more);
+  }
+
+  /// Like [#admit], but does not change the total.
+  public boolean addToClient(ClientPrefix client) {
+    if (byClient.merge(client.truncate(options), 1, Integer::sum)
+        > options.maxConnectionsPerClient()) {
+      removeFromClient(client);
       return false;
     }
     return true;
   }
 
-  /// Removes a previously admitted connection from the counts.
-  public void release(ClientPrefix client) {
-    open.decrementAndGet();
+  /// Reverses a successful [#addToClient].
+  public void removeFromClient(ClientPrefix client) {
     byClient.computeIfPresent(
         client.truncate(options), (key, count) -> count == 1 ? null : count - 1);
   }

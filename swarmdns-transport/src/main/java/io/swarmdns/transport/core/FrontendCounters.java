@@ -82,6 +82,13 @@ public final class FrontendCounters {
     STREAM_MALFORMED,
     /// Connections closed because they reached the limit of queries per connection.
     STREAM_QUERY_LIMIT,
+    /// Valid PROXY protocol headers. The other `PROXY_HEADER_` counters are the datagrams and
+    /// connections of proxies that were dropped; [ProxyHeader.Result] describes the reasons.
+    PROXY_HEADER_ACCEPTED,
+    PROXY_HEADER_MISSING,
+    PROXY_HEADER_TRUNCATED,
+    PROXY_HEADER_OVERSIZED,
+    PROXY_HEADER_INVALID,
     /// Relayed or otherwise deferred queries whose response was sent to the client.
     RELAY_ANSWERED,
     /// Relayed or otherwise deferred queries that deliberately received no response.

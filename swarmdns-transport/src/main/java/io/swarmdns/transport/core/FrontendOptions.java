@@ -16,6 +16,7 @@ import java.util.List;
 /// @param tls the options for DNS over TLS, which is disabled if they list no addresses
 /// @param https the options for DNS over HTTPS
 /// @param quic the addresses for DNS over QUIC, which uses the certificate of `tls`
+/// @param proxy the options of the PROXY protocol
 public record FrontendOptions(
     List<InetSocketAddress> listen,
     IoTransport transport,
@@ -24,7 +25,8 @@ public record FrontendOptions(
     StreamOptions streams,
     TlsOptions tls,
     HttpOptions https,
-    List<InetSocketAddress> quic) {
+    List<InetSocketAddress> quic,
+    ProxyOptions proxy) {
   public static final int EVENT_LOOPS_MAX = 1024;
 
   public FrontendOptions {
@@ -45,22 +47,32 @@ public record FrontendOptions(
         StreamOptions.DEFAULTS,
         TlsOptions.OFF,
         HttpOptions.OFF,
-        List.of());
+        List.of(),
+        ProxyOptions.OFF);
   }
 
   public FrontendOptions withTransport(IoTransport newTransport) {
-    return new FrontendOptions(listen, newTransport, eventLoops, udp, streams, tls, https, quic);
+    return new FrontendOptions(
+        listen, newTransport, eventLoops, udp, streams, tls, https, quic, proxy);
   }
 
   public FrontendOptions withEventLoops(int newEventLoops) {
-    return new FrontendOptions(listen, transport, newEventLoops, udp, streams, tls, https, quic);
+    return new FrontendOptions(
+        listen, transport, newEventLoops, udp, streams, tls, https, quic, proxy);
   }
 
   public FrontendOptions withStreams(StreamOptions newStreams) {
-    return new FrontendOptions(listen, transport, eventLoops, udp, newStreams, tls, https, quic);
+    return new FrontendOptions(
+        listen, transport, eventLoops, udp, newStreams, tls, https, quic, proxy);
   }
 
   public FrontendOptions withTls(TlsOptions newTls) {
-    return new FrontendOptions(listen, transport, eventLoops, udp, streams, newTls, https, quic);
+    return new FrontendOptions(
+        listen, transport, eventLoops, udp, streams, newTls, https, quic, proxy);
+  }
+
+  public FrontendOptions withProxy(ProxyOptions newProxy) {
+    return new FrontendOptions(
+        listen, transport, eventLoops, udp, streams, tls, https, quic, newProxy);
   }
 }

@@ -48,19 +48,20 @@ public final class ConnectionTable {
     this.heldBytesMax = options.buffersBytes() / eventLoops;
   }
 
-  /// Adds a new connection. If the total limit is exceeded, closes the longest-idle connection.
+  /// Adds a new connection. If the total limit is exceeded, closes the longest-idle connection. A
+  /// proxy's connection counts only towards the total until its header has named the client.
   ///
   /// @return false if the connection was not added and must be closed
   boolean admit(StreamConnection connection) {
     if (draining) {
       return false;
     }
-    if (!limits.admit(connection.client())) {
-      loop.counters().add(Counter.STREAM_REFUSED_CLIENT_LIMIT, 1);
+    if (!connection.awaitsProxyHeader() && !admitClient(connection)) {
       return false;
     }
+    limits.addToTotal(1);
     if (limits.isOverLimit() && !evict()) {
-      limits.release(connection.client());
+      release(connection);
       loop.counters().add(Counter.STREAM_REFUSED_TOTAL_LIMIT, 1);
       return false;
     }
@@ -68,6 +69,24 @@ public final class ConnectionTable {
     append(connection);
     startSweeping();
     return true;
+  }
+
+  /// Counts a connection towards the limit of its client.
+  ///
+  /// @return false if the client has reached its limit and the connection must be closed
+  boolean admitClient(StreamConnection connection) {
+    connection.countedForClient = limits.addToClient(connection.client());
+    if (!connection.countedForClient) {
+      loop.counters().add(Counter.STREAM_REFUSED_CLIENT_LIMIT, 1);
+    }
+    return connection.countedForClient;
+  }
+
+  private void release(StreamConnection connection) {
+    limits.addToTotal(-1);
+    if (connection.countedForClient) {
+      limits.removeFromClient(connection.client());
+    }
   }
 
   private boolean evict() {
@@ -130,7 +149,7 @@ public final class ConnectionTable {
     if (connection.listed) {
       unlink(connection);
       setHeldBytes(connection, 0);
-      limits.release(connection.client());
+      release(connection);
       connection.abortDeferred();
     }
   }

@@ -10,6 +10,7 @@ import io.swarmdns.transport.core.LinuxAddress;
 import io.swarmdns.transport.core.LinuxSyscalls;
 import io.swarmdns.transport.core.LinuxTcpSocket;
 import io.swarmdns.transport.core.NativeListener;
+import io.swarmdns.transport.core.TrustedProxies;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -33,6 +34,7 @@ public final class NativeTcpListener extends NativeListener {
 
   private final List<NativeTcpContext> loops;
   private final NativeTcpContext own;
+  private final TrustedProxies proxies;
   private final MemorySegment errno = LinuxSyscalls.newErrno();
   private final MemorySegment client = Arena.ofAuto().allocate(LinuxAddress.BYTES_MAX, Long.BYTES);
   private final MemorySegment clientLength = Arena.ofAuto().allocate(ValueLayout.JAVA_INT);
@@ -42,20 +44,26 @@ public final class NativeTcpListener extends NativeListener {
       List<NativeTcpContext> loops,
       NativeTcpContext own,
       FileDescriptor socket,
-      InetSocketAddress address) {
+      InetSocketAddress address,
+      TrustedProxies proxies) {
     super(socket, address);
     this.loops = List.copyOf(loops);
     this.own = own;
+    this.proxies = proxies;
   }
 
   /// Listens on the address. Connections are accepted on the event loop of `own`, which must be one
   /// of `loops`.
   public static NativeTcpListener open(
-      List<NativeTcpContext> loops, NativeTcpContext own, InetSocketAddress address)
+      List<NativeTcpContext> loops,
+      NativeTcpContext own,
+      InetSocketAddress address,
+      TrustedProxies proxies)
       throws IOException {
     FileDescriptor socket = LinuxTcpSocket.listen(address);
     NativeTcpListener tcp =
-        new NativeTcpListener(loops, own, socket, LinuxTcpSocket.boundAddress(socket, address));
+        new NativeTcpListener(
+            loops, own, socket, LinuxTcpSocket.boundAddress(socket, address), proxies);
     tcp.listen(own.eventLoop());
     return tcp;
   }
@@ -84,7 +92,8 @@ public final class NativeTcpListener extends NativeListener {
             streams,
             new FileDescriptor(fd),
             LinuxAddress.client(client.address()),
-            LinuxAddress.port(client.address()));
+            LinuxAddress.port(client.address()),
+            proxies);
     if (streams == own) {
       stream.open();
     } else {

@@ -11,6 +11,7 @@ import io.swarmdns.system.RateLimitedLogger;
 import io.swarmdns.transport.core.ClientPrefix;
 import io.swarmdns.transport.core.LinuxSyscalls;
 import io.swarmdns.transport.core.LinuxTcpSocket;
+import io.swarmdns.transport.core.TrustedProxies;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -42,10 +43,16 @@ final class NativeTcpStream implements EpollIoHandle, StreamSocket {
   private boolean reading = true;
   private boolean finishing;
 
-  NativeTcpStream(NativeTcpContext context, FileDescriptor socket, ClientPrefix client, int port) {
+  NativeTcpStream(
+      NativeTcpContext context,
+      FileDescriptor socket,
+      ClientPrefix client,
+      int port,
+      TrustedProxies proxies) {
     this.context = context;
     this.socket = socket;
     this.connection = new StreamConnection(context.service(), this, client, port);
+    connection.expectProxyHeaderFrom(proxies);
   }
 
   /// Starts serving the connection.

@@ -2,10 +2,13 @@ package io.swarmdns.transport.tcp;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
 import io.swarmdns.transport.core.ClientPrefix;
 import io.swarmdns.transport.core.DeferredQuery;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
+import io.swarmdns.transport.core.ProxyHeader;
 import io.swarmdns.transport.core.ReturnPath;
+import io.swarmdns.transport.core.TrustedProxies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -30,12 +33,18 @@ public final class StreamConnection implements ReturnPath {
   @Nullable StreamConnection newer;
   long lastActiveNanos;
   boolean listed;
+  boolean countedForClient;
   long heldBytes;
 
-  private final StreamService service;
   private final StreamSocket socket;
-  private final ClientPrefix client;
-  private final int port;
+
+  // A PROXY protocol header can replace these three values before the first query.
+  private StreamService service;
+  private ClientPrefix client;
+  private int port;
+
+  /// The part of the PROXY protocol header that has arrived; null if no header is expected.
+  private @Nullable ByteBuf partialHeader;
 
   /// Received bytes that have not been processed: a partial message, or several messages while
   /// [#paused].
@@ -63,6 +72,64 @@ public final class StreamConnection implements ReturnPath {
     return port;
   }
 
+  /// Requires a PROXY protocol header if the peer is one of the proxies. Call this method before
+  /// [#opened].
+  void expectProxyHeaderFrom(TrustedProxies proxies) {
+    if (proxies.contains(client.high(), client.low())) {
+      partialHeader = Unpooled.buffer(); // on the heap, so it needs no release
+    }
+  }
+
+  boolean awaitsProxyHeader() {
+    return partialHeader != null;
+  }
+
+  private boolean hasPartialHeader() {
+    return partialHeader != null && partialHeader.isReadable();
+  }
+
+  /// Consumes the bytes that belong to an expected PROXY protocol header. Closes the connection if
+  /// the header is invalid, or if the client that it names has too many connections.
+  ///
+  /// @return whether the remaining bytes are the client's data and should be processed
+  boolean readProxyHeader(ByteBuf bytes) {
+    ByteBuf start = partialHeader;
+    if (start == null || isClosing()) {
+      return !isClosing();
+    }
+    int before = start.readableBytes();
+    int more = Math.min(bytes.readableBytes(), ProxyHeader.BYTES_MAX - before);
+    start.writeBytes(bytes, bytes.readerIndex(), more);
+    var header = new ProxyHeader();
+    var result = header.parse(start, 0, before + more, client.high(), client.low(), port);
+    if (result == ProxyHeader.Result.TRUNCATED) {
+      return false;
+    }
+    partialHeader = null;
+    service.count(result.counter);
+    if (result != ProxyHeader.Result.VALID || !adoptClient(header)) {
+      drop();
+      return false;
+    }
+    bytes.skipBytes(header.length() - before);
+    return true;
+  }
+
+  /// Replaces the proxy's address with the client's. The address of a UDP client may be spoofed, so
+  /// its queries are handled as UDP queries, and it cannot use up the connection limit of the
+  /// address's real owner.
+  ///
+  /// @return false if the client has reached its connection limit
+  private boolean adoptClient(ProxyHeader header) {
+    client = new ClientPrefix(header.high(), header.low());
+    port = header.port();
+    if (header.isDatagram()) {
+      service = service.forUdpClients();
+      return true;
+    }
+    return service.connections().admitClient(this);
+  }
+
   /// Registers the newly opened connection.
   ///
   /// @return false if a connection limit is exceeded and the socket must be closed
@@ -80,6 +147,9 @@ public final class StreamConnection implements ReturnPath {
     if (admitted) {
       service.count(service.protocol().closed);
     }
+    if (hasPartialHeader()) {
+      service.count(Counter.PROXY_HEADER_TRUNCATED);
+    }
     if (unparsed != null) {
       unparsed.release();
       unparsed = null;
@@ -94,7 +164,7 @@ public final class StreamConnection implements ReturnPath {
 
   /// Processes bytes read from the socket. The caller must then call [#receivedAll].
   void received(ByteBuf bytes) {
-    if (isClosing()) {
+    if (!readProxyHeader(bytes) || isClosing()) {
       bytes.release();
     } else if (unparsed == null) {
       answer(bytes);
@@ -266,13 +336,20 @@ public final class StreamConnection implements ReturnPath {
   /// responses.
   void inputEnded() {
     inputEnded = true;
-    if (!paused) {
+    if (awaitsProxyHeader()) {
+      drop();
+    } else if (!paused) {
       end();
     }
   }
 
   /// Closes the connection because no more data can be sent to the client.
   void outputEnded() {
+    drop();
+  }
+
+  /// Stops answering and closes the socket. A TLS socket may need some time to close.
+  private void drop() {
     service.connections().remove(this);
     socket.close();
   }
@@ -308,7 +385,9 @@ public final class StreamConnection implements ReturnPath {
     if (socket.unsentBytes() > 0) {
       return Counter.STREAM_SLOW_READER;
     }
-    return unparsed == null ? Counter.STREAM_IDLE_TIMEOUT : Counter.STREAM_PARTIAL_MESSAGE_TIMEOUT;
+    return unparsed == null && !hasPartialHeader()
+        ? Counter.STREAM_IDLE_TIMEOUT
+        : Counter.STREAM_PARTIAL_MESSAGE_TIMEOUT;
   }
 
   /// Returns the memory that the connection uses for unprocessed input and unsent responses.

@@ -1,7 +1,10 @@
 package io.swarmdns.transport.tcp;
 
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -10,6 +13,7 @@ import io.swarmdns.transport.core.ChannelListener;
 import io.swarmdns.transport.core.Listener;
 import io.swarmdns.transport.core.NettyChannels;
 import io.swarmdns.transport.core.StreamOptions;
+import io.swarmdns.transport.core.TrustedProxies;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
@@ -41,24 +45,56 @@ public final class StreamServer {
   }
 
   /// Listens on the address. SO_REUSEPORT is not set, so no other process can listen on it.
-  public Listener open(EventLoop acceptor, EventLoopGroup loops, InetSocketAddress address)
+  public Listener open(
+      EventLoop acceptor, EventLoopGroup loops, InetSocketAddress address, TrustedProxies proxies)
       throws IOException {
     ServerBootstrap bootstrap =
-        new ServerBootstrap().group(acceptor, loops).childHandler(new Initializer());
+        new ServerBootstrap().group(acceptor, loops).childHandler(new Initializer(proxies));
     channels.configureServer(bootstrap, address, options);
     return ChannelListener.of(bootstrap.bind(address), protocol.toString(), address);
   }
 
   private final class Initializer extends ChannelInitializer<Channel> {
+    private final TrustedProxies proxies;
+
+    Initializer(TrustedProxies proxies) {
+      this.proxies = proxies;
+    }
+
     @Override
     protected void initChannel(Channel channel) {
       StreamService service = services.get(channel.eventLoop());
       // The remote address is missing if the client has already disconnected.
       if (service != null && channel.remoteAddress() instanceof InetSocketAddress remote) {
+        var stream = new NettyStream(service, channel, remote);
+        stream.connection().expectProxyHeaderFrom(proxies);
+        if (stream.connection().awaitsProxyHeader()) {
+          channel.pipeline().addLast(new ProxyHeaderHandler(stream.connection()));
+        }
         prepare.accept(channel);
-        channel.pipeline().addLast(new NettyStream(service, channel, remote));
+        channel.pipeline().addLast(stream);
       } else {
         var _ = channel.close();
+      }
+    }
+  }
+
+  /// Removes the PROXY protocol header from the input, so that it does not reach the TLS handler.
+  private static final class ProxyHeaderHandler extends ChannelInboundHandlerAdapter {
+    private final StreamConnection connection;
+
+    ProxyHeaderHandler(StreamConnection connection) {
+      this.connection = connection;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+      ByteBuf bytes = (ByteBuf) message;
+      if (connection.readProxyHeader(bytes)) {
+        ctx.pipeline().remove(this);
+        ctx.fireChannelRead(bytes);
+      } else {
+        bytes.release();
       }
     }
   }

@@ -11,6 +11,7 @@ import io.swarmdns.transport.core.ReturnPath;
 import io.swarmdns.transport.core.StagedBatch;
 import io.swarmdns.transport.core.StreamOptions;
 import io.swarmdns.zone.answer.Batch;
+import org.jspecify.annotations.Nullable;
 
 /// The state that the connections of one event loop and protocol share, including the batch in
 /// which their queries are answered. Confined to one event loop.
@@ -34,9 +35,20 @@ public final class StreamService {
   @SuppressWarnings("NullAway.Init") // load() sets it before answer() reads it
   private ReturnPath returnPath;
 
+  private @Nullable StreamService forUdpClients;
+
   public StreamService(
       DnsEventLoop loop,
       StreamProtocol protocol,
+      ConnectionTable connections,
+      StreamOptions options) {
+    this(loop, protocol, protocol.transport, connections, options);
+  }
+
+  private StreamService(
+      DnsEventLoop loop,
+      StreamProtocol protocol,
+      Batch.Transport transport,
       ConnectionTable connections,
       StreamOptions options) {
     this.loop = loop;
@@ -44,11 +56,18 @@ public final class StreamService {
     this.connections = connections;
     this.options = options;
     this.staged =
-        new StagedBatch(
-            protocol.transport, SLOTS, QUERY_AREA_BYTES, MessageLimits.MESSAGE_BYTES_MAX);
+        new StagedBatch(transport, SLOTS, QUERY_AREA_BYTES, MessageLimits.MESSAGE_BYTES_MAX);
     this.dispatcher =
-        new QueryDispatcher(
-            loop, protocol.transport, _ -> returnPath, MessageLimits.MESSAGE_BYTES_MAX);
+        new QueryDispatcher(loop, transport, _ -> returnPath, MessageLimits.MESSAGE_BYTES_MAX);
+  }
+
+  /// Returns the service for queries that a proxy received over UDP and forwards on a connection.
+  /// The rate limits and size limits of UDP apply to these queries, and AXFR is rejected.
+  StreamService forUdpClients() {
+    if (forUdpClients == null) {
+      forUdpClients = new StreamService(loop, protocol, Batch.Transport.UDP, connections, options);
+    }
+    return forUdpClients;
   }
 
   StreamOptions options() {

@@ -1,5 +1,7 @@
 package io.swarmdns.transport.udp;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.swarmdns.transport.core.ClientPrefix;
 import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
@@ -7,6 +9,8 @@ import io.swarmdns.transport.core.LinuxAddress;
 import io.swarmdns.transport.core.LinuxSyscalls;
 import io.swarmdns.transport.core.LinuxUdpSocket;
 import io.swarmdns.transport.core.MessageLimits;
+import io.swarmdns.transport.core.ProxyHeader;
+import io.swarmdns.transport.core.TrustedProxies;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.memory.Memory;
 import java.lang.foreign.Arena;
@@ -87,7 +91,6 @@ public final class DatagramRing {
   final Batch batch = new Batch(Batch.Transport.UDP, SLOTS);
 
   // Keeps the native memory alive while the raw addresses below point into it.
-  @SuppressWarnings("UnusedVariable")
   private final MemorySegment memory;
 
   private final MemorySegment errno = LinuxSyscalls.newErrno();
@@ -100,6 +103,10 @@ public final class DatagramRing {
   private final long answers;
   private final int[] slotOfQuery = new int[SLOTS];
   private final UdpGsoGroups gsoGroups;
+  private final ProxyHeader proxyHeader = new ProxyHeader();
+
+  /// A view of the query buffers of all slots, for [#proxyHeader].
+  private final ByteBuf queryBytes;
 
   /// @param gsoEnabled whether to use UDP generic segmentation offload (GSO)
   public DatagramRing(boolean gsoEnabled) {
@@ -113,6 +120,9 @@ public final class DatagramRing {
     names = controls + SLOTS * CONTROL_STRIDE;
     queries = names + SLOTS * NAME_STRIDE;
     answers = queries + SLOTS * QUERY_STRIDE;
+    queryBytes =
+        Unpooled.wrappedBuffer(
+            memory.asSlice(queries - memory.address(), answers - queries).asByteBuffer());
     for (int slot = 0; slot < SLOTS; slot++) {
       long vector = receiveVectors + slot * VECTOR_BYTES;
       Memory.putLong(vector, queryAddress(slot));
@@ -139,8 +149,8 @@ public final class DatagramRing {
   }
 
   /// Adds the received datagrams to the batch. Drops datagrams that are oversized or come from port
-  /// 0.
-  void load(int received, FrontendCounters counters) {
+  /// 0, and datagrams from proxies that lack a valid PROXY protocol header.
+  void load(int received, TrustedProxies proxies, FrontendCounters counters) {
     batch.clear();
     for (int slot = 0; slot < received; slot++) {
       long header = receiveHeader(slot);
@@ -151,12 +161,18 @@ public final class DatagramRing {
       } else if (port == 0) {
         counters.add(Counter.UDP_DROPPED_PORT_ZERO, 1);
       } else {
-        add(slot, (int) Memory.getLong(header + LENGTH_AT), name, port);
+        add(slot, (int) Memory.getLong(header + LENGTH_AT), name, port, proxies, counters);
       }
     }
   }
 
-  private void add(int slot, int length, long name, int port) {
+  private void add(
+      int slot,
+      int length,
+      long name,
+      int port,
+      TrustedProxies proxies,
+      FrontendCounters counters) {
     long high = 0;
     long low;
     // The family is a little-endian number below 256, so its first byte is enough.
@@ -166,8 +182,31 @@ public final class DatagramRing {
       high = networkLong(name + LinuxAddress.V6_ADDRESS_AT);
       low = networkLong(name + LinuxAddress.V6_ADDRESS_AT + Long.BYTES);
     }
+    if (proxies.contains(high, low)) {
+      var result =
+          proxyHeader.parse(queryBytes, (int) (slot * QUERY_STRIDE), length, high, low, port);
+      counters.add(result.counter, 1);
+      if (result == ProxyHeader.Result.VALID) {
+        int skipped = proxyHeader.length();
+        addQuery(
+            slot,
+            skipped,
+            length - skipped,
+            proxyHeader.high(),
+            proxyHeader.low(),
+            proxyHeader.port());
+      }
+    } else {
+      addQuery(slot, 0, length, high, low, port);
+    }
+  }
+
+  /// Adds the query that starts at `offset` in a slot. The response goes to the sender of the
+  /// datagram, even if the client's address is a different one.
+  private void addQuery(int slot, int offset, int length, long high, long low, int port) {
     long answer = answers + slot * ANSWER_STRIDE;
-    int query = batch.add(queryAddress(slot), length, answer, ANSWER_BYTES, high, low, port);
+    int query =
+        batch.add(queryAddress(slot) + offset, length, answer, ANSWER_BYTES, high, low, port);
     slotOfQuery[query] = slot;
   }
 

@@ -12,6 +12,7 @@ import io.swarmdns.transport.core.LinuxUdpSocket;
 import io.swarmdns.transport.core.NativeListener;
 import io.swarmdns.transport.core.QueryDispatcher;
 import io.swarmdns.transport.core.ReturnPath;
+import io.swarmdns.transport.core.TrustedProxies;
 import io.swarmdns.transport.core.UdpLatencyProbe;
 import io.swarmdns.transport.core.UdpOptions;
 import io.swarmdns.zone.answer.Batch;
@@ -41,13 +42,19 @@ public final class NativeUdpListener extends NativeListener {
   private final DatagramRing ring;
   private final QueryDispatcher dispatcher;
   private final UdpLatencyProbe probe;
+  private final TrustedProxies proxies;
 
   private NativeUdpListener(
-      DnsEventLoop loop, DatagramRing ring, InetSocketAddress address, FileDescriptor socket) {
+      DnsEventLoop loop,
+      DatagramRing ring,
+      InetSocketAddress address,
+      FileDescriptor socket,
+      TrustedProxies proxies) {
     super(socket, address);
     this.loop = loop;
     this.counters = loop.counters();
     this.ring = ring;
+    this.proxies = proxies;
     this.probe = new UdpLatencyProbe(socket.intValue(), counters);
     this.dispatcher =
         new QueryDispatcher(
@@ -59,10 +66,14 @@ public final class NativeUdpListener extends NativeListener {
 
   /// Opens a socket and starts answering queries on it. `ring` must be the ring of `loop`.
   public static NativeUdpListener open(
-      DnsEventLoop loop, DatagramRing ring, InetSocketAddress address, UdpOptions options)
+      DnsEventLoop loop,
+      DatagramRing ring,
+      InetSocketAddress address,
+      UdpOptions options,
+      TrustedProxies proxies)
       throws IOException {
     NativeUdpListener udp =
-        new NativeUdpListener(loop, ring, address, LinuxUdpSocket.open(address, options));
+        new NativeUdpListener(loop, ring, address, LinuxUdpSocket.open(address, options), proxies);
     udp.listen(loop.eventLoop());
     loop.eventLoop().submit(() -> loop.add(udp::answerWaiting)).syncUninterruptibly();
     return udp;
@@ -98,7 +109,7 @@ public final class NativeUdpListener extends NativeListener {
       return -1;
     }
     counters.add(Counter.UDP_RECEIVED, received);
-    ring.load(received, counters);
+    ring.load(received, proxies, counters);
     dispatcher.answer(ring.batch);
     int messages = ring.stage();
     int dealtWith = ring.answers(0, messages) + ring.batch.relayed();

@@ -15,10 +15,12 @@ import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.transport.core.Listener;
 import io.swarmdns.transport.core.NettyChannels;
+import io.swarmdns.transport.core.ProxyHeader;
 import io.swarmdns.transport.core.QueryDispatcher;
 import io.swarmdns.transport.core.ReturnPath;
 import io.swarmdns.transport.core.SocketAddressText;
 import io.swarmdns.transport.core.StagedBatch;
+import io.swarmdns.transport.core.TrustedProxies;
 import io.swarmdns.transport.core.UdpOptions;
 import io.swarmdns.zone.answer.Batch;
 import java.io.IOException;
@@ -41,6 +43,8 @@ public final class NettyUdpHandler extends ChannelInboundHandlerAdapter {
   private final FrontendCounters counters;
   private final QueryDispatcher dispatcher;
   private final StagedBatch staged;
+  private final TrustedProxies proxies;
+  private final ProxyHeader proxyHeader = new ProxyHeader();
   private final InetSocketAddress[] clients = new InetSocketAddress[SLOTS];
 
   /// Whether a datagram has been read since a stopping listener last cleared this flag.
@@ -49,7 +53,8 @@ public final class NettyUdpHandler extends ChannelInboundHandlerAdapter {
   @SuppressWarnings("NullAway.Init") // handlerAdded() sets it before the first read
   private ChannelHandlerContext context;
 
-  private NettyUdpHandler(DnsEventLoop loop) {
+  private NettyUdpHandler(DnsEventLoop loop, TrustedProxies proxies) {
+    this.proxies = proxies;
     this.counters = loop.counters();
     this.dispatcher =
         new QueryDispatcher(
@@ -77,9 +82,13 @@ public final class NettyUdpHandler extends ChannelInboundHandlerAdapter {
 
   /// Opens a socket and starts answering queries on it.
   public static Listener open(
-      DnsEventLoop loop, NettyChannels channels, InetSocketAddress address, UdpOptions options)
+      DnsEventLoop loop,
+      NettyChannels channels,
+      InetSocketAddress address,
+      UdpOptions options,
+      TrustedProxies proxies)
       throws IOException {
-    var handler = new NettyUdpHandler(loop);
+    var handler = new NettyUdpHandler(loop, proxies);
     Bootstrap bootstrap =
         new Bootstrap().group(loop.eventLoop()).handler(handler).localAddress(address);
     channels.configureDatagram(bootstrap, address, options);
@@ -127,7 +136,19 @@ public final class NettyUdpHandler extends ChannelInboundHandlerAdapter {
   private void add(ByteBuf content, int length, InetSocketAddress client) {
     clients[staged.batch().size()] = client;
     ClientPrefix address = ClientPrefix.of(client.getAddress());
-    staged.add(content, content.readerIndex(), length, address, client.getPort());
+    int start = content.readerIndex();
+    if (!proxies.contains(address.high(), address.low())) {
+      staged.add(content, start, length, address, client.getPort());
+      return;
+    }
+    var result =
+        proxyHeader.parse(content, start, length, address.high(), address.low(), client.getPort());
+    counters.add(result.counter, 1);
+    if (result == ProxyHeader.Result.VALID) {
+      var original = new ClientPrefix(proxyHeader.high(), proxyHeader.low());
+      int skipped = proxyHeader.length();
+      staged.add(content, start + skipped, length - skipped, original, proxyHeader.port());
+    }
   }
 
   @Override
