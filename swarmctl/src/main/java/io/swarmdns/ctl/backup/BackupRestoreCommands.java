@@ -6,6 +6,7 @@ import io.swarmdns.backup.archive.Points;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.InstantConverter;
 import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
@@ -139,13 +140,16 @@ final class BackupRestoreCommands {
         description = "Zone to restore.")
     private String zone = "";
 
+    @Mixin private ViewOption view = new ViewOption();
+
     @Option(
         names = "--as",
         paramLabel = "NAME",
         description =
             "Restore under this zone name and leave the original zone unchanged. Owner"
                 + " names, and names in record data, below the old zone name are rewritten."
-                + " DNSSEC records are omitted, so sign the new zone if needed.")
+                + " DNSSEC records are omitted, so sign the new zone if needed. The new zone"
+                + " is in the same view, unless you write NAME..VIEW.")
     private @Nullable String as;
 
     @Mixin private final BackupKeyOption key = new BackupKeyOption();
@@ -163,7 +167,7 @@ final class BackupRestoreCommands {
     protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
       Path text = Files.createTempFile("swarmctl", ".zone"); // readable only by its owner
       try {
-        var origin = ZoneOrigins.absolute(zone);
+        var origin = view.zone(zone);
         var downloader = new BackupZoneDownloader(session, key, origin, until);
         downloader.download(origin, restoredName(), text);
         var steering = downloader.planDeletedSteering();
@@ -174,7 +178,10 @@ final class BackupRestoreCommands {
     }
 
     private String restoredName() {
-      return ZoneOrigins.absolute(as == null ? zone : as);
+      String id = ZoneOrigins.id(as == null ? zone : as);
+      return ZoneOrigins.view(id).isEmpty()
+          ? ZoneOrigins.inView(id, ZoneOrigins.view(view.zone(zone)))
+          : id;
     }
 
     /// Decrypts the key of a backup epoch. A node needs this key to read the backup objects that
@@ -186,7 +193,7 @@ final class BackupRestoreCommands {
     private ExitCode restore(CommandSession session, ZoneFileUpload text, SteeringFiles steering)
         throws InterruptedException {
       var header = edit.header(restoredName(), text.name());
-      header.setRestoreKeys(restoredName().equals(ZoneOrigins.absolute(zone)));
+      header.setRestoreKeys(restoredName().equals(view.zone(zone)));
       // Restore a deleted zone into the placement group that holds the zone's history. In another
       // group, the zone would start with an empty history.
       DeletedZoneLookup.find(session, restoredName())
@@ -196,7 +203,7 @@ final class BackupRestoreCommands {
       if (header.getComment().isEmpty()) {
         header.setComment(
             "out of a backup"
-                + (as == null ? "" : " of " + ZoneOrigins.absolute(zone))
+                + (as == null ? "" : " of " + view.zone(zone))
                 + (until == null ? "" : ", as of " + until));
       }
       var plan = ZoneFilePlan.request(session, header.build(), text);

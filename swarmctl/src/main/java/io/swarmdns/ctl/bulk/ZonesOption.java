@@ -3,6 +3,7 @@ package io.swarmdns.ctl.bulk;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.TextFileDecoder;
+import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.connect.ZoneListPager;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Printable;
@@ -61,51 +62,64 @@ public final class ZonesOption {
     return fileOrPattern != null;
   }
 
-  /// Returns the selected zones as distinct absolute names. Returns all zones if the option was not
-  /// given.
-  public List<String> zones(CommandSession session) throws InterruptedException, IOException {
+  /// Returns the distinct IDs of the selected zones. Without the option, all zones of the view are
+  /// selected. A pattern matches the zones of one view only, but a file may name several views.
+  public List<String> zones(CommandSession session, ViewOption view)
+      throws InterruptedException, IOException {
     if (fileOrPattern == null) {
-      return matching(session, "*");
+      return matching(session, id("*", view));
     }
     boolean isPattern = fileOrPattern.contains("*") || fileOrPattern.contains("?");
-    var zones = isPattern ? matching(session, fileOrPattern) : readList(fileOrPattern);
+    var zones =
+        isPattern ? matching(session, id(fileOrPattern, view)) : readList(fileOrPattern, view);
     if (zones.isEmpty()) {
       throw CommandFailure.refused(
           isPattern
-              ? "no zone matches " + fileOrPattern
+              ? "no zone matches "
+                  + fileOrPattern
+                  + (view.isGiven() ? " in view " + view.name() : "")
               : fileOrPattern + " contains no zone names");
     }
     return zones;
+  }
+
+  private static String id(String name, ViewOption view) {
+    return view.zone(
+        ZoneOrigins.inView(
+            ZoneOrigins.canonical(ZoneOrigins.origin(name)), ZoneOrigins.view(name)));
   }
 
   private static List<String> matching(CommandSession session, String pattern)
       throws InterruptedException {
     var matches =
         Pattern.compile(
-                Pattern.quote(ZoneOrigins.canonical(pattern))
-                    .replaceAll("\\*+", "\\\\E.*\\\\Q")
-                    .replace("?", "\\E.\\Q"),
+                Pattern.quote(pattern).replaceAll("\\*+", "\\\\E.*\\\\Q").replace("?", "\\E.\\Q"),
                 Pattern.CASE_INSENSITIVE)
             .asMatchPredicate();
+    String view = ZoneOrigins.view(pattern);
     var zones = new ArrayList<String>();
     ZoneListPager.read(
         session.cluster(),
         ListZonesRequest.newBuilder().setPageSize(PAGE_SIZE),
         page -> {
-          page.stream().map(ZoneInfo::getOrigin).filter(matches).forEach(zones::add);
+          page.stream()
+              .map(ZoneInfo::getOrigin)
+              .filter(id -> ZoneOrigins.view(id).equals(view))
+              .filter(matches)
+              .forEach(zones::add);
           return true;
         });
     return zones;
   }
 
-  private static List<String> readList(String file) throws IOException {
+  private static List<String> readList(String file, ViewOption view) throws IOException {
     var zones = new LinkedHashSet<String>();
     var lines = text(file).lines().toList();
     for (int i = 0; i < lines.size(); i++) {
       var name =
           lines.get(i).replaceAll("[\\h\\uFEFF]", " ").replaceFirst("(^| )[#;].*", "").strip();
       if (NAME.matcher(name).matches()) {
-        zones.add(ZoneOrigins.canonical(name));
+        zones.add(id(name, view));
       } else if (!name.isEmpty()) {
         throw CommandFailure.usage(
             "%s:%d: invalid line '%s'; expected one zone name per line, in UTF-8"

@@ -88,11 +88,11 @@ public final class CatalogCommand extends CommandGroup {
     var request = ListCatalogsRequest.getDefaultInstance();
     var catalog =
         session.cluster().call(admin -> admin.listCatalogs(request)).getCatalogsList().stream()
-            .filter(info -> info.getOrigin().equalsIgnoreCase(zone.origin()))
+            .filter(info -> info.getOrigin().equalsIgnoreCase(zone.id()))
             .findFirst()
             .orElseThrow(() ->
                 CommandFailure.failed(
-                    zone.origin()
+                    zone.id()
                         + " is not a catalog zone of this cluster; see swarmctl catalog list"));
     session.show(CatalogColumns.COLUMNS, catalog);
   }
@@ -115,7 +115,7 @@ public final class CatalogCommand extends CommandGroup {
   void confirm(@Mixin ZoneArgument zone) throws InterruptedException {
     var request = zone.request();
     session.cluster().callOnce(admin -> admin.allowCatalogRemovals(request));
-    session.done("deleting the zones that were removed from catalog " + zone.origin());
+    session.done("deleting the zones that were removed from catalog " + zone.id());
   }
 
   @Command(
@@ -128,7 +128,7 @@ public final class CatalogCommand extends CommandGroup {
   void release(@Mixin ZoneArgument zone) throws InterruptedException {
     var request = zone.request();
     session.cluster().callOnce(admin -> admin.forgetCatalog(request));
-    session.done(zone.origin() + " is now an ordinary zone");
+    session.done(zone.id() + " is now an ordinary zone");
   }
 
   @Command(
@@ -157,7 +157,7 @@ public final class CatalogCommand extends CommandGroup {
 
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
-      var source = primaries.request(zone.origin());
+      var source = primaries.request(zone.id());
       var request = FollowCatalogRequest.newBuilder().setSource(source).build();
       session.cluster().call(admin -> admin.followCatalog(request));
       var catalog = zone.request();
@@ -165,7 +165,7 @@ public final class CatalogCommand extends CommandGroup {
           new ZoneRefreshWaiter(session)
               .await(session.cluster().call(admin -> admin.getPrimaries(catalog)));
       session.print(
-          "the member zones are being transferred; see swarmctl catalog show " + zone.origin());
+          "the member zones are being transferred; see swarmctl catalog show " + zone.id());
       return code;
     }
   }
@@ -198,13 +198,13 @@ public final class CatalogCommand extends CommandGroup {
     protected ExitCode run(CommandSession session) throws InterruptedException {
       var request =
           OfferCatalogRequest.newBuilder()
-              .setOrigin(zone.origin())
+              .setOrigin(zone.id())
               .addAllZones(zones.stream().map(ZoneOrigins::absolute).toList())
               .build();
       session.cluster().call(admin -> admin.offerCatalog(request));
       session.done(
           "catalog "
-              + zone.origin()
+              + zone.id()
               + " will list "
               + (zones.isEmpty() ? "all zones" : "the selected zones")
               + " shortly");

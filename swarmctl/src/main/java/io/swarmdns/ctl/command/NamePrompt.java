@@ -1,11 +1,17 @@
 package io.swarmdns.ctl.command;
 
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.zone.input.NameInput;
 
 /// Decides whether an ambiguous domain name is absolute or relative to the zone. On a terminal, the
 /// user is prompted. Without a terminal, the name is treated as relative and a warning is printed.
 public record NamePrompt(CommandSession session) implements NameInput.AmbiguityResolver {
+  /// Returns the converter for names that are relative to the origin of the zone with this ID.
+  public NameInput names(String zone) {
+    return new NameInput(ZoneOrigins.origin(zone), this);
+  }
+
   @Override
   public boolean isAbsolute(String name, String inZone) {
     if (session.terminal().isInteractive()) {

@@ -1,15 +1,14 @@
 package io.swarmdns.ctl.command;
 
 import io.swarmdns.ctl.typed.ZoneOrigins;
-import io.swarmdns.zone.input.NameInput;
 import io.swarmdns.zone.input.ReverseNames;
 import java.util.Locale;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /// The arguments that select records of a zone: all records, the records of one name, or one RRset.
 public final class RecordFilter {
-  @Parameters(index = "0", paramLabel = "ZONE", description = "Zone name.")
-  private String zone = "";
+  @Mixin private ZoneArgument zone = new ZoneArgument();
 
   @Parameters(
       index = "1",
@@ -29,14 +28,14 @@ public final class RecordFilter {
       description = "Restrict the output to this record type, such as A.")
   private String type = "";
 
-  /// Returns the absolute zone name.
-  public String origin() {
-    return ZoneOrigins.absolute(zone);
+  /// Returns the zone's ID.
+  public String zone() {
+    return zone.id();
   }
 
   /// Returns the owner name in the form that the cluster accepts, or an empty string for all names.
-  public String owner(NameInput names) {
-    return owner.isEmpty() ? "" : names.owner(owner);
+  public String owner(CommandSession session) {
+    return owner.isEmpty() ? "" : new NamePrompt(session).names(zone()).owner(owner);
   }
 
   /// Returns the OWNER argument if it is an IP address, and otherwise an empty string. An address
@@ -44,7 +43,9 @@ public final class RecordFilter {
   /// zone, where the address stands for its reverse name.
   public String value() {
     boolean isAddress = owner.indexOf(':') >= 0 || owner.matches("[0-9]+([.][0-9]+){3}");
-    return isAddress && !ReverseNames.isReverse(origin()) ? owner.toLowerCase(Locale.ROOT) : "";
+    return isAddress && !ReverseNames.isReverse(ZoneOrigins.origin(zone()))
+        ? owner.toLowerCase(Locale.ROOT)
+        : "";
   }
 
   /// Returns the record type, or an empty string for all types.

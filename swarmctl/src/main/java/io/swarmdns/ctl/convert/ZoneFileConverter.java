@@ -3,6 +3,7 @@ package io.swarmdns.ctl.convert;
 import io.swarmdns.ctl.edit.SourceLines;
 import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.system.ExceptionText;
@@ -30,9 +31,9 @@ public final class ZoneFileConverter implements AutoCloseable {
   /// A file to import.
   ///
   /// @param name the file's name in messages
-  /// @param origin the absolute zone name
+  /// @param zone the zone's ID
   /// @param directories the directories from which the file may include other files
-  public record ZoneFile(Path path, String name, String origin, List<Path> directories) {}
+  public record ZoneFile(Path path, String name, String zone, List<Path> directories) {}
 
   private final List<Path> includeDirectories;
   private final List<Path> temporaryFiles = new ArrayList<>();
@@ -86,7 +87,7 @@ public final class ZoneFileConverter implements AutoCloseable {
           problems);
     }
     if (Files.size(converted) == 0 && !problems.refuse()) {
-      problems.error(file.name(), 0, "the file contains no records of " + file.origin(), "");
+      problems.error(file.name(), 0, "the file contains no records of " + file.zone(), "");
     }
     var conversion = result(ZoneFileUpload.of(converted, file.name(), lines), file, problems);
     lines.omit(conversion.warnings());
@@ -175,7 +176,7 @@ public final class ZoneFileConverter implements AutoCloseable {
 
   private static DomainName origin(ZoneFile file) {
     try {
-      return DomainName.parse(file.origin());
+      return DomainName.parse(ZoneOrigins.origin(file.zone()));
     } catch (IllegalArgumentException e) {
       throw CommandFailure.refused(file.name() + ": invalid zone name " + e.getMessage());
     }

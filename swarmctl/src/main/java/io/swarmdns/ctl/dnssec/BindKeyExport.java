@@ -1,5 +1,6 @@
 package io.swarmdns.ctl.dnssec;
 
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.ZoneKeyPair;
 import io.swarmdns.zone.sign.KeyData;
@@ -23,8 +24,8 @@ import java.util.function.Function;
 /// to all resolvers, and its successor as only just introduced. The new server therefore repeats
 /// the waiting periods instead of removing the old key too early.
 ///
-/// @param origin the absolute zone name
-record BindKeyExport(String origin, List<ZoneKeyPair> keys, Instant now) {
+/// @param zone the zone's ID
+record BindKeyExport(String zone, List<ZoneKeyPair> keys, Instant now) {
   private static final Set<Stage> SIGNING = Set.of(Stage.EARLY, Stage.ACTIVE, Stage.LATE);
   private static final Set<Stage> NEW = Set.of(Stage.EARLY, Stage.COMING);
   private static final Set<Stage> RETIRED =
@@ -32,7 +33,9 @@ record BindKeyExport(String origin, List<ZoneKeyPair> keys, Instant now) {
   private static final Set<Stage> STABLE = Set.of(Stage.STAGE_UNSPECIFIED, Stage.ACTIVE);
 
   /// @return the paths of the private key files
-  List<Path> write(Path directory) throws IOException {
+  List<Path> write(Path parent) throws IOException {
+    String origin = ZoneOrigins.origin(zone);
+    var directory = BindKeyFiles.directory(parent, zone);
     var files = new ArrayList<Path>();
     var counts = new HashMap<String, Integer>();
     for (var key : keys) {
@@ -66,13 +69,13 @@ record BindKeyExport(String origin, List<ZoneKeyPair> keys, Instant now) {
       warnings.add(
           "a KSK lacks the SEP flag while another key has it, so PowerDNS would not sign the DNSKEY"
               + " RRset with that KSK; before you move to PowerDNS, complete swarmctl dnssec roll "
-              + origin);
+              + zone);
     }
     if (KeyData.hasTagCollision(keys.stream().map(BindKeyFiles::dnskeyRdata).toList())) {
       warnings.add(
           "two keys have the same key tag, so the file names of one have a suffix that BIND does not"
               + " recognize; before you move to BIND, complete swarmctl dnssec roll "
-              + origin);
+              + zone);
     }
     return warnings;
   }

@@ -1,5 +1,6 @@
 package io.swarmdns.ctl.dnssec;
 
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.ZoneKeyPair;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.sign.BindPrivateKey;
@@ -22,6 +23,12 @@ final class BindKeyFiles {
       DateTimeFormatter.ofPattern("yyyyMMddHHmmss").withZone(ZoneOffset.UTC);
 
   private BindKeyFiles() {}
+
+  /// Returns the directory for the keys of a zone. Each view has a subdirectory, because the file
+  /// names contain only the origin, and BIND uses all keys of an origin that it finds.
+  static Path directory(Path parent, String zone) {
+    return parent.resolve(ZoneOrigins.view(zone));
+  }
 
   /// Writes a new key that is active from now on.
   ///

@@ -56,7 +56,7 @@ final class DnssecCheckCommand extends SwarmCommand {
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
-    var request = CheckSigningRequest.newBuilder().setOrigin(zone.origin()).addAllDs(ds).build();
+    var request = CheckSigningRequest.newBuilder().setOrigin(zone.id()).addAllDs(ds).build();
     var check = session.cluster().call(admin -> admin.checkSigning(request));
     session.show(RESULT, check);
     check.getWarningsList().forEach(session::warn);

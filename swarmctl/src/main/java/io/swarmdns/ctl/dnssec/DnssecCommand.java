@@ -3,6 +3,7 @@ package io.swarmdns.ctl.dnssec;
 import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.ZoneOrigins;
@@ -70,31 +71,29 @@ public final class DnssecCommand extends CommandGroup {
               paramLabel = "ZONE",
               defaultValue = "",
               description = "Zone name. Default: all signed zones.")
-          String zone)
+          String zone,
+      @Mixin ViewOption view)
       throws InterruptedException {
     if (zone.isEmpty()) {
       var request = ListSigningRequest.getDefaultInstance();
       var reply = session.cluster().call(admin -> admin.listSigning(request));
+      var zones =
+          reply.getZonesList().stream().filter(each -> view.lists(each.getOrigin())).toList();
       var listing =
           session.listing(
               DnssecStatusView.ZONES, "zones", "no zones are signed; see swarmctl zone sign");
-      reply.getZonesList().forEach(listing::add);
+      zones.forEach(listing::add);
       listing.end();
-      reply.getZonesList().forEach(each -> DnssecStatusView.warnOfOfflineKskExpiry(session, each));
-      long warned =
-          reply.getZonesList().stream().filter(each -> each.getWarningsCount() > 0).count();
+      zones.forEach(each -> DnssecStatusView.warnOfOfflineKskExpiry(session, each));
+      long warned = zones.stream().filter(each -> each.getWarningsCount() > 0).count();
       if (warned > 0) {
-        var first =
-            reply.getZonesList().stream()
-                .flatMap(each -> each.getWarningsList().stream())
-                .findFirst();
+        var first = zones.stream().flatMap(each -> each.getWarningsList().stream()).findFirst();
         session.warn(first.orElseThrow());
         session.warn(warned + " of the zones have warnings; see swarmctl dnssec status ZONE");
       }
       return;
     }
-    var request =
-        ZoneRequest.newBuilder().setOrigin(ZoneOrigins.absolute(zone)).setNameServers(true).build();
+    var request = ZoneRequest.newBuilder().setOrigin(view.zone(zone)).setNameServers(true).build();
     DnssecStatusView.show(session, session.cluster().call(admin -> admin.getSigning(request)));
   }
 
@@ -131,7 +130,9 @@ public final class DnssecCommand extends CommandGroup {
       DnssecStatusView.show(session, signing);
       return;
     }
-    signing.getDelegationList().forEach(data -> session.print(zone.origin() + " IN DS " + data));
+    signing
+        .getDelegationList()
+        .forEach(data -> session.print(ZoneOrigins.origin(zone.id()) + " IN DS " + data));
     signing.getWarningsList().forEach(session::warn);
     if (signing.getEnding()) {
       session.warn(
@@ -141,7 +142,7 @@ public final class DnssecCommand extends CommandGroup {
       session.warn(
           "do not add a DS record to the parent zone yet: resolvers may still have"
               + " unsigned answers in their caches; see swarmctl dnssec status "
-              + zone.origin());
+              + zone.id());
     }
   }
 
@@ -184,7 +185,7 @@ public final class DnssecCommand extends CommandGroup {
     // An older node ignores the field 'automatic', and would sign an unsigned zone.
     var current = zone.request();
     var signing = session.cluster().call(admin -> admin.getSigning(current));
-    var request = SignZoneRequest.newBuilder().setOrigin(zone.origin()).setAutomatic(true).build();
+    var request = SignZoneRequest.newBuilder().setOrigin(zone.id()).setAutomatic(true).build();
     DnssecStatusView.show(
         session,
         signing.getManual() ? session.cluster().call(admin -> admin.signZone(request)) : signing);
@@ -261,7 +262,7 @@ public final class DnssecCommand extends CommandGroup {
     protected ExitCode run(CommandSession session) throws InterruptedException {
       var request =
           RollKeysRequest.newBuilder()
-              .setOrigin(zone.origin())
+              .setOrigin(zone.id())
               .setAtOnce(now)
               .setKeep(keep)
               .setWhich(

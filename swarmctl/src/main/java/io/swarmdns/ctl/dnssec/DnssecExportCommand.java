@@ -29,14 +29,18 @@ import picocli.CommandLine.Parameters;
 final class DnssecExportCommand extends SwarmCommand {
   @Mixin private ZoneArgument zone = new ZoneArgument();
 
-  @Parameters(index = "1", paramLabel = "DIRECTORY", description = "Directory for the key files.")
+  @Parameters(
+      index = "1",
+      paramLabel = "DIRECTORY",
+      description =
+          "Directory for the key files. The keys of a zone in a view go to DIRECTORY/VIEW.")
   private Path directory = Path.of("");
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     var request = zone.request();
     var pairs = session.cluster().call(admin -> admin.exportZoneKeys(request));
-    var export = new BindKeyExport(zone.origin(), pairs.getKeysList(), Instant.now());
+    var export = new BindKeyExport(zone.id(), pairs.getKeysList(), Instant.now());
     export.write(directory).forEach(file -> session.print(file.toString()));
     pairs.getWarningsList().forEach(session::warn);
     export.warnings().forEach(session::warn);

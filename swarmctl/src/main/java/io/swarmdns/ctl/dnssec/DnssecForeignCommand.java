@@ -62,7 +62,7 @@ public final class DnssecForeignCommand extends CommandGroup {
       })
   void add(@Mixin ForeignKeyArguments keys) throws InterruptedException, IOException {
     var change =
-        ForeignKeysChange.newBuilder().setOrigin(keys.origin()).addAllAdd(keys.data()).build();
+        ForeignKeysChange.newBuilder().setOrigin(keys.zone.id()).addAllAdd(keys.data()).build();
     DnssecStatusView.show(
         session, session.cluster().call(admin -> admin.changeForeignKeys(change)));
   }
@@ -107,7 +107,7 @@ public final class DnssecForeignCommand extends CommandGroup {
     boolean areTags = keys.words().stream().allMatch(word -> word.matches("\\d{1,5}"));
     var change =
         ForeignKeysChange.newBuilder()
-            .setOrigin(keys.origin())
+            .setOrigin(keys.zone.id())
             .addAllRemove(areTags ? keysByTag(session, keys) : keys.data())
             .build();
     DnssecStatusView.show(
@@ -154,7 +154,7 @@ public final class DnssecForeignCommand extends CommandGroup {
         "  swarmctl dnssec foreign servers example.org 192.0.2.53 2001:db8::53"
       })
   void servers(
-      @Parameters(index = "0", paramLabel = "ZONE", description = "Zone name.") String zone,
+      @Mixin ZoneArgument zone,
       @Parameters(
               index = "1..*",
               arity = "0..*",
@@ -164,7 +164,7 @@ public final class DnssecForeignCommand extends CommandGroup {
       throws InterruptedException {
     var change =
         ForeignKeysChange.newBuilder()
-            .setOrigin(ZoneOrigins.absolute(zone))
+            .setOrigin(zone.id())
             .setSetServers(true)
             .addAllServers(addresses == null ? List.of() : addresses)
             .build();
@@ -178,7 +178,7 @@ public final class DnssecForeignCommand extends CommandGroup {
 
   private static List<ByteString> keysByTag(CommandSession session, ForeignKeyArguments keys)
       throws InterruptedException {
-    var request = ZoneRequest.newBuilder().setOrigin(keys.origin()).build();
+    var request = ZoneRequest.newBuilder().setOrigin(keys.zone.id()).build();
     var shown = session.cluster().call(admin -> admin.getSigning(request)).getForeignKeysList();
     var found = new ArrayList<ByteString>();
     for (var tag : keys.words()) {
@@ -196,8 +196,7 @@ public final class DnssecForeignCommand extends CommandGroup {
 
   /// The arguments that specify a zone and the keys of another operator.
   static final class ForeignKeyArguments {
-    @Parameters(index = "0", paramLabel = "ZONE", description = "Zone name.")
-    private String zone = "";
+    @Mixin private ZoneArgument zone = new ZoneArgument();
 
     @Parameters(
         index = "1..*",
@@ -207,7 +206,7 @@ public final class DnssecForeignCommand extends CommandGroup {
     private List<String> keys = new ArrayList<>();
 
     String origin() {
-      return ZoneOrigins.absolute(zone);
+      return ZoneOrigins.origin(zone.id());
     }
 
     List<String> words() {

@@ -3,9 +3,9 @@ package io.swarmdns.ctl.dnssec;
 import com.google.protobuf.ByteString;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.ZoneKeyPair;
 import io.swarmdns.zone.sign.PrivateKeyText;
@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -48,8 +49,7 @@ import picocli.CommandLine.Parameters;
       "  swarmctl dnssec import example.org --device-key example.org-ksk,example.org-zsk"
     })
 final class DnssecImportCommand extends SwarmCommand {
-  @Parameters(index = "0", paramLabel = "ZONE", description = "Zone name.")
-  private String zone = "";
+  @Mixin private ZoneArgument zone = new ZoneArgument();
 
   @Parameters(
       index = "1..*",
@@ -102,7 +102,7 @@ final class DnssecImportCommand extends SwarmCommand {
     }
     var request =
         SignZoneRequest.newBuilder()
-            .setOrigin(ZoneOrigins.absolute(zone))
+            .setOrigin(zone.id())
             .setPolicy(policy)
             .setOfflineKsk(offlineKsk)
             .addAllDelegation(delegation)

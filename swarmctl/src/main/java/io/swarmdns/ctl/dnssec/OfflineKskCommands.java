@@ -81,7 +81,7 @@ final class OfflineKskCommands {
     protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
       var asked =
           SignatureRequest.newBuilder()
-              .setOrigin(zone.origin())
+              .setOrigin(zone.id())
               .setDays(days)
               .setOnline(online)
               .build();
@@ -231,7 +231,7 @@ final class OfflineKskCommands {
     protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
       var response =
           SignatureText.newBuilder()
-              .setOrigin(zone.origin())
+              .setOrigin(zone.id())
               .setText(Files.readString(file, StandardCharsets.UTF_8))
               .build();
       DnssecStatusView.show(

@@ -2,6 +2,7 @@ package io.swarmdns.ctl.edit;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.output.Columns;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.TextPiece;
 import io.swarmdns.zone.input.NameInput;
@@ -38,7 +39,7 @@ public record ExportedRecord(String name, long ttlSeconds, String type, String d
   public static void forEach(
       CommandSession session, ExportRequest request, Consumer<ExportedRecord> consumer)
       throws InterruptedException {
-    String owner = NameInput.absolute(request.getOwner(), request.getOrigin());
+    String owner = NameInput.absolute(request.getOwner(), ZoneOrigins.origin(request.getOrigin()));
     try (var pieces = session.cluster().stream(admin -> admin.exportZone(request))) {
       for (TextPiece piece = pieces.next(); piece != null; piece = pieces.next()) {
         piece
@@ -55,10 +56,9 @@ public record ExportedRecord(String name, long ttlSeconds, String type, String d
 
   /// Returns the records of an owner name, restricted to one type unless `type` is empty.
   public static List<ExportedRecord> fetch(
-      CommandSession session, String origin, String owner, String type)
-      throws InterruptedException {
+      CommandSession session, String zone, String owner, String type) throws InterruptedException {
     var found = new ArrayList<ExportedRecord>();
-    var request = ExportRequest.newBuilder().setOrigin(origin).setOwner(owner).setType(type);
+    var request = ExportRequest.newBuilder().setOrigin(zone).setOwner(owner).setType(type);
     forEach(session, request.build(), found::add);
     return found;
   }

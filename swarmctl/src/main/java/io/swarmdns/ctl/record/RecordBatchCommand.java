@@ -77,7 +77,7 @@ final class RecordBatchCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     var lines = lines();
-    var changeset = edit.changeset(zone.origin());
+    var changeset = edit.changeset(zone.id());
     long changes = lines.stream().filter(line -> !ShellWords.of(line).isEmpty()).count();
     var operations = new ArrayList<Operation>();
     for (int i = 0; i < lines.size(); i++) {
@@ -98,7 +98,7 @@ final class RecordBatchCommand extends SwarmCommand {
     }
     changeset.addZones(
         ZoneEdit.newBuilder()
-            .setOrigin(zone.origin())
+            .setOrigin(zone.id())
             .setOperations(Operations.newBuilder().addAllOperations(operations)));
     return EditRunner.run(session, edit, changeset.build());
   }
@@ -135,7 +135,7 @@ final class RecordBatchCommand extends SwarmCommand {
       CommandSession session, int line, List<String> words, Changeset.Builder changeset)
       throws InterruptedException {
     var arguments = new ArrayList<>(words);
-    arguments.set(0, zone.origin());
+    arguments.set(0, zone.id());
     try {
       var parser = parsers.computeIfAbsent(words.getFirst(), RecordBatchCommand::parser);
       parser.parseArgs(arguments.toArray(new String[0])); // resets the previous line's values
@@ -150,6 +150,9 @@ final class RecordBatchCommand extends SwarmCommand {
       if (command.isBulk()) {
         throw CommandFailure.usage(
             "--zones cannot be used in a batch, which changes a single zone");
+      }
+      if (command.hasViewOption()) {
+        throw CommandFailure.usage("--view applies to the whole batch; put it on the command line");
       }
       return command.operations(command.ownerState(session, changeset));
     } catch (ParameterException | CommandFailure | InvalidInputException e) {

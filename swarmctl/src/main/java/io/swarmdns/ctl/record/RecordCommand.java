@@ -75,12 +75,11 @@ public final class RecordCommand extends CommandGroup {
         "  swarmctl record list example.org @ MX -o json | jq -r '.records[].data'"
       })
   void list(@Mixin RecordFilter filter) throws InterruptedException {
-    var names = new NameInput(filter.origin(), new NamePrompt(session));
     String value = filter.value();
     var request =
         ExportRequest.newBuilder()
-            .setOrigin(filter.origin())
-            .setOwner(value.isEmpty() ? filter.owner(names) : "")
+            .setOrigin(filter.zone())
+            .setOwner(value.isEmpty() ? filter.owner(session) : "")
             .setType(filter.type());
     var listing = session.listing(ExportedRecord.COLUMNS, "records", "no matching records");
     ExportedRecord.forEach(
@@ -313,7 +312,7 @@ public final class RecordCommand extends CommandGroup {
         var types = existing.rrsets("").stream().map(RRsetText::getType).toList();
         if (!terminal.confirm(
             "Delete all records at the apex of %s except SOA and NS (existing types: %s)?"
-                .formatted(existing.origin(), String.join(", ", types)))) {
+                .formatted(existing.zone(), String.join(", ", types)))) {
           throw CommandFailure.failed("cancelled; nothing was changed");
         }
       }
@@ -366,28 +365,27 @@ public final class RecordCommand extends CommandGroup {
 
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
-      var names = new NameInput(zone.origin(), new NamePrompt(session));
+      var names = new NamePrompt(session).names(zone.id());
       String from = names.owner(owner);
       String to = names.owner(wanted);
-      if (NameInput.absolute(from, zone.origin()).equalsIgnoreCase(zone.origin())) {
+      if (NameInput.absolute(from, names.zone()).equalsIgnoreCase(names.zone())) {
         throw CommandFailure.usage("cannot rename the zone apex, because it holds the SOA record");
       }
-      var rrsets = ExistingRRsets.fetch(session, zone.origin(), from, "");
+      var rrsets = ExistingRRsets.fetch(session, zone.id(), from, "");
       // with --request-id, an earlier attempt may already have renamed the records
       if (rrsets.isEmpty() && edit.requestId().isEmpty()) {
-        throw CommandFailure.refused(from + " has no records in " + zone.origin());
+        throw CommandFailure.refused(from + " has no records in " + zone.id());
       }
       var operations = Operations.newBuilder();
       operations.addOperations(Operation.newBuilder().setRemoveName(from));
-      var changeset = edit.changeset(zone.origin());
-      changeset.addPreconditions(
-          Precondition.newBuilder().setOrigin(zone.origin()).setNameAbsent(to));
+      var changeset = edit.changeset(zone.id());
+      changeset.addPreconditions(Precondition.newBuilder().setOrigin(zone.id()).setNameAbsent(to));
       for (var rrset : rrsets) {
         changeset.addPreconditions(
-            Precondition.newBuilder().setOrigin(zone.origin()).setRrsetEquals(rrset));
+            Precondition.newBuilder().setOrigin(zone.id()).setRrsetEquals(rrset));
         operations.addOperations(Operation.newBuilder().setSet(rrset.toBuilder().setOwner(to)));
       }
-      changeset.addZones(ZoneEdit.newBuilder().setOrigin(zone.origin()).setOperations(operations));
+      changeset.addZones(ZoneEdit.newBuilder().setOrigin(zone.id()).setOperations(operations));
       return EditRunner.run(session, edit, changeset.build());
     }
   }

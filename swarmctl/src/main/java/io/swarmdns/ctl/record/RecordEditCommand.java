@@ -12,6 +12,7 @@ import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;
@@ -120,23 +121,27 @@ abstract class RecordEditCommand extends SwarmCommand {
 
   /// Gives access to the current RRsets of the owner name.
   ///
+  /// @param zone the zone's ID
   /// @param changeset receives preconditions that make the cluster reject the edit if the RRsets
   ///   change between the read and the commit
   record OwnerState(
-      CommandSession session, NameInput names, String owner, Changeset.Builder changeset) {
+      CommandSession session,
+      String zone,
+      NameInput names,
+      String owner,
+      Changeset.Builder changeset) {
     String origin() {
       return names.zone();
     }
 
     /// @param type empty for all types
     List<RRsetText> rrsets(String type) throws InterruptedException {
-      return ExistingRRsets.fetch(session, origin(), owner, type);
+      return ExistingRRsets.fetch(session, zone, owner, type);
     }
 
     /// Adds the precondition that this RRset is unchanged.
     void expect(RRsetText rrset) {
-      changeset.addPreconditions(
-          Precondition.newBuilder().setOrigin(origin()).setRrsetEquals(rrset));
+      changeset.addPreconditions(Precondition.newBuilder().setOrigin(zone).setRrsetEquals(rrset));
     }
   }
 
@@ -154,6 +159,10 @@ abstract class RecordEditCommand extends SwarmCommand {
 
   final boolean isBulk() {
     return zonesOption.isGiven();
+  }
+
+  final boolean hasViewOption() {
+    return zone.view().isGiven();
   }
 
   final boolean dryRun() {
@@ -178,8 +187,8 @@ abstract class RecordEditCommand extends SwarmCommand {
   }
 
   final OwnerState ownerState(CommandSession session, Changeset.Builder changeset) {
-    var names = new NameInput(zone.origin(), new NamePrompt(session));
-    return new OwnerState(session, names, names.owner(owner), changeset);
+    var names = new NamePrompt(session).names(zone.id());
+    return new OwnerState(session, zone.id(), names, names.owner(owner), changeset);
   }
 
   /// Returns the command's operations, for inclusion in a changeset.
@@ -192,7 +201,7 @@ abstract class RecordEditCommand extends SwarmCommand {
     if (zonesOption.isGiven()) {
       return new BulkEdit(session, edit, yes).run("Change", changesets(session));
     }
-    var existing = ownerState(session, edit.changeset(zone.origin()));
+    var existing = ownerState(session, edit.changeset(zone.id()));
     var report = new EditRunner(session, edit, "");
     var code = report.run(new ChangesetCall(changeset(existing), edit.level()));
     return afterEdit(existing, report, code);
@@ -202,7 +211,7 @@ abstract class RecordEditCommand extends SwarmCommand {
     var operations = Operations.newBuilder().addAllOperations(operations(existing));
     return existing
         .changeset
-        .addZones(ZoneEdit.newBuilder().setOrigin(existing.origin()).setOperations(operations))
+        .addZones(ZoneEdit.newBuilder().setOrigin(existing.zone).setOperations(operations))
         .build();
   }
 
@@ -212,10 +221,10 @@ abstract class RecordEditCommand extends SwarmCommand {
       throws InterruptedException, IOException {
     var resolver = new BulkAmbiguityResolver(session);
     var changesets = new ArrayList<Changeset>();
-    for (var origin : zonesOption.zones(session)) {
-      var names = new NameInput(origin, resolver);
+    for (var id : zonesOption.zones(session, zone.view())) {
+      var names = new NameInput(ZoneOrigins.origin(id), resolver);
       changesets.add(
-          changeset(new OwnerState(session, names, names.owner(owner), edit.changeset(origin))));
+          changeset(new OwnerState(session, id, names, names.owner(owner), edit.changeset(id))));
     }
     new ChangesetCall(changesets.getFirst(), edit.level()).requireWellFormed(session);
     return changesets;

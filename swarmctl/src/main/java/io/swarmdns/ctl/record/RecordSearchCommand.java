@@ -2,10 +2,10 @@ package io.swarmdns.ctl.record;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.SearchRequest;
 import io.swarmdns.zone.input.NameInput;
@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -53,6 +54,8 @@ final class RecordSearchCommand extends SwarmCommand {
       hideParamSyntax = true,
       description = "Text to search for. With ZONE, only that zone and its subzones are searched.")
   private List<String> arguments = List.of();
+
+  @Mixin private ViewOption view = new ViewOption();
 
   private boolean isTruncated;
 
@@ -102,9 +105,7 @@ final class RecordSearchCommand extends SwarmCommand {
             .setPattern(pattern)
             .setPlace(SearchRequest.Place.RECORD)
             .setLimit(HITS_MAX);
-    if (arguments.size() == 2) {
-      request.addZones(ZoneOrigins.absolute(arguments.getFirst()));
-    }
+    request.addAllZones(view.zones(arguments.subList(0, arguments.size() - 1)));
     var hits = session.cluster().call(admin -> admin.search(request.build())).getHitsList();
     isTruncated |= hits.size() == HITS_MAX;
     var matches = new ArrayList<Match>();

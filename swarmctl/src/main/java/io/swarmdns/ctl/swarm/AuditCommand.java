@@ -3,6 +3,7 @@ package io.swarmdns.ctl.swarm;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.InstantConverter;
 import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(
@@ -76,6 +78,8 @@ public final class AuditCommand extends SwarmCommand {
       description = "Show only changes to this zone.")
   private String zone = "";
 
+  @Mixin private ViewOption view = new ViewOption();
+
   @Option(
       names = {"-n", "--limit"},
       paramLabel = "N",
@@ -90,7 +94,7 @@ public final class AuditCommand extends SwarmCommand {
             .setFromMillis(millis(since))
             .setUntilMillis(millis(until))
             .setAuthor(author)
-            .setOrigin(zone)
+            .setOrigin(view.optionalZone(zone))
             .setLimit(limit)
             .build();
     var reply = session.cluster().call(admin -> admin.getAudit(request));

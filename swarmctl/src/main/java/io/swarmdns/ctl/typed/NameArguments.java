@@ -11,8 +11,10 @@ public final class NameArguments {
   /// contains exactly one zone, the name may be relative to that zone. Otherwise the name is
   /// treated as absolute.
   public static String within(String name, List<String> zones) {
-    return zones.size() == 1
-        ? NameInput.absolute(NameInput.owner(name, zones.getFirst()), zones.getFirst())
-        : ZoneOrigins.absolute(name);
+    if (zones.size() != 1) {
+      return ZoneOrigins.absolute(name);
+    }
+    String origin = ZoneOrigins.origin(zones.getFirst());
+    return NameInput.absolute(NameInput.owner(name, origin), origin);
   }
 }

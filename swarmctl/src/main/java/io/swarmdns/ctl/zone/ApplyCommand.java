@@ -5,6 +5,7 @@ import io.swarmdns.ctl.bulk.BulkReport;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.convert.IncludeOption;
 import io.swarmdns.ctl.convert.ZoneFileConverter.ZoneFile;
@@ -22,7 +23,6 @@ import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.steer.ChangeTypesOption;
 import io.swarmdns.ctl.steer.SteeringFiles;
-import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.ctl.zone.ZoneFileArguments.Selection;
 import io.swarmdns.ctl.zone.ZoneFileArguments.Skipped;
 import io.swarmdns.proto.BatchItem;
@@ -49,7 +49,8 @@ import picocli.CommandLine.Parameters;
           + " not specify that name, it must be called NAME.zone. Directories are"
           + " searched recursively for files called NAME.zone, and there the"
           + " file name determines the zone. All other files are listed as skipped, except"
-          + " hidden files. For the supported formats, see swarmctl zone import.",
+          + " hidden files. For the supported formats, see swarmctl zone import. A file"
+          + " named NAME..VIEW.zone belongs to that view.",
       "",
       "A file named *.yaml, or steering.yaml in a directory, defines pools and steering policies"
           + " in the format of swarmctl steering export. They are committed before the zones."
@@ -71,6 +72,8 @@ public final class ApplyCommand extends SwarmCommand {
   @Mixin private YesOption yes = new YesOption();
   @Mixin private IncludeOption includes = new IncludeOption();
   @Mixin private ChangeTypesOption changeTypes = new ChangeTypesOption();
+
+  @Mixin private ViewOption view = new ViewOption();
 
   @Parameters(
       arity = "1..*",
@@ -110,16 +113,16 @@ public final class ApplyCommand extends SwarmCommand {
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
-    String zone = origin == null ? null : ZoneOrigins.absolute(origin);
+    String zone = origin == null ? null : view.zone(origin);
     if (!paths.equals(List.of(Path.of(StandardInput.ARGUMENT)))) {
       return apply(
           session,
           zone == null
-              ? ZoneFileArguments.of(paths, suffix)
-              : only(ZoneFileArguments.of(paths.getFirst(), zone)));
+              ? ZoneFileArguments.of(paths, suffix, view)
+              : only(ZoneFileArguments.of(paths.getFirst(), zone, view)));
     }
     try (var input = StandardInput.read()) {
-      return apply(session, only(ZoneFileArguments.of(input, zone)));
+      return apply(session, only(ZoneFileArguments.of(input, zone, view)));
     }
   }
 
@@ -136,6 +139,11 @@ public final class ApplyCommand extends SwarmCommand {
       throw CommandFailure.usage(
           "--request-id identifies the change of one zone; specify only that zone's file");
     }
+    if (view.isGiven() && !selection.steering().isEmpty()) {
+      throw CommandFailure.usage(
+          "--view does not apply to %s, which names its own zones; apply that file without --view"
+              .formatted(selection.steering().getFirst()));
+    }
     steering = SteeringFiles.plan(session, selection.steering(), changeTypes);
     try (var converter = includes.converter()) {
       var plans = new ArrayList<ZoneFilePlan>();
@@ -144,10 +152,10 @@ public final class ApplyCommand extends SwarmCommand {
         var text = converter.convert(file);
         var header =
             placement
-                .applyTo(edit.header(file.origin(), file.name()))
-                .addAllPlannedSteering(steering.plannedRecords(file.origin()))
+                .applyTo(edit.header(file.zone(), file.name()))
+                .addAllPlannedSteering(steering.plannedRecords(file.zone()))
                 .build();
-        var refused = text.report(session, file.origin(), file.name());
+        var refused = text.report(session, file.zone(), file.name());
         if (refused.isEmpty()) {
           calls.add(new ZoneImportCall(header, text.content()));
         } else {

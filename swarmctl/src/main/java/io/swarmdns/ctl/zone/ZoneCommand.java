@@ -112,7 +112,7 @@ public final class ZoneCommand extends CommandGroup {
                       + " the zone as long as they find a DS record for it.")
           boolean now)
       throws InterruptedException {
-    var request = EndSigningRequest.newBuilder().setOrigin(zone.origin()).setAtOnce(now).build();
+    var request = EndSigningRequest.newBuilder().setOrigin(zone.id()).setAtOnce(now).build();
     DnssecStatusView.show(session, session.cluster().call(admin -> admin.endSigning(request)));
   }
 
@@ -143,7 +143,7 @@ public final class ZoneCommand extends CommandGroup {
       },
       footer = {"", "Example:", "  swarmctl zone transfer example.org"})
   ExitCode transfer(@Mixin ZoneArgument zone) throws InterruptedException {
-    var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).setWhole(true).build();
+    var request = ZoneRequest.newBuilder().setOrigin(zone.id()).setWhole(true).build();
     return new ZoneRefreshWaiter(session)
         .awaitAnySerial(session.cluster().call(admin -> admin.refreshZone(request)));
   }
@@ -187,16 +187,14 @@ public final class ZoneCommand extends CommandGroup {
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
       if (primaries.areGiven()) {
-        var given = primaries.request(zone.origin()).build();
+        var given = primaries.request(zone.id()).build();
         return new ZoneRefreshWaiter(session)
             .awaitAnySerial(session.cluster().call(admin -> admin.followPrimaries(given)));
       }
-      var request = FollowRequest.newBuilder().setOrigin(zone.origin()).setNode(node).build();
+      var request = FollowRequest.newBuilder().setOrigin(zone.id()).setNode(node).build();
       session.cluster().call(admin -> admin.followZone(request));
       session.done(
-          zone.origin()
-              + " now follows its zone file"
-              + (node.isEmpty() ? "" : " on node " + node));
+          zone.id() + " now follows its zone file" + (node.isEmpty() ? "" : " on node " + node));
       return ExitCode.DONE;
     }
   }
@@ -307,8 +305,7 @@ public final class ZoneCommand extends CommandGroup {
     protected ExitCode run(CommandSession session) throws InterruptedException {
       if (peer != null) {
         var keyName = Optional.of(key).filter(name -> !name.isEmpty()).map(ZoneOrigins::absolute);
-        new PeerConfigPrinter(
-                session, peer, zone.origin(), isForSecondary || !key.isEmpty(), keyName)
+        new PeerConfigPrinter(session, peer, zone.id(), isForSecondary || !key.isEmpty(), keyName)
             .show();
         return ExitCode.DONE;
       }

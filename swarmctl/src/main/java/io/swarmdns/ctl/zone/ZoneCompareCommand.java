@@ -2,14 +2,15 @@ package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.CompareZoneRequest;
 import io.swarmdns.proto.ZoneRequest;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -49,12 +50,14 @@ final class ZoneCompareCommand extends SwarmCommand {
       description = "TSIG key that signs the requests; requires the level owner.")
   private String key = "";
 
+  @Mixin private ViewOption view = new ViewOption();
+
   private final List<ZoneComparison> comparisons = new ArrayList<>();
   private final List<CommandFailure> failures = new ArrayList<>();
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
-    for (var origin : zones.stream().map(ZoneOrigins::absolute).toList()) {
+    for (var origin : zones.stream().map(view::zone).toList()) {
       try {
         for (var server : servers.isEmpty() ? primaries(session, origin) : servers) {
           compare(session, origin, server);

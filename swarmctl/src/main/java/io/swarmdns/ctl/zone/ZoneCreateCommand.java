@@ -100,17 +100,17 @@ final class ZoneCreateCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException {
     warnings.forEach(session::warn);
     if (primaries.areGiven()) {
-      var request = placement.applyTo(primaries.request(zone.origin()).setMustBeNew(true)).build();
+      var request = placement.applyTo(primaries.request(zone.id()).setMustBeNew(true)).build();
       return new ZoneRefreshWaiter(session)
           .await(session.cluster().callOnce(admin -> admin.followPrimaries(request)));
     }
     if (file != null) {
       var text = ZoneFileUpload.of(file);
-      var header = edit.header(zone.origin(), text.name()).setMustBeNew(true);
+      var header = edit.header(zone.id(), text.name()).setMustBeNew(true);
       return new EditRunner(session, edit, text.name())
           .run(new ZoneImportCall(placement.applyTo(header).build(), text));
     }
-    var names = new NameInput(zone.origin(), new NamePrompt(session));
+    var names = new NamePrompt(session).names(zone.id());
     var defaults =
         nameServers.isEmpty() || contact == null
             ? defaults(session)
@@ -128,9 +128,8 @@ final class ZoneCreateCommand extends SwarmCommand {
             : defaults.getContact().isEmpty() ? "hostmaster" : defaults.getContact();
     var text = ZoneText.newBuilder().setText(new ZoneSkeleton(names).text(mailbox, servers));
     var changeset =
-        edit.changeset(zone.origin())
-            .addZones(
-                placement.applyTo(ZoneEdit.newBuilder().setOrigin(zone.origin()).setCreate(text)))
+        edit.changeset(zone.id())
+            .addZones(placement.applyTo(ZoneEdit.newBuilder().setOrigin(zone.id()).setCreate(text)))
             .build();
     return EditRunner.run(session, edit, changeset);
   }

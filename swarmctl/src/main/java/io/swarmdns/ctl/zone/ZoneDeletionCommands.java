@@ -51,7 +51,8 @@ final class ZoneDeletionCommands {
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
       if (zonesOption.isGiven()) {
-        var deletions = zonesOption.zones(session).stream().map(this::deletion).toList();
+        var deletions =
+            zonesOption.zones(session, zone.view()).stream().map(this::deletion).toList();
         if (deletions.size() > KEPT_MAX) {
           session.warn(
               ("only the last %,d deleted zones can be undeleted; the"
@@ -65,7 +66,7 @@ final class ZoneDeletionCommands {
       }
 
       var report = new EditRunner(session, edit, "");
-      var code = report.run(new ChangesetCall(deletion(zone.origin()), edit.level()));
+      var code = report.run(new ChangesetCall(deletion(zone.id()), edit.level()));
       if (code == ExitCode.DONE && report.changedNothing()) {
         session.warn(notFoundReason(session));
       }
@@ -94,7 +95,7 @@ final class ZoneDeletionCommands {
       var request = zone.request();
       ZoneInfo info = session.cluster().call(admin -> admin.getZone(request));
       return "Delete %s with %,d records, serial %d?"
-          .formatted(zone.origin(), info.getRecords(), Integer.toUnsignedLong(info.getSerial()));
+          .formatted(zone.id(), info.getRecords(), Integer.toUnsignedLong(info.getSerial()));
     }
   }
 
@@ -117,21 +118,20 @@ final class ZoneDeletionCommands {
 
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
-      var deleted = DeletedZoneLookup.find(session, zone.origin());
+      var deleted = DeletedZoneLookup.find(session, zone.id());
       deleted.ifPresent(this::check);
       if (edit.dryRun() && deleted.isPresent()) {
         session.print(
             "%s would be restored with its content at serial %d"
-                .formatted(zone.origin(), Integer.toUnsignedLong(deleted.get().getSerial())));
+                .formatted(zone.id(), Integer.toUnsignedLong(deleted.get().getSerial())));
         return ExitCode.DONE;
       }
-      int group =
-          deleted.isPresent() ? deleted.get().getGroup() : groupOfZone(session, zone.origin());
+      int group = deleted.isPresent() ? deleted.get().getGroup() : groupOfZone(session, zone.id());
       var changeset =
-          edit.changeset(zone.origin())
+          edit.changeset(zone.id())
               .clearPreconditions()
               .addZones(
-                  ZoneEdit.newBuilder().setOrigin(zone.origin()).setUndelete(true).setGroup(group))
+                  ZoneEdit.newBuilder().setOrigin(zone.id()).setUndelete(true).setGroup(group))
               .build();
       return EditRunner.run(session, edit, changeset);
     }
@@ -142,7 +142,7 @@ final class ZoneDeletionCommands {
         throw CommandFailure.refused(
             "%s was deleted at serial %d, not %d"
                 .formatted(
-                    zone.origin(),
+                    zone.id(),
                     Integer.toUnsignedLong(deleted.getSerial()),
                     Integer.toUnsignedLong(serial)));
       }

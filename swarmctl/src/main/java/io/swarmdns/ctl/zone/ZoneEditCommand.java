@@ -21,7 +21,6 @@ import io.swarmdns.proto.Precondition;
 import io.swarmdns.proto.RRsetText;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.ZoneEdit;
-import io.swarmdns.zone.input.NameInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +84,7 @@ final class ZoneEditCommand extends SwarmCommand {
     // Only the current user can access the directory (0700) and the file (0600).
     Path directory = Files.createTempDirectory("swarmctl");
     Path file = directory.resolve(fileName());
-    var export = ExportRequest.newBuilder().setOrigin(zone.origin()).setSerial(serial).build();
+    var export = ExportRequest.newBuilder().setOrigin(zone.id()).setSerial(serial).build();
     ZoneExporter.toFile(session.cluster(), export, file);
     Path original = directory.resolve(".original");
     Files.copy(file, original);
@@ -102,14 +101,14 @@ final class ZoneEditCommand extends SwarmCommand {
 
   private ExitCode changeContact(CommandSession session, String typed) throws InterruptedException {
     var soa =
-        ExportedRecord.fetch(session, zone.origin(), "@", "SOA").stream()
+        ExportedRecord.fetch(session, zone.id(), "@", "SOA").stream()
             .findFirst()
             .orElseThrow(() ->
                 CommandFailure.refused(
-                    "cannot change the contact: no SOA record was found for " + zone.origin()));
+                    "cannot change the contact: no SOA record was found for " + zone.id()));
     String[] fields = soa.data().split(" ");
     int serial = Integer.parseUnsignedInt(fields[2]);
-    fields[1] = new NameInput(zone.origin(), new NamePrompt(session)).mailbox(typed);
+    fields[1] = new NamePrompt(session).names(zone.id()).mailbox(typed);
     fields[2] = Integer.toUnsignedString(serial + 1);
     var changed =
         RRsetText.newBuilder()
@@ -119,10 +118,9 @@ final class ZoneEditCommand extends SwarmCommand {
             .addRecords(String.join(" ", fields));
     var operations = Operations.newBuilder().addOperations(Operation.newBuilder().setSet(changed));
     var changeset =
-        edit.changeset(zone.origin())
-            .addPreconditions(
-                Precondition.newBuilder().setOrigin(zone.origin()).setSerialIs(serial))
-            .addZones(ZoneEdit.newBuilder().setOrigin(zone.origin()).setOperations(operations));
+        edit.changeset(zone.id())
+            .addPreconditions(Precondition.newBuilder().setOrigin(zone.id()).setSerialIs(serial))
+            .addZones(ZoneEdit.newBuilder().setOrigin(zone.id()).setOperations(operations));
     return EditRunner.run(session, edit, changeset.build());
   }
 
@@ -131,7 +129,7 @@ final class ZoneEditCommand extends SwarmCommand {
   /// Returns the name of the temporary file. The name ends in `.zone`, so that editors detect the
   /// syntax. Special characters are replaced, so that a zone name cannot be interpreted as a path.
   private String fileName() {
-    String name = zone.origin().replaceAll("[^A-Za-z0-9._-]", "_").replaceFirst("\\.$", "");
+    String name = zone.id().replaceAll("[^A-Za-z0-9._-]", "_").replaceFirst("\\.$", "");
     return (name.isEmpty() ? "root" : name.replaceFirst("^\\.", "_")) + ".zone";
   }
 
@@ -146,7 +144,7 @@ final class ZoneEditCommand extends SwarmCommand {
         return new Result(ExitCode.DONE, false);
       }
       var text = ZoneFileUpload.of(file);
-      var header = edit.header(zone.origin(), text.name()).setExpectedSerial(serial).build();
+      var header = edit.header(zone.id(), text.name()).setExpectedSerial(serial).build();
       var plan = ZoneFilePlan.request(session, header, text);
       plan.plan().printRefusal(session, text.name());
       try {
@@ -241,7 +239,7 @@ final class ZoneEditCommand extends SwarmCommand {
         .err()
         .println(
             "swarmctl: %s was changed while you were editing it; see swarmctl zone diff %s"
-                .formatted(zone.origin(), zone.origin()));
+                .formatted(zone.id(), zone.id()));
   }
 
   /// Runs the user's text editor: `$VISUAL`, or else `$EDITOR`, or else vi. As in other programs,

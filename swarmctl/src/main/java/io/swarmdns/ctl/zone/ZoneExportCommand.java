@@ -73,20 +73,20 @@ final class ZoneExportCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     if (directory != null) {
-      var zones = zonesOption.zones(session);
+      var zones = zonesOption.zones(session, zone.view());
       var outcome = ZoneExporter.toDirectory(session, zones, directory);
       if (outcome != ExitCode.UNREACHABLE) {
         SteeringFiles.export(session, zones, directory);
       }
       return outcome;
     }
-    var request = ExportRequest.newBuilder().setOrigin(zone.origin());
+    var request = ExportRequest.newBuilder().setOrigin(zone.id());
     if (serial != null) {
       request.setSerial(serial);
     }
     if (file != null) {
       ZoneExporter.toFile(session.cluster(), request.build(), file);
-      session.done(zone.origin() + " written to " + file);
+      session.done(zone.id() + " written to " + file);
     } else if (session.isJson()) {
       asJson(session, request.build());
     } else {
@@ -102,7 +102,7 @@ final class ZoneExportCommand extends SwarmCommand {
     var again = request.toBuilder();
     try (var pieces = session.cluster().stream(admin -> admin.exportZone(request))) {
       TextPiece piece = pieces.next(); // a failure here occurs before any output is written
-      json.object().field("origin", zone.origin()).array("lines");
+      json.object().field("origin", zone.id()).array("lines");
       for (boolean isFirst = true; piece != null; piece = pieces.next(), isFirst = false) {
         if (isFirst) {
           serial(piece.getText()).ifPresent(again::setSerial);

@@ -3,6 +3,7 @@ package io.swarmdns.ctl.zone;
 import static java.util.stream.Collectors.toSet;
 
 import io.swarmdns.ctl.command.StandardInput;
+import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.convert.ImportSource;
 import io.swarmdns.ctl.convert.ZoneFileConverter.ZoneFile;
 import io.swarmdns.ctl.outcome.CommandFailure;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Maps file and directory arguments to zones. In a directory, the file name determines the zone,
@@ -33,17 +35,20 @@ final class ZoneFileArguments {
   record Skipped(Path path, String reason, boolean isZoneLost) {}
 
   static final String SUFFIX = ".zone";
-  private static final String ROOT = "@" + SUFFIX;
+  private static final String ROOT = "@";
+  private static final Pattern VIEW_IN_NAME = Pattern.compile("[^.]\\.\\.([^.]+)\\.");
   private static final int DEPTH_MAX = 16;
   private static final int FILES_MAX = 1_000_000;
 
   private final ZoneFileNames names;
+  private final ViewOption view;
   private final List<ZoneFile> files = new ArrayList<>();
   private final List<Path> steering = new ArrayList<>();
   private final List<Skipped> skipped = new ArrayList<>();
 
-  private ZoneFileArguments(ZoneFileNames names) {
+  private ZoneFileArguments(ZoneFileNames names, ViewOption view) {
     this.names = names;
+    this.view = view;
   }
 
   /// Returns the given files, and the zone files found recursively in the given directories.
@@ -51,8 +56,8 @@ final class ZoneFileArguments {
   /// @param suffix the suffix of zone files, as in the node's setting `zones.suffix`
   /// @throws CommandFailure if a file's zone is unknown, a directory contains no zone file, or two
   ///   files have the same zone
-  static Selection of(List<Path> paths, String suffix) throws IOException {
-    var arguments = new ZoneFileArguments(new ZoneFileNames(suffix));
+  static Selection of(List<Path> paths, String suffix, ViewOption view) throws IOException {
+    var arguments = new ZoneFileArguments(new ZoneFileNames(suffix), view);
     for (Path path : paths) {
       if (Files.isDirectory(path)) {
         arguments.addDirectory(path);
@@ -68,20 +73,24 @@ final class ZoneFileArguments {
 
   /// Determines the zone of a file that was given directly.
   ///
-  /// @param origin the zone name, or null to detect it from the content or the file name
-  static ZoneFile of(Path path, @Nullable String origin) throws IOException {
-    return origin == null
-        ? new ZoneFileArguments(new ZoneFileNames(SUFFIX)).identify(path)
-        : zoneFile(path, origin);
+  /// @param zone the zone's ID, or null to detect it from the content or the file name
+  static ZoneFile of(Path path, @Nullable String zone, ViewOption view) throws IOException {
+    return zone == null
+        ? new ZoneFileArguments(new ZoneFileNames(SUFFIX), view).identify(path)
+        : zoneFile(path, zone);
   }
 
   /// Determines the zone of a zone file that was read from standard input.
   ///
-  /// @param origin the zone name, or null to detect it from the content
-  static ZoneFile of(StandardInput input, @Nullable String origin) throws IOException {
+  /// @param zone the zone's ID, or null to detect it from the content
+  static ZoneFile of(StandardInput input, @Nullable String zone, ViewOption view)
+      throws IOException {
     var name = StandardInput.NAME;
     return new ZoneFile(
-        input.file(), name, origin == null ? originOf(input.file(), name) : origin, List.of());
+        input.file(),
+        name,
+        zone == null ? view.zone(originOf(input.file(), name)) : zone,
+        List.of());
   }
 
   private void addDirectory(Path directory) throws IOException {
@@ -96,12 +105,9 @@ final class ZoneFileArguments {
                   .formatted(directory, names.suffix()));
     }
     var preferred =
-        found.stream()
-            .filter(ZoneFileArguments::isPreferred)
-            .map(ZoneFile::origin)
-            .collect(toSet());
+        found.stream().filter(ZoneFileArguments::isPreferred).map(ZoneFile::zone).collect(toSet());
     for (var file : found) {
-      if (!isPreferred(file) && preferred.contains(file.origin())) {
+      if (!isPreferred(file) && preferred.contains(file.zone())) {
         skipped.add(new Skipped(file.path(), "the zone also has a " + SUFFIX + " file", false));
       } else {
         files.add(file);
@@ -127,7 +133,7 @@ final class ZoneFileArguments {
       } else {
         var entry = skip(path);
         if (entry == null) {
-          found.add(new ZoneFile(path, path.toString(), originFromName(path), List.of(root)));
+          found.add(new ZoneFile(path, path.toString(), zoneFromName(path), List.of(root)));
         } else {
           skipped.add(entry);
         }
@@ -176,15 +182,16 @@ final class ZoneFileArguments {
           path + " is not a regular file; name the zone: swarmctl zone import ZONE FILE");
     }
     if (!hasZoneName(path)) {
-      return zoneFile(path, originOf(path, path.toString()));
+      return zoneFile(path, inViewOfName(path, originOf(path, path.toString())));
     }
     var ofText = ZoneOriginDetector.of(new ImportSource(path, path.toString()));
-    return zoneFile(path, ofText.orElseGet(() -> originFromName(path)));
+    return zoneFile(
+        path, ofText.map(origin -> inViewOfName(path, origin)).orElseGet(() -> zoneFromName(path)));
   }
 
-  private static ZoneFile zoneFile(Path path, String origin) {
+  private static ZoneFile zoneFile(Path path, String zone) {
     var directory = Objects.requireNonNullElse(path.getParent(), Path.of("."));
-    return new ZoneFile(path, path.toString(), origin, List.of(directory));
+    return new ZoneFile(path, path.toString(), zone, List.of(directory));
   }
 
   /// Returns the zone name that the file's content specifies.
@@ -205,18 +212,28 @@ final class ZoneFileArguments {
 
   /// Returns the file name for a zone. A slash, which reverse zones may contain (RFC 2317), is
   /// escaped.
-  static String nameFor(String origin) {
-    return origin.equals(".")
-        ? ROOT
-        : origin.substring(0, origin.length() - 1).replace("/", "\\047") + SUFFIX;
+  static String nameFor(String zone) {
+    String origin = ZoneOrigins.origin(zone);
+    String view = ZoneOrigins.view(zone);
+    String name = origin.equals(".") ? ROOT : origin.substring(0, origin.length() - 1);
+    return name.replace("/", "\\047") + (view.isEmpty() ? "" : ".." + view) + SUFFIX;
   }
 
   private boolean hasZoneName(Path path) {
     return names.isZone(nameOf(path)) && !nameOf(path).equals(names.suffix());
   }
 
-  private String originFromName(Path path) {
-    return ZoneOrigins.absolute(names.zoneText(nameOf(path)));
+  private String zoneFromName(Path path) {
+    String zone = names.zoneText(nameOf(path));
+    return view.zone(zone.startsWith(ROOT + "..") ? zone.substring(ROOT.length()) : zone);
+  }
+
+  /// The content of a file names only the origin. The view comes from the file name, so that the
+  /// export of a zone in a view, or a copy of that file, cannot replace the public zone by
+  /// accident.
+  private String inViewOfName(Path path, String origin) {
+    var named = VIEW_IN_NAME.matcher(nameOf(path));
+    return view.zone(ZoneOrigins.inView(origin, named.find() ? named.group(1) : ""));
   }
 
   private static String nameOf(Path path) {
@@ -226,10 +243,10 @@ final class ZoneFileArguments {
   private static void rejectDuplicates(List<ZoneFile> files) {
     var seen = new HashMap<String, Path>();
     for (ZoneFile file : files) {
-      Path before = seen.put(file.origin(), file.path());
+      Path before = seen.put(file.zone(), file.path());
       if (before != null) {
         throw CommandFailure.failed(
-            "%s and %s both contain the zone %s".formatted(before, file.path(), file.origin()));
+            "%s and %s both contain the zone %s".formatted(before, file.path(), file.zone()));
       }
     }
   }

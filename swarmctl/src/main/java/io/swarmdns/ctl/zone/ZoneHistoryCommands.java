@@ -1,7 +1,6 @@
 package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.command.NamePrompt;
 import io.swarmdns.ctl.command.RecordFilter;
 import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.SwarmCommand;
@@ -23,7 +22,6 @@ import io.swarmdns.proto.HistoryReply;
 import io.swarmdns.proto.HistoryRequest;
 import io.swarmdns.proto.Precondition;
 import io.swarmdns.proto.ZoneEdit;
-import io.swarmdns.zone.input.NameInput;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -67,11 +65,10 @@ final class ZoneHistoryCommands {
       int left = Math.max(1, limit);
       int before = 0;
       boolean more = true;
-      var names = new NameInput(filter.origin(), new NamePrompt(session));
       var request =
           HistoryRequest.newBuilder()
-              .setOrigin(filter.origin())
-              .setOwner(filter.owner(names))
+              .setOrigin(filter.zone())
+              .setOwner(filter.owner(session))
               .setType(filter.type());
       while (more && left > 0) {
         request.setBeforeSerial(before).setPageSize(Math.min(left, PAGE_MAX));
@@ -111,7 +108,7 @@ final class ZoneHistoryCommands {
     /// the zone's history, and can differ from the group that the node searches by default.
     private Optional<Integer> groupOfDeleted(CommandSession session) throws InterruptedException {
       try {
-        return DeletedZoneLookup.find(session, filter.origin()).map(DeletedZone::getGroup);
+        return DeletedZoneLookup.find(session, filter.zone()).map(DeletedZone::getGroup);
       } catch (CommandFailure _) {
         return Optional.empty(); // older nodes do not keep deleted zones
       }
@@ -153,11 +150,7 @@ final class ZoneHistoryCommands {
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
       var request =
-          DiffRequest.newBuilder()
-              .setOrigin(zone.origin())
-              .setFromSerial(from)
-              .setToSerial(to)
-              .build();
+          DiffRequest.newBuilder().setOrigin(zone.id()).setFromSerial(from).setToSerial(to).build();
       var plan =
           ZoneChangePlan.show(session, session.cluster().stream(admin -> admin.getDiff(request)));
       plan.throwIfRefused();
@@ -199,9 +192,9 @@ final class ZoneHistoryCommands {
 
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
-      var changeset = edit.changeset(zone.origin());
+      var changeset = edit.changeset(zone.id());
       int to = serial == null ? previousSerial(session, changeset) : serial;
-      changeset.addZones(ZoneEdit.newBuilder().setOrigin(zone.origin()).setRollBackTo(to));
+      changeset.addZones(ZoneEdit.newBuilder().setOrigin(zone.id()).setRollBackTo(to));
       if (!yes.given() && !edit.dryRun()) {
         if (serial != null) {
           var request = zone.request();
@@ -226,7 +219,7 @@ final class ZoneHistoryCommands {
         int now = changeset.getPreconditionsList().getLast().getSerialIs();
         var request =
             DiffRequest.newBuilder()
-                .setOrigin(zone.origin())
+                .setOrigin(zone.id())
                 .setFromSerial(now)
                 .setToSerial(to)
                 .build();
@@ -238,17 +231,13 @@ final class ZoneHistoryCommands {
     /// Adds a precondition on the serial, so that the rollback undoes only the changes that the
     /// user has seen.
     private void expect(int now, Changeset.Builder changeset) {
-      changeset.addPreconditions(
-          Precondition.newBuilder().setOrigin(zone.origin()).setSerialIs(now));
+      changeset.addPreconditions(Precondition.newBuilder().setOrigin(zone.id()).setSerialIs(now));
     }
 
     private int previousSerial(CommandSession session, Changeset.Builder changeset)
         throws InterruptedException {
       var request =
-          HistoryRequest.newBuilder()
-              .setOrigin(zone.origin())
-              .setPageSize(History.PAGE_MAX)
-              .build();
+          HistoryRequest.newBuilder().setOrigin(zone.id()).setPageSize(History.PAGE_MAX).build();
       var entries = session.cluster().call(admin -> admin.getHistory(request)).getEntriesList();
       var last =
           entries.stream()
@@ -258,7 +247,7 @@ final class ZoneHistoryCommands {
               .orElseThrow(() ->
                   CommandFailure.refused(
                       "nothing to roll back: the history of "
-                          + zone.origin()
+                          + zone.id()
                           + " contains no earlier version"));
       expect(entries.getFirst().getSerial(), changeset);
       return last.getSerialBefore();

@@ -3,6 +3,7 @@ package io.swarmdns.ctl.zone;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.convert.Conversion;
 import io.swarmdns.ctl.convert.IncludeOption;
 import io.swarmdns.ctl.convert.ZoneFileConverter.ZoneFile;
@@ -15,7 +16,6 @@ import io.swarmdns.ctl.edit.SubmissionResult;
 import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.zone.text.ZoneFileNames;
@@ -48,6 +48,8 @@ final class ZoneImportCommand extends SwarmCommand {
   @Mixin private EditOptions edit = new EditOptions();
   @Mixin private PlacementOption placement = new PlacementOption();
   @Mixin private IncludeOption includes = new IncludeOption();
+
+  @Mixin private ViewOption view = new ViewOption();
 
   @Parameters(
       arity = "1..2",
@@ -86,12 +88,12 @@ final class ZoneImportCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     String file = arguments.getLast();
-    String zone = arguments.size() == 2 ? ZoneOrigins.absolute(arguments.getFirst()) : null;
+    String zone = arguments.size() == 2 ? view.zone(arguments.getFirst()) : null;
     if (!file.equals(StandardInput.ARGUMENT)) {
-      return importFile(session, ZoneFileArguments.of(Path.of(file), zone));
+      return importFile(session, ZoneFileArguments.of(Path.of(file), zone, view));
     }
     try (var input = StandardInput.read()) {
-      return importFile(session, ZoneFileArguments.of(input, zone));
+      return importFile(session, ZoneFileArguments.of(input, zone, view));
     }
   }
 
@@ -100,12 +102,12 @@ final class ZoneImportCommand extends SwarmCommand {
     try (var converter = includes.converter()) {
       if (merge) {
         var rrsets = converter.merge(file);
-        var zone = ZoneEdit.newBuilder().setOrigin(file.origin()).setOperations(rrsets.content());
-        var changeset = edit.changeset(file.origin()).addZones(zone).build();
+        var zone = ZoneEdit.newBuilder().setOrigin(file.zone()).setOperations(rrsets.content());
+        var changeset = edit.changeset(file.zone()).addZones(zone).build();
         return submit(session, file, rrsets, new ChangesetCall(changeset, edit.level()));
       }
       var text = converter.convert(file);
-      var header = edit.header(file.origin(), file.name()).setMustBeNew(mustBeNew);
+      var header = edit.header(file.zone(), file.name()).setMustBeNew(mustBeNew);
       var call = new ZoneImportCall(placement.applyTo(header).build(), text.content());
       var code = submit(session, file, text, call);
       if (code == ExitCode.REFUSED
@@ -124,7 +126,7 @@ final class ZoneImportCommand extends SwarmCommand {
       CommandSession session, ZoneFile file, Conversion<?> conversion, EditCall call)
       throws InterruptedException {
     var runner = new EditRunner(session, edit, file.name());
-    var refused = conversion.report(session, file.origin(), file.name());
+    var refused = conversion.report(session, file.zone(), file.name());
     return refused.isPresent()
         ? runner.finish(new SubmissionResult.Rejected(refused.get()), call.requestId())
         : runner.run(call);

@@ -50,11 +50,11 @@ final class ZoneMoveCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     var there = "in placement group " + Integer.toUnsignedString(group);
     if (!zonesOption.isGiven()) {
-      move(session, zone.origin());
-      session.done(zone.origin() + " is " + there);
+      move(session, zone.id());
+      session.done(zone.id() + " is " + there);
       return ExitCode.DONE;
     }
-    var zones = zonesOption.zones(session);
+    var zones = zonesOption.zones(session, zone.view());
     requireGroup(session);
     var report = new BulkReport(session);
     BatchRunner.run(

@@ -2,10 +2,10 @@ package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.CompareZoneRequest;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneRequest;
@@ -55,6 +55,8 @@ final class ZoneReleaseCommand extends SwarmCommand {
               + " If a record cannot be converted, the exit code is 3.")
   private boolean convertsPowerDns;
 
+  @Mixin private ViewOption view = new ViewOption();
+
   @Mixin private YesOption yes = new YesOption();
 
   private final List<String> dropped = new ArrayList<>();
@@ -62,7 +64,7 @@ final class ZoneReleaseCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var failures = new ArrayList<CommandFailure>();
-    for (var origin : zones.stream().map(ZoneOrigins::absolute).toList()) {
+    for (var origin : zones.stream().map(view::zone).toList()) {
       var request = ZoneRequest.newBuilder().setOrigin(origin).build();
       try {
         if (check) {

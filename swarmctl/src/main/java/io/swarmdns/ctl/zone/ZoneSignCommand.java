@@ -58,9 +58,9 @@ final class ZoneSignCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     if (zonesOption.isGiven()) {
-      return signAll(session, zonesOption.zones(session));
+      return signAll(session, zonesOption.zones(session, zone.view()));
     }
-    DnssecStatusView.show(session, sign(session, zone.origin()));
+    DnssecStatusView.show(session, sign(session, zone.id()));
     return ExitCode.DONE;
   }
 

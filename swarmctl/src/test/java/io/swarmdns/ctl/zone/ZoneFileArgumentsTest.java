@@ -2,6 +2,7 @@ package io.swarmdns.ctl.zone;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.convert.ZoneFileConverter.ZoneFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +21,8 @@ class ZoneFileArgumentsTest {
     Files.writeString(directory.resolve(".hidden.zone"), "");
 
     var expected = List.of(new ZoneFile(file, file.toString(), ".", List.of(directory)));
-    assertEquals(expected, ZoneFileArguments.of(List.of(directory), ".zone").files());
-    assertEquals(expected, ZoneFileArguments.of(List.of(file), ".zone").files());
+    assertEquals(
+        expected, ZoneFileArguments.of(List.of(directory), ".zone", new ViewOption()).files());
+    assertEquals(expected, ZoneFileArguments.of(List.of(file), ".zone", new ViewOption()).files());
   }
 }
