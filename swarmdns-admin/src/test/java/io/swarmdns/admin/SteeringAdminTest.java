@@ -10,9 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.grpc.Status.Code;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.authority.health.Verdict;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.AdminPolicy;
+import io.swarmdns.proto.CheckSpec;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.PoolSpec;
 import io.swarmdns.proto.PutPoolRequest;
@@ -22,6 +24,7 @@ import io.swarmdns.proto.SteeringName;
 import io.swarmdns.proto.SteeringPolicySpec;
 import io.swarmdns.proto.SteeringSetting;
 import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.proto.ZoneText;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.SteeredRRset;
@@ -179,10 +182,30 @@ class SteeringAdminTest {
     assertEquals(2, checksOfWww());
   }
 
+  @Test
+  void aReplacedZoneKeepsATargetHealthyUntilItsNewCheckHasAVerdict() {
+    put(pool("", "eu", 2));
+    var zone = createZone("example.");
+    zone.getCreateBuilder().setText(zone.getCreate().getText() + "\nwww 30 POOL eu\n");
+    node.state.setVerdicts(_ -> Verdict.UP);
+    assertCommitted(edit(node, zone));
+
+    node.state.setVerdicts(_ -> Verdict.PENDING);
+    put(pool("", "eu", 2).setCheck(CheckSpec.newBuilder().setUrl("tcp://:8443")));
+    var text = zone.getCreate().getText().replace("hostmaster 1 ", "hostmaster 2 ");
+    assertCommitted(edit(node, zone.setReplace(ZoneText.newBuilder().setText(text))));
+
+    assertEquals(8443, www().plan().pools().getFirst().check().orElseThrow().port());
+    assertEquals(www().plan().checks().keySet(), www().healthy());
+  }
+
   private int checksOfWww() {
+    return www().plan().checks().size();
+  }
+
+  private SteeredRRset www() {
     try (var zone = node.context.store().lease(ZoneId.ofOrigin("example.")).orElseThrow()) {
-      var stored = SteeredRRset.at(zone.get(), DomainName.parse("www.example."));
-      return stored.getFirst().plan().checks().size();
+      return SteeredRRset.at(zone.get(), DomainName.parse("www.example.")).getFirst();
     }
   }
 

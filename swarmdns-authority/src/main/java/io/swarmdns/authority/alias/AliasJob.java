@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +43,6 @@ public final class AliasJob {
 
   private final JobContext context;
   private final AliasLookups lookups;
-  private final LongPredicate healthy;
   private final AliasTable table;
   private final KeyedJob<DomainName> clusterLookup;
   private final KeyedJob<DomainName> resolution;
@@ -58,9 +56,7 @@ public final class AliasJob {
   private volatile Set<ZoneStore> heldStores = Set.of();
   private volatile Set<Integer> ledGroups = Set.of();
 
-  /// @param healthy tests the ID of a health check, for the first default RRset of a steered target
-  public AliasJob(AliasLookups lookups, LongPredicate healthy) {
-    this.healthy = healthy;
+  public AliasJob(AliasLookups lookups) {
     this.lookups = lookups;
     context = lookups.context();
     var scheduler = context.scheduler();
@@ -181,7 +177,8 @@ public final class AliasJob {
     var update = new AliasUpdate();
     try (var zone = group.flatMap(led -> led.store().lease(id)).orElse(null)) {
       if (zone != null) {
-        update.addAll(zone.get(), lookups.served().hasher(), name -> table.use(id, name), healthy);
+        var verdicts = group.orElseThrow().state().verdicts();
+        update.addAll(zone.get(), lookups.served().hasher(), name -> table.use(id, name), verdicts);
       }
     }
     table.retain(id, update.names());

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.alias;
 
+import io.swarmdns.authority.health.Verdict;
 import io.swarmdns.authority.state.AliasStep;
 import io.swarmdns.authority.state.ZoneTargetLookup;
 import io.swarmdns.zone.name.DomainName;
@@ -16,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.LongPredicate;
+import java.util.function.LongFunction;
 
 /// The changes that make the ALIAS records of one zone match the last lookups of their targets.
 ///
@@ -34,12 +35,12 @@ record AliasUpdate(
 
   /// @param zone the caller holds a lease
   /// @param steps returns the last lookup of a name, if there has been one
-  /// @param healthy tests the ID of a health check
+  /// @param verdicts returns the verdict of a health check
   void addAll(
       ZoneVersion zone,
       NameHash hasher,
       Function<DomainName, Optional<AliasStep>> steps,
-      LongPredicate healthy) {
+      LongFunction<Verdict> verdicts) {
     var nodes = new OwnerLookup(hasher);
     var lookup = new ZoneTargetLookup(zone, hasher);
     Function<DomainName, Optional<AliasStep>> recorded =
@@ -54,7 +55,7 @@ record AliasUpdate(
             new AliasChain(owner, recorded, type -> lookup.records(owner, type))
                 .follow(alias.target(), alias.reach());
         result.failure().ifPresent(reason -> failures.put(owner, reason));
-        derivation(zone, alias, result, healthy)
+        derivation(zone, alias, result, verdicts)
             .filter(derivation -> !derivation.isApplied(zone, nodes))
             .ifPresent(derivation -> derivations.put(owner, derivation));
       }
@@ -62,7 +63,10 @@ record AliasUpdate(
   }
 
   private static Optional<Derivation> derivation(
-      ZoneVersion zone, SourceRecord alias, AliasChain.Result result, LongPredicate healthy) {
+      ZoneVersion zone,
+      SourceRecord alias,
+      AliasChain.Result result,
+      LongFunction<Verdict> verdicts) {
     if (result.plans().isEmpty()) {
       return Optional.of(result.addresses())
           .filter(addresses -> !addresses.isEmpty())
@@ -74,6 +78,7 @@ record AliasUpdate(
         stored.stream().allMatch(rrset -> rrset.ttlSeconds() == alias.ttlSeconds())
             && Set.copyOf(stored.stream().map(SteeredRRset::plan).toList())
                 .equals(Set.copyOf(result.plans()));
+    var healthy = Verdict.healthy(verdicts, stored, result.plans());
     return isStored
         ? Optional.empty()
         : Optional.of(Derivation.steered(alias, alias.ttlSeconds(), result.plans(), healthy));

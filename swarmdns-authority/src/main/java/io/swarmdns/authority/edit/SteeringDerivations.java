@@ -1,5 +1,6 @@
 package io.swarmdns.authority.edit;
 
+import io.swarmdns.authority.health.Verdict;
 import io.swarmdns.authority.state.GroupView;
 import io.swarmdns.authority.state.SourcePlans;
 import io.swarmdns.proto.Refused;
@@ -55,14 +56,14 @@ final class SteeringDerivations {
     if (wanted.isEmpty()) {
       return Optional.empty();
     }
-    var healthy = state.healthyChecks();
+    List<SteeredRRset> before = List.of();
     try (var current = state.lease(edit.zone()).orElse(null)) {
       if (current != null) {
-        var stored = SteeredRRset.at(current.get(), source.owner());
-        healthy = healthy.or(SteeredRRset.inheritedHealth(stored, wanted)::contains);
+        before = SteeredRRset.at(current.get(), source.owner());
         plans.chargeQuota(current.get(), source, wanted);
       }
     }
+    var healthy = Verdict.healthy(state.verdicts(), before, wanted);
     return Optional.of(Derivation.steered(source, source.ttlSeconds(), wanted, healthy));
   }
 }

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.state;
 
+import io.swarmdns.authority.health.Verdict;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.RRsetChange;
 import io.swarmdns.proto.RRsetChanges;
@@ -61,12 +62,9 @@ public final class AutomaticChanges {
       } catch (IllegalArgumentException _) {
         continue;
       }
-      // A new leader may have no verdicts yet, so a healthy target stays healthy.
-      var healthy = state.healthyChecks();
-      for (var stored : SteeredRRset.at(next, source.owner())) {
-        healthy = healthy.or(stored.healthy()::contains);
-      }
       if (!wanted.isEmpty()) {
+        var stored = SteeredRRset.at(next, source.owner());
+        var healthy = Verdict.healthy(state.verdicts(), stored, wanted);
         derivations.add(Derivation.steered(source, source.ttlSeconds(), wanted, healthy));
       }
     }

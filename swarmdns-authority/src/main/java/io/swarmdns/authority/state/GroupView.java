@@ -1,6 +1,7 @@
 package io.swarmdns.authority.state;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.health.Verdict;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.RRsetChange;
@@ -20,7 +21,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.LongPredicate;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -40,7 +41,7 @@ public abstract sealed class GroupView permits GroupState {
   private volatile Supplier<Settings> cluster = this::settings;
   private volatile Function<ZoneId, IntStream> deletedElsewhere = _ -> IntStream.empty();
   private volatile IntFunction<Optional<GroupView>> heldGroups = _ -> Optional.empty();
-  private volatile LongPredicate healthyChecks = _ -> false;
+  private volatile LongFunction<Verdict> verdicts = _ -> Verdict.PENDING;
 
   /// The zones that a standalone node loads from zone files. These zones are in the zone store, but
   /// not in the replicated log.
@@ -86,14 +87,14 @@ public abstract sealed class GroupView permits GroupState {
     return cluster.get();
   }
 
-  /// Sets the test for whether a health check passes, by the check's ID.
-  public void setHealthyChecks(LongPredicate test) {
-    healthyChecks = test;
+  /// Sets the source of the verdict of a health check, by the check's ID.
+  public void setVerdicts(LongFunction<Verdict> source) {
+    verdicts = source;
   }
 
-  /// Tests this node's verdicts, which are not replicated, when an edit derives a default RRset.
-  public LongPredicate healthyChecks() {
-    return healthyChecks;
+  /// This node's verdicts, which are not replicated, for an edit that derives a default RRset.
+  public LongFunction<Verdict> verdicts() {
+    return verdicts;
   }
 
   /// See [ZoneStore#lease].

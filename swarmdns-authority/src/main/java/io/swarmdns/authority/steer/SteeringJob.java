@@ -2,7 +2,6 @@ package io.swarmdns.authority.steer;
 
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.health.HealthView;
-import io.swarmdns.authority.health.Verdict;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.JobScheduler.Job;
@@ -121,7 +120,7 @@ public final class SteeringJob {
   }
 
   private void watch(GroupContext group) {
-    group.state().setHealthyChecks(id -> health.verdict(id) == Verdict.UP);
+    group.state().setVerdicts(health::verdict);
     group.store().addListener(this::onZoneChanged);
     group
         .log()

@@ -15,7 +15,6 @@ import io.swarmdns.zone.store.SteeredRRset;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,10 +81,9 @@ final class SteeringUpdate {
       return;
     }
     int ttl = isAlias ? stored.getFirst().ttlSeconds() : source.ttlSeconds();
-    var wasHealthy = new HashSet<>(SteeredRRset.inheritedHealth(stored, wanted));
-    stored.forEach(rrset -> wasHealthy.addAll(rrset.healthy()));
-    var healthy = healthy(wanted, wasHealthy);
-    var derivation = Derivation.steered(source, ttl, wanted, healthy::contains);
+    wanted.forEach(this::readVerdicts);
+    var healthy = Verdict.healthy(id -> verdicts.getOrDefault(id, Verdict.PENDING), stored, wanted);
+    var derivation = Derivation.steered(source, ttl, wanted, healthy);
     if (derivation.isApplied(zone, lookup)) {
       return;
     }
@@ -94,7 +92,8 @@ final class SteeringUpdate {
         .ifPresentOrElse(
             problems::add,
             () -> {
-              LongPredicate changed = id -> healthy.contains(id) != wasHealthy.contains(id);
+              var wasHealthy = SteeredRRset.inheritedHealth(stored, wanted);
+              LongPredicate changed = id -> healthy.test(id) != wasHealthy.contains(id);
               var author = isSame(wanted, stored) ? healthAuthor(wanted, changed) : AUTHOR;
               byAuthor.computeIfAbsent(author, _ -> new ArrayList<>()).add(derivation);
             });
@@ -111,19 +110,10 @@ final class SteeringUpdate {
     }
   }
 
-  /// A check without a verdict keeps its stored state, so that a new leader changes nothing merely
-  /// because it has no results yet.
-  private Set<Long> healthy(List<SteeringPlan> wanted, Set<Long> wasHealthy) {
-    var healthy = new HashSet<Long>();
-    for (var plan : wanted) {
-      for (long id : checkIds.computeIfAbsent(plan, it -> it.checks().keySet())) {
-        var verdict = verdicts.computeIfAbsent(id, health::apply);
-        if (verdict == Verdict.UP || (verdict == Verdict.PENDING && wasHealthy.contains(id))) {
-          healthy.add(id);
-        }
-      }
+  private void readVerdicts(SteeringPlan plan) {
+    for (long id : checkIds.computeIfAbsent(plan, it -> it.checks().keySet())) {
+      verdicts.computeIfAbsent(id, health::apply);
     }
-    return healthy;
   }
 
   private static boolean isSame(List<SteeringPlan> wanted, List<SteeredRRset> stored) {

@@ -136,9 +136,7 @@ final class AuthorityServices {
     signer.start();
     signing = Optional.of(signer);
     var aliasJob =
-        new AliasJob(
-            new AliasLookups(jobs, served, context.peers()::holderChannels, resolver),
-            id -> served.steering().health().verdict(id).orElse(false));
+        new AliasJob(new AliasLookups(jobs, served, context.peers()::holderChannels, resolver));
     aliasJob.start();
     aliases = Optional.of(aliasJob);
     var steeredNames = new SteeringJob(jobs, health);

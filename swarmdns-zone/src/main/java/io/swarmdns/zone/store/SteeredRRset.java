@@ -53,10 +53,11 @@ public record SteeredRRset(int type, int ttlSeconds, SteeringPlan plan, Set<Long
     return new SteeredRRset(type, ttlSeconds, own, ids);
   }
 
-  /// Returns the IDs of the checks in `plans` that replace another check, or no check, of a target
-  /// that is up in the stored RRsets. These targets stay up until their new checks have a verdict.
+  /// Returns the IDs of the checks that passed in the stored RRsets, and of the checks in `plans`
+  /// that replace another check, or no check, of a target that is up in those RRsets.
   public static Set<Long> inheritedHealth(List<SteeredRRset> stored, List<SteeringPlan> plans) {
     var ids = new HashSet<Long>();
+    stored.forEach(rrset -> ids.addAll(rrset.healthy()));
     for (var pool : plans.stream().flatMap(plan -> plan.pools().stream()).toList()) {
       for (var rrset : stored) {
         pool.check()
