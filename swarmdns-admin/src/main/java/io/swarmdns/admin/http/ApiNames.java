@@ -46,12 +46,17 @@ public final class ApiNames {
 
   /// Parses a zone name in a request, with or without the trailing dot.
   public static ZoneId zone(String text) {
-    return ZoneId.of(of(text));
+    var origin = of(text.substring(0, ZoneId.originEnd(text)));
+    try {
+      return new ZoneId(origin, ZoneId.viewOf(text));
+    } catch (IllegalArgumentException e) {
+      throw ApiException.invalid("Unable to parse DNS Name '" + text + "': " + e.getMessage());
+    }
   }
 
   /// Parses a zone name that must have the trailing dot.
   public static ZoneId canonicalZone(String text) {
-    return zone(requireCanonical(text));
+    return zone(ZoneId.viewOf(text).isEmpty() ? requireCanonical(text) : text);
   }
 
   /// Parses a zone name in a request path.

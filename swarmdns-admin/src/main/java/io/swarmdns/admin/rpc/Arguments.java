@@ -64,9 +64,16 @@ public final class Arguments {
     return existing(now, SettingKey.Kind.NODE, name, "node", "node list");
   }
 
-  /// Parses a zone name in a request. The trailing dot is optional.
+  /// Parses a zone name in a request. The trailing dot is optional, and `..VIEW` may follow.
   public static ZoneId zone(String text) {
-    return ZoneId.of(origin(text));
+    if (text.isEmpty()) {
+      throw invalid("the zone name is empty");
+    }
+    try {
+      return OwnerText.zone(text);
+    } catch (TextRefused e) {
+      throw invalid("'" + printable(text) + "' is not a valid zone name: " + e.getMessage());
+    }
   }
 
   /// Parses a non-empty domain name that is absolute even without the trailing dot.

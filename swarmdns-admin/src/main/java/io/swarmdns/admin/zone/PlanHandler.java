@@ -57,8 +57,9 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster) {
                         actor.scope(),
                         proposal ->
                             proposal
-                                .results()
-                                .forEach(result -> plans.add(plan(result, proposal)))));
+                                .resultsInViews()
+                                .forEach(result ->
+                                    plans.add(plan(result.zone(), result.value(), proposal)))));
     if (refused.isPresent()) {
       responses.complete(PlanBuilder.refusal(refused.get()));
       return;
@@ -83,8 +84,8 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster) {
     }
   }
 
-  private ZonePlan plan(ZoneResult result, Proposal proposal) {
-    var summary = PlanSummary.newBuilder().setOrigin(result.zone().toString());
+  private ZonePlan plan(ZoneId zone, ZoneResult result, Proposal proposal) {
+    var summary = PlanSummary.newBuilder().setOrigin(zone.toString());
     var predecessor = result.predecessor();
     var successor = result.successor();
     summary
@@ -93,8 +94,8 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster) {
         .setToSerial(successor == null ? 0 : successor.serial());
     return switch (result) {
       case ZoneResult.Edited(var _, var _, var _, var all) -> {
-        var changes = group.state().withoutDnssec(result.zone(), all);
-        var after = Objects.requireNonNull(proposal.version(result.zone()));
+        var changes = group.state().withoutDnssec(zone, all);
+        var after = Objects.requireNonNull(proposal.version(zone));
         summary.addAllWarnings(ChangeWarnings.of(after, group.store().hasher(), changes));
         yield new ZonePlan(
             summary, PlanBuilder.of(changes, signed -> RrsigLookup.rrsetsAt(after, signed)));
@@ -103,7 +104,7 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster) {
           new ZonePlan(
               summary.addAllWarnings(ChangeWarnings.ofApex(version, group.store().hasher())),
               PlanBuilder.ofNewZone(version));
-      case ZoneResult.Removed _ -> new ZonePlan(summary, deletionPlan(result.zone()));
+      case ZoneResult.Removed _ -> new ZonePlan(summary, deletionPlan(zone));
     };
   }
 

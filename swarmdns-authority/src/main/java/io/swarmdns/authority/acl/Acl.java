@@ -156,6 +156,7 @@ public record Acl(Settings settings, Function<ZoneId, List<InetAddress>> nameSer
     return switch (verb) {
       case TRANSFER -> "transfer";
       case UPDATE -> "update";
+      case QUERY -> "query";
       case NOTIFY -> "send NOTIFY for";
       case VERB_UNSPECIFIED, UNRECOGNIZED -> "perform an unknown operation on";
     };

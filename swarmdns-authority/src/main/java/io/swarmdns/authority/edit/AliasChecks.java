@@ -35,8 +35,8 @@ record AliasChecks(GroupView state, EditRequest request, Proposal proposal) {
         || request.source() instanceof EditSource.File)) {
       return Optional.empty();
     }
-    return proposal.results().stream()
-        .filter(AliasChecks::mayWriteAlias)
+    return proposal.resultsInViews().stream()
+        .filter(result -> mayWriteAlias(result.value()))
         .flatMap(result -> rejection(result.zone()).stream())
         .findFirst();
   }
@@ -116,7 +116,7 @@ record AliasChecks(GroupView state, EditRequest request, Proposal proposal) {
       if (proposed != null) {
         return new ZoneTargetLookup(proposed, state.hasher()).find(name);
       }
-      if (proposal.results().stream().anyMatch(result -> result.zone().equals(id))) {
+      if (proposal.resultsInViews().stream().anyMatch(result -> result.zone().equals(id))) {
         continue; // The edit deletes this zone.
       }
       try (var zone = state.leaseInAnyGroup(id).orElse(null)) {

@@ -19,6 +19,7 @@ import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Derivation;
+import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.Precondition;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -171,8 +172,12 @@ public final class ChangesetParser {
   private static EditRequest update(SubmitRequest request) throws ChangesetRefused {
     try {
       var update = UpdateMessage.of(request.getUpdate().toByteArray());
-      var zone = new ZoneEditRequest.DnsUpdate(update.zone(), update.operations());
-      return request(request, ZoneScope.of(request), update.prerequisites(), List.of(zone));
+      // The message names only the origin, and the receiving node has selected the view.
+      var id =
+          zoneId(request.getChangeset().getZones(0).getOrigin()).withOrigin(update.zone().origin());
+      var zone = new ZoneEditRequest.DnsUpdate(id, update.operations());
+      return request(
+          request, ZoneScope.of(request), InView.all(id, update.prerequisites()), List.of(zone));
     } catch (UpdateRefused e) {
       throw malformed("", String.valueOf(e.getMessage()));
     }
@@ -205,7 +210,7 @@ public final class ChangesetParser {
   private static EditRequest request(
       SubmitRequest request,
       ZoneScope scope,
-      List<Precondition> preconditions,
+      List<InView<Precondition>> preconditions,
       List<ZoneEditRequest> zones) {
     var changeset = request.getChangeset();
     return new EditRequest(
@@ -283,7 +288,7 @@ public final class ChangesetParser {
       case UNDO -> new ZoneEditRequest.Undo(zone, edit.getUndo());
       // The node that receives an undelete request converts it to a zone creation, so the leader
       // never sees UNDELETE.
-      case UNDELETE, EDIT_NOT_SET ->
+      case UNDELETE, OVERLAY, EDIT_NOT_SET ->
           throw malformed(edit.getOrigin(), "the request specifies no change for the zone");
     };
   }

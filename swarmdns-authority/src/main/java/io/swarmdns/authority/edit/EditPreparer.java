@@ -72,7 +72,7 @@ final class EditPreparer {
       return switch (proposedVersions.propose(changes, preconditions)) {
         case null -> new Deposed();
         case Refusal refusal ->
-            new Invalid(new EditOutcome.Rejected(ZoneMessages.refused(refusal)));
+            new Invalid(new EditOutcome.Rejected(ZoneMessages.refused(refusal, request.zoneIds())));
         case Proposal proposal -> encode(request, proposal);
       };
     } catch (ChangesetRefused e) {

@@ -4,6 +4,7 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Refused;
+import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.Refusal;
 import io.swarmdns.zone.store.ZoneChange;
@@ -29,19 +30,19 @@ public record EditPreview(ChangesetParser parser, GroupState state, ZoneStore st
     } catch (ChangesetRefused e) {
       return Optional.of(e.refused());
     }
-    List<ZoneChange> changes;
+    List<InView<ZoneChange>> changes;
     try {
       changes = new RequestTranslator(state).translate(request);
     } catch (ChangesetRefused e) {
       request.release();
       return Optional.of(e.refused());
     }
-    return store.preview(
+    return store.previewInViews(
         changes,
         request.preconditions(),
         proposed ->
             switch (proposed) {
-              case Refusal refusal -> Optional.of(ZoneMessages.refused(refusal));
+              case Refusal refusal -> Optional.of(ZoneMessages.refused(refusal, request.zoneIds()));
               case Proposal proposal -> {
                 var refused = new AliasChecks(state, request, proposal).rejection();
                 if (refused.isEmpty()) {

@@ -1,12 +1,15 @@
 package io.swarmdns.authority.edit;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.Precondition;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /// One atomic edit of one or more zones, in the parsed form that the [Editor] accepts.
 ///
@@ -24,7 +27,7 @@ public record EditRequest(
     ZoneScope scope,
     String comment,
     EditSource source,
-    List<Precondition> preconditions,
+    List<InView<Precondition>> preconditions,
     List<ZoneEditRequest> zones) {
   /// The length of a request ID.
   public static final int REQUEST_ID_BYTES = 16;
@@ -66,6 +69,13 @@ public record EditRequest(
     }
     return new EditRequest(
         requestId, createdMillis, author, node, scope, comment, source, preconditions, changed);
+  }
+
+  /// Returns the zones that the request changes or has preconditions for.
+  List<ZoneId> zoneIds() {
+    return Stream.concat(
+            zones.stream().map(ZoneEditRequest::zone), preconditions.stream().map(InView::zone))
+        .toList();
   }
 
   /// Releases the zone versions that this request holds. Call this method if the request is not

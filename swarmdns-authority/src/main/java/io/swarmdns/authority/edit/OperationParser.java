@@ -11,6 +11,7 @@ import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.EditOperation;
+import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.Precondition;
 import io.swarmdns.zone.text.OwnerText;
 import io.swarmdns.zone.text.RdataRules;
@@ -25,26 +26,30 @@ import java.util.List;
 record OperationParser(ZoneId zone) {
   private static final int TTL_MAX = Integer.MAX_VALUE;
 
-  /// Parses an absolute domain name as the ID of a zone in the default view.
   static ZoneId zoneId(String text) throws ChangesetRefused {
-    return ZoneId.of(absoluteName(text));
+    try {
+      return OwnerText.zone(text);
+    } catch (TextRefused e) {
+      throw new ChangesetRefused(Refused.Kind.MALFORMED, "", e.message(), e.advice());
+    }
   }
 
   static DomainName absoluteName(String text) throws ChangesetRefused {
     return parseName(text, DomainName.ROOT, "");
   }
 
-  static List<Precondition> preconditions(Changeset changeset) throws ChangesetRefused {
-    var preconditions = new ArrayList<Precondition>(changeset.getPreconditionsCount());
+  static List<InView<Precondition>> preconditions(Changeset changeset) throws ChangesetRefused {
+    var preconditions = new ArrayList<InView<Precondition>>(changeset.getPreconditionsCount());
     for (var message : changeset.getPreconditionsList()) {
-      preconditions.add(new OperationParser(zoneId(message.getOrigin())).precondition(message));
+      var zone = zoneId(message.getOrigin());
+      preconditions.add(new InView<>(zone, new OperationParser(zone).precondition(message)));
     }
     return preconditions;
   }
 
   private Precondition precondition(io.swarmdns.proto.Precondition message)
       throws ChangesetRefused {
-    var origin = zone.requireDefaultView();
+    var origin = zone.origin();
     return switch (message.getConditionCase()) {
       case SERIAL_IS -> new Precondition.SerialIs(origin, message.getSerialIs());
       case ZONE_EXISTS ->

@@ -12,6 +12,7 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.EditOperation;
+import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.Precondition;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.RRsetChange;
@@ -42,18 +43,18 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
   ///
   /// @throws ChangesetRefused if the edit is not permitted, or needs zone history that is no longer
   ///   kept
-  List<ZoneChange> translate(EditRequest request) throws ChangesetRefused {
-    var changes = new ArrayList<ZoneChange>();
+  List<InView<ZoneChange>> translate(EditRequest request) throws ChangesetRefused {
+    var changes = new ArrayList<InView<ZoneChange>>();
     for (var edit : request.zones()) {
       policy.check(request, edit);
-      changes.add(change(request, edit));
+      changes.add(new InView<>(edit.zone(), change(request, edit)));
     }
     return changes;
   }
 
   private ZoneChange change(EditRequest request, ZoneEditRequest edit) throws ChangesetRefused {
     var zone = edit.zone();
-    var origin = zone.requireDefaultView();
+    var origin = zone.origin();
     return switch (edit) {
       case ZoneEditRequest.Incremental(var _, var operations) ->
           new ZoneChange.Authored(origin, withSteering(request, edit, operations));
@@ -121,13 +122,15 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
   /// Returns the request's preconditions. If a precondition requires a certain serial, and
   /// re-signing is the only change since that serial, the precondition is rewritten to require the
   /// current serial.
-  List<Precondition> preconditions(EditRequest request) {
+  List<InView<Precondition>> preconditions(EditRequest request) {
     return request.preconditions().stream()
         .map(each ->
-            each instanceof Precondition.SerialIs(var origin, int serial)
+            each.value() instanceof Precondition.SerialIs(var origin, int serial)
                     && survivesResigning(request, each)
-                ? new Precondition.SerialIs(
-                    origin, Resigning.equivalentSerial(state, each.zone(), serial))
+                ? new InView<Precondition>(
+                    each.zone(),
+                    new Precondition.SerialIs(
+                        origin, Resigning.equivalentSerial(state, each.zone(), serial)))
                 : each)
         .toList();
   }
@@ -135,8 +138,8 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
   /// Whether the precondition is a serial check that should still hold after the zone was
   /// re-signed. Always false for a request that replaces the whole zone, because the serial in the
   /// new zone is already signed and cannot be raised. The sender must then build the zone again.
-  private boolean survivesResigning(EditRequest request, Precondition precondition) {
-    return precondition instanceof Precondition.SerialIs
+  private boolean survivesResigning(EditRequest request, InView<Precondition> precondition) {
+    return precondition.value() instanceof Precondition.SerialIs
         && AutomaticChanges.occurIn(state, precondition.zone())
         && request.zones().stream().noneMatch(ZoneEditRequest.FullZone.class::isInstance);
   }
@@ -243,13 +246,13 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
             .setNode(request.node())
             .setComment(request.comment())
             .setAutomatic(request.source() instanceof EditSource.Automatic);
-    for (var result : proposal.results()) {
+    for (var result : proposal.resultsInViews()) {
       var message = ZoneMessages.message(result);
       if (state.isFromFile(result.zone())) {
         message.clearBefore(); // the zone is not in the replicated log yet
       }
-      if (result instanceof ZoneResult.Replaced replaced) {
-        var whole = findFullZone(request, replaced.zone());
+      if (result.value() instanceof ZoneResult.Replaced replaced) {
+        var whole = findFullZone(request, result.zone());
         whole.ifPresent(asked -> message.addAllHistory(asked.history()));
         var upload = whole.map(ZoneEditRequest.FullZone::upload).orElse(ByteString.EMPTY);
         if (upload.isEmpty()) {

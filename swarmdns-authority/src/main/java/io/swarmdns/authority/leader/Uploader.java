@@ -197,7 +197,7 @@ public final class Uploader {
     try {
       return !needsNoSigning(request)
           && request.getChangeset().getZonesCount() == 1
-          && state.isSignedHere(ZoneId.ofOrigin(request.getChangeset().getZones(0).getOrigin()));
+          && state.isSignedHere(ZoneId.parse(request.getChangeset().getZones(0).getOrigin()));
     } catch (IllegalArgumentException e) {
       return false; // the parser rejects the invalid name later
     }

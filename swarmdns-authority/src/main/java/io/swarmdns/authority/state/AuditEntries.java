@@ -106,6 +106,9 @@ final class AuditEntries {
       case AUTO_PRIMARY -> "autoprimary " + name + " removed";
       case POOL, STEERING_POLICY -> steeringSubject(setting) + " deleted";
       case SIGNING_POLICY -> "policy " + name + " for signing removed";
+      case VIEW -> "view " + name + " deleted";
+      case PRIVATE_ZONE -> "zone " + name + " is no longer private";
+      case AUTOMATIC_PTR -> "zone " + name + " no longer has automatic PTR records";
       default -> "";
     };
   }
@@ -159,6 +162,13 @@ final class AuditEntries {
           "zone " + name + " has the metadata " + new ZoneMetadataView(now.getZoneMetadata()).all();
       case AUTO_PRIMARY -> "autoprimary " + name + " added";
       case POOL, STEERING_POLICY -> steering(now);
+      case VIEW -> "view " + name + (before.isEmpty() ? " created" : " changed");
+      case PRIVATE_ZONE -> "zone " + name + " is private";
+      case AUTOMATIC_PTR ->
+          "zone "
+              + name
+              + " has automatic PTR records for "
+              + String.join(", ", now.getAutomaticPtr().getZonesList());
       case KIND_UNSPECIFIED,
           KEY_SEAL,
           CATALOG_STANDING,

@@ -10,6 +10,7 @@ import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.canonical.CanonicalZoneReader;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Commit;
+import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.ZoneResult;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -168,30 +169,30 @@ final class ChangesetApplier {
 
   /// Commits a changeset that another node has proposed, or returns the reason for rejecting it.
   private Optional<Refused> commit(FinishedChangeset changeset) {
-    var results = new ArrayList<ZoneResult>();
+    var results = new ArrayList<InView<ZoneResult>>();
     try {
       for (var zone : changeset.getZonesList()) {
-        results.add(decode(zone));
+        results.add(new InView<>(ZoneMessages.zone(zone.getOrigin()), decode(zone)));
       }
     } catch (IOException | IllegalArgumentException e) {
       for (var result : results) {
-        if (result instanceof ZoneResult.Replaced replaced) {
+        if (result.value() instanceof ZoneResult.Replaced replaced) {
           replaced.version().release();
         }
       }
       return Optional.of(
           ZoneMessages.refused(Refused.Kind.MALFORMED, Optional.empty(), ExceptionText.of(e)));
     }
-    return store.apply(results) instanceof Commit.Refused refused
-        ? Optional.of(ZoneMessages.refused(refused.refusal()))
+    return store.applyInViews(results) instanceof Commit.Refused refused
+        ? Optional.of(
+            ZoneMessages.refused(refused.refusal(), results.stream().map(InView::zone).toList()))
         : Optional.empty();
   }
 
   private ZoneResult decode(io.swarmdns.proto.ZoneResult message) throws IOException {
     if (!message.hasAfter()) {
       return new ZoneResult.Removed(
-          ZoneMessages.zone(message.getOrigin()).requireDefaultView(),
-          ZoneMessages.stamp(message.getBefore()));
+          ZoneMessages.zone(message.getOrigin()).origin(), ZoneMessages.stamp(message.getBefore()));
     }
     return switch (message.getContentCase()) {
       case CHANGES -> ZoneMessages.edited(message);

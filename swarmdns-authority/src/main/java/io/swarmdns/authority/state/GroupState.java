@@ -12,6 +12,7 @@ import io.swarmdns.proto.ReplacedTtl;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Commit;
+import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneChange;
 import io.swarmdns.zone.store.ZoneStore;
@@ -413,11 +414,13 @@ public final class GroupState extends GroupView implements LogStateMachine {
                 + index);
       }
       var changes = removalsExcept(restored::hasZone);
-      restored.takeVersions().forEach(version -> changes.add(new ZoneChange.Restore(version)));
+      restored
+          .takeVersions()
+          .forEach(version -> changes.add(InView.of(new ZoneChange.Restore(version))));
       applyingIndex = last.index();
-      if (store.commit(changes) instanceof Commit.Refused refused) {
+      if (store.commitInViews(changes) instanceof Commit.Refused refused) {
         throw new IOException(
-            "cannot restore zone " + refused.zone() + " from the snapshot: " + refused.errors());
+            "cannot restore zone " + refused.origin() + " from the snapshot: " + refused.errors());
       }
       restored.moveHistoriesTo(zones);
       ixfrJournal.ifPresent(file -> zones.restoreJournal(file.read()));
@@ -435,11 +438,11 @@ public final class GroupState extends GroupView implements LogStateMachine {
 
   /// Returns the changes that remove all zones from the store, except those that match `kept` and
   /// those that are loaded from zone files.
-  private List<ZoneChange> removalsExcept(Predicate<ZoneId> kept) {
-    var removals = new ArrayList<ZoneChange>();
+  private List<InView<ZoneChange>> removalsExcept(Predicate<ZoneId> kept) {
+    var removals = new ArrayList<InView<ZoneChange>>();
     for (var zone : store.current().zones()) {
       if (!kept.test(zone.id()) && !isFromFile(zone.id())) {
-        removals.add(new ZoneChange.Remove(zone.id().requireDefaultView()));
+        removals.add(new InView<>(zone.id(), new ZoneChange.Remove(zone.origin())));
       }
     }
     return removals;
@@ -461,7 +464,7 @@ public final class GroupState extends GroupView implements LogStateMachine {
   @Override
   public void clear() {
     proposedVersions.discard();
-    store.commit(removalsExcept(_ -> false));
+    store.commitInViews(removalsExcept(_ -> false));
     zones.clear();
     ledger.replaceBy(Map.of());
     uploads.clear();

@@ -1,10 +1,12 @@
 package io.swarmdns.authority.state;
 
+import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.Precondition;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.Proposed;
 import io.swarmdns.zone.store.ZoneChange;
 import io.swarmdns.zone.store.ZoneStore;
+import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -40,19 +42,11 @@ public final class ProposedVersions {
   /// Validates changes against the newest proposed versions. If this node is no longer the leader,
   /// releases the zone versions in the changes and returns null.
   public synchronized @Nullable Proposed propose(
-      List<ZoneChange> changes, List<Precondition> preconditions) {
+      List<InView<ZoneChange>> changes, List<InView<Precondition>> preconditions) {
     if (isLeader) {
-      return store.propose(changes, preconditions);
+      return store.proposeInViews(changes, preconditions);
     }
-    for (var change : changes) {
-      if (change instanceof ZoneChange.Create(var version)) {
-        version.release();
-      } else if (change instanceof ZoneChange.Replace(var version)) {
-        version.release();
-      } else if (change instanceof ZoneChange.Succeed(var version)) {
-        version.release();
-      }
-    }
+    InView.versionsOf(changes).forEach(ZoneVersion::release);
     return null;
   }
 

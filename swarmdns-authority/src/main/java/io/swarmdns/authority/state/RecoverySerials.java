@@ -4,6 +4,7 @@ import io.swarmdns.proto.ChangesetBatch;
 import io.swarmdns.proto.FinishedChangeset;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.zone.canonical.SerialChange;
+import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Instant;
@@ -87,7 +88,7 @@ public record RecoverySerials(Settings cluster, Instant now) {
     return FinishedChangeset.newBuilder()
         .setAuthor(AUTHOR)
         .setComment("serial raised above lost changes")
-        .addZones(ZoneMessages.message(result))
+        .addZones(ZoneMessages.message(new InView<>(zone.id(), result)))
         .build();
   }
 

@@ -23,6 +23,7 @@ import io.swarmdns.proto.Succession;
 import io.swarmdns.proto.Successions;
 import io.swarmdns.proto.SwarmPolicy;
 import io.swarmdns.proto.Unsaved;
+import io.swarmdns.proto.View;
 import io.swarmdns.proto.ZoneDefaults;
 import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
@@ -184,6 +185,19 @@ public final class Settings {
   /// cluster or follows a zone file.
   public Optional<PrimarySource> primarySource(ZoneId zone) {
     return get(Kind.PRIMARY_SOURCE, zone.toString()).map(Setting::getPrimarySource);
+  }
+
+  /// Returns whether a zone is private, is about to be, or was private when it was deleted.
+  public boolean isPrivate(ZoneId zone) {
+    return get(Kind.PRIVATE_ZONE, zone.toString()).isPresent();
+  }
+
+  /// Returns the views in the order in which they are matched.
+  public List<View> views() {
+    return all(Kind.VIEW).stream()
+        .map(Setting::getView)
+        .sorted(Comparator.comparingInt(View::getPosition))
+        .toList();
   }
 
   /// Returns a zone's DNSSEC signing configuration, or empty if the cluster does not sign the zone.

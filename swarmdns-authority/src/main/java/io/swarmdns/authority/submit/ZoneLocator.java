@@ -24,7 +24,7 @@ public record ZoneLocator(Supplier<Settings> settings, ZoneStore rootStore) {
   /// Parses a zone name from a client, or returns empty if the name is invalid.
   public static Optional<ZoneId> parseOrigin(String text) {
     try {
-      return Optional.of(ZoneId.of(OwnerText.parse(text, DomainName.ROOT)));
+      return Optional.of(OwnerText.zone(text));
     } catch (TextRefused e) {
       return Optional.empty();
     }

@@ -21,7 +21,7 @@ final class UpdatePrerequisites {
   private final Map<Key, List<byte[]>> valueDependent = new LinkedHashMap<>();
 
   UpdatePrerequisites(ZoneId zone) {
-    this.zone = zone.requireDefaultView();
+    this.zone = zone.origin();
   }
 
   void add(UpdateRecord rr) throws UpdateRefused {

@@ -137,7 +137,10 @@ final class HistoryModel {
       case BACKUP_SIGNER -> all.backupSigner().equals(Optional.of(setting.getBackupSigner()));
       case BACKUP_SUCCESSIONS ->
           all.backupSuccessions().equals(setting.getBackupSuccessions().getSuccessionsList());
+      case VIEW -> all.views().contains(setting.getView());
+      case PRIVATE_ZONE -> all.isPrivate(ZoneId.parse(name));
       case TSIG_KEY,
+          AUTOMATIC_PTR,
           GRANT,
           SECONDARY,
           PRIMARY_SOURCE,

@@ -26,6 +26,7 @@ import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.check.ZoneChecks;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.Zone;
 import io.swarmdns.zone.store.ZoneStore;
 import java.io.ByteArrayOutputStream;
@@ -562,7 +563,7 @@ final class SimNode {
         ZoneScope.ALL,
         "",
         new EditSource.User(),
-        edit.preconditions(),
+        edit.preconditions().stream().map(InView::of).toList(),
         zones);
   }
 

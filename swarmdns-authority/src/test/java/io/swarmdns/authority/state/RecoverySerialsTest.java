@@ -20,6 +20,7 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.VersionStamp;
 import io.swarmdns.zone.store.ZoneResult;
@@ -137,7 +138,8 @@ class RecoverySerialsTest {
     var stream = new ByteArrayOutputStream();
     CanonicalZoneWriter.write(version, stream);
     var result =
-        ZoneMessages.message(new ZoneResult.Replaced(null, VersionStamp.of(version), version))
+        ZoneMessages.message(
+                InView.of(new ZoneResult.Replaced(null, VersionStamp.of(version), version)))
             .setStream(ByteString.copyFrom(stream.toByteArray()));
     version.release();
     var changeset = FinishedChangeset.newBuilder().addZones(result);

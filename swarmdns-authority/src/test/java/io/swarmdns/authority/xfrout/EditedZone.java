@@ -17,6 +17,7 @@ import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetEdit;
@@ -143,7 +144,7 @@ final class EditedZone {
     var proposed = leader.propose(List.of(change), List.of());
     var proposal = assertInstanceOf(Proposal.class, proposed);
     for (var result : proposal.results()) {
-      var message = ZoneMessages.message(result).addAllHistory(before);
+      var message = ZoneMessages.message(InView.of(result)).addAllHistory(before);
       if (result instanceof ZoneResult.Replaced replaced) {
         message.setStream(stream(replaced.version()));
       }

@@ -103,9 +103,9 @@ final class JournalledGroup implements AutoCloseable {
   private void change(ZoneChange... changes) throws IOException {
     var proposal = (Proposal) leaderStore.propose(List.of(changes), List.of());
     var changeset = FinishedChangeset.newBuilder().setAuthor("somebody");
-    for (var result : proposal.results()) {
+    for (var result : proposal.resultsInViews()) {
       var message = ZoneMessages.message(result);
-      if (result instanceof ZoneResult.Replaced replaced) {
+      if (result.value() instanceof ZoneResult.Replaced replaced) {
         var stream = new ByteArrayOutputStream();
         CanonicalZoneWriter.write(replaced.version(), stream);
         message.setStream(ByteString.copyFrom(stream.toByteArray()));

@@ -3,6 +3,7 @@ package io.swarmdns.zone.canonical;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.CanonicalRdata;
 import io.swarmdns.zone.store.DigestSum;
 import io.swarmdns.zone.store.RRsetData;
@@ -14,6 +15,7 @@ import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RecordTable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /// Builds a zone version from a zone stream, as specified in docs/formats/zone-stream.md.
@@ -60,7 +62,9 @@ public final class CanonicalZoneReader {
     var source = new StreamSource(from, bytesMax);
     int format = version(source);
     var origin = origin(source);
-    try (var builder = new ZoneBuilder(origin, hasher)) {
+    var zone =
+        format >= StreamLayout.VERSION_WITH_VIEW ? inView(source, origin) : ZoneId.of(origin);
+    try (var builder = new ZoneBuilder(zone, hasher)) {
       return new CanonicalZoneReader(source, origin, format, builder).read(origin);
     }
   }
@@ -78,7 +82,7 @@ public final class CanonicalZoneReader {
           "format version "
               + version
               + " is not supported; this node reads versions up to "
-              + StreamLayout.VERSION_WITH_NOTES);
+              + StreamLayout.VERSION_WITH_VIEW);
     }
     return version;
   }
@@ -95,6 +99,19 @@ public final class CanonicalZoneReader {
       throw new BadZoneStream(source.offset(), "invalid zone name: " + e.getMessage());
     }
     throw new BadZoneStream(source.offset(), "the zone name is not in lower case");
+  }
+
+  private static ZoneId inView(StreamSource source, DomainName origin) throws IOException {
+    byte[] view = new byte[source.unsignedByte()];
+    source.bytes(view, view.length);
+    if (view.length == 0) {
+      throw new BadZoneStream(source.offset(), "the name of the view is empty");
+    }
+    try {
+      return new ZoneId(origin, new String(view, StandardCharsets.US_ASCII));
+    } catch (IllegalArgumentException e) {
+      throw new BadZoneStream(source.offset(), "the name of the view is invalid");
+    }
   }
 
   private ZoneVersion read(DomainName origin) throws IOException {

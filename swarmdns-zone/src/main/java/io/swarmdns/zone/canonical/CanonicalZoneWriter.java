@@ -9,6 +9,7 @@ import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
 
 /// Writes a zone version as a zone stream, as specified in docs/formats/zone-stream.md.
@@ -45,6 +46,10 @@ public final class CanonicalZoneWriter {
     buffer.putShort((short) StreamLayout.versionFor(version));
     buffer.put((byte) origin.wireLength());
     buffer.put(origin.wire());
+    if (!version.id().isInDefaultView()) {
+      byte[] view = version.id().view().getBytes(StandardCharsets.US_ASCII);
+      buffer.put((byte) view.length).put(view);
+    }
   }
 
   private void content(ZoneVersion version) throws IOException {
@@ -68,7 +73,7 @@ public final class CanonicalZoneWriter {
       known = sum.digest();
       version.rememberDigest(known);
     }
-    if (!version.notes().isEmpty()) {
+    if (StreamLayout.versionFor(version) >= StreamLayout.VERSION_WITH_NOTES) {
       write(version.notes());
     }
     ensureCapacity(1 + StreamLayout.TRAILER_BYTES);

@@ -13,6 +13,9 @@ final class StreamLayout {
   /// The format version that adds notes, which follow the RRsets.
   static final int VERSION_WITH_NOTES = 3;
 
+  /// The format version that adds the name of the view, which follows the origin.
+  static final int VERSION_WITH_VIEW = 4;
+
   /// The flag in the TTL field that marks an RRset as written by a DNS UPDATE.
   static final int UPDATED = 1 << 31;
 
@@ -32,11 +35,14 @@ final class StreamLayout {
   private StreamLayout() {}
 
   static boolean isKnown(int version) {
-    return version >= VERSION && version <= VERSION_WITH_NOTES;
+    return version >= VERSION && version <= VERSION_WITH_VIEW;
   }
 
   /// Returns the lowest format version that can represent the zone.
   static int versionFor(ZoneVersion zone) {
+    if (!zone.id().isInDefaultView()) {
+      return VERSION_WITH_VIEW;
+    }
     if (!zone.notes().isEmpty()) {
       return VERSION_WITH_NOTES;
     }

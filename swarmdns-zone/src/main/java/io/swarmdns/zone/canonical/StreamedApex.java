@@ -43,12 +43,17 @@ public record StreamedApex(
   }
 
   private static StreamedApex parse(ByteBuffer from) throws BadZoneStream {
-    if (!Arrays.equals(bytes(from, StreamLayout.magic().length), StreamLayout.magic())
-        || !StreamLayout.isKnown(from.getShort())) {
+    boolean hasMagic =
+        Arrays.equals(bytes(from, StreamLayout.magic().length), StreamLayout.magic());
+    int format = hasMagic ? from.getShort() : 0;
+    if (!StreamLayout.isKnown(format)) {
       throw new BadZoneStream(
           from.position(), "the magic number is wrong or the format version is not supported");
     }
     byte[] origin = bytes(from, from.get() & 0xff);
+    if (format >= StreamLayout.VERSION_WITH_VIEW) {
+      var _ = bytes(from, from.get() & 0xff);
+    }
     var soa = Optional.<RRsetData>empty();
     int soaEnd = 0;
     var signatures = Optional.<RRsetData>empty();

@@ -1,7 +1,7 @@
 package io.swarmdns.zone.check;
 
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.DuplicateRecord;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.SourceRecord;
@@ -45,10 +45,10 @@ final class CheckedLoad {
 
   /// Loads and checks a zone. The source is read once, and a second time if line numbers are needed
   /// for findings.
-  LoadedZone load(DomainName origin, Source source, LongConsumer progress) {
+  LoadedZone load(ZoneId zone, Source source, LongConsumer progress) {
     var problems = new Problems();
-    try (var builder = new ZoneBuilder(origin, workbench)) {
-      var sink = new LoadSink(origin, builder, problems);
+    try (var builder = new ZoneBuilder(zone, workbench)) {
+      var sink = new LoadSink(zone.origin(), builder, problems);
       var reading = source.read(sink, problems, progress);
       if (problems.refuse()) {
         // Skip the checks: some records are missing, so the findings could be wrong.

@@ -2,6 +2,7 @@ package io.swarmdns.zone.check;
 
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.ZoneFileReader;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -35,7 +36,7 @@ public final class ZoneFileLoader {
   public LoadedZone load(
       Path file, DomainName origin, LongConsumer progress, IntUnaryOperator serial) {
     return loads.load(
-        origin,
+        ZoneId.of(origin),
         (sink, problems, told) -> {
           var files = reader.read(file, origin, new SerialSink(sink, serial), problems, told);
           var name = files.isEmpty() ? file.toString() : files.getFirst().path().toString();

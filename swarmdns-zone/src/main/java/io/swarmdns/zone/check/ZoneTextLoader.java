@@ -31,7 +31,7 @@ public record ZoneTextLoader(NameHash hasher, InstantSource clock) {
 
   /// Like [#load(TextSource, DomainName, LongConsumer)].
   public LoadedZone load(TextSource text, ZoneId zone, LongConsumer progress) {
-    return load(text, zone.requireDefaultView(), progress);
+    return load(text, zone, progress, IntUnaryOperator.identity());
   }
 
   /// Loads a zone and replaces its SOA serial.
@@ -39,19 +39,20 @@ public record ZoneTextLoader(NameHash hasher, InstantSource clock) {
   /// @param serial maps the serial in the text to the serial of the loaded zone
   public LoadedZone load(
       TextSource text, DomainName origin, LongConsumer progress, IntUnaryOperator serial) {
-    return new CheckedLoad(hasher, clock)
-        .load(
-            origin,
-            (sink, problems, told) -> {
-              ZoneTextReader.read(text, origin, new SerialSink(sink, serial), problems, told);
-              return new CheckedLoad.Reading(text.name(), List.of());
-            },
-            progress);
+    return load(text, ZoneId.of(origin), progress, serial);
   }
 
   /// Like [#load(TextSource, DomainName, LongConsumer, IntUnaryOperator)].
   public LoadedZone load(
       TextSource text, ZoneId zone, LongConsumer progress, IntUnaryOperator serial) {
-    return load(text, zone.requireDefaultView(), progress, serial);
+    return new CheckedLoad(hasher, clock)
+        .load(
+            zone,
+            (sink, problems, told) -> {
+              ZoneTextReader.read(
+                  text, zone.origin(), new SerialSink(sink, serial), problems, told);
+              return new CheckedLoad.Reading(text.name(), List.of());
+            },
+            progress);
   }
 }

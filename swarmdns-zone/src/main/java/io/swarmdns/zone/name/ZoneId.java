@@ -3,6 +3,7 @@ package io.swarmdns.zone.name;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /// Identifies a zone by its origin and its view. A [DomainName] is only a name in the DNS, so the
@@ -45,11 +46,20 @@ public record ZoneId(DomainName origin, String view) implements Comparable<ZoneI
   ///
   /// @throws IllegalArgumentException if the text is invalid; the message gives the reason
   public static ZoneId parse(String text) {
+    int end = originEnd(text);
+    return new ZoneId(DomainName.parse(text.substring(0, end)), viewOf(text));
+  }
+
+  /// Returns the length of the origin in an ID's text, which is all of the text in the default
+  /// view.
+  public static int originEnd(String text) {
     int dot = text.lastIndexOf('.');
-    if (dot < 1 || dot == text.length() - 1 || !endsLabel(text, dot - 1)) {
-      return ofOrigin(text);
-    }
-    return new ZoneId(DomainName.parse(text.substring(0, dot)), text.substring(dot + 1));
+    return dot < 1 || dot == text.length() - 1 || !endsLabel(text, dot - 1) ? text.length() : dot;
+  }
+
+  /// Returns the view in an ID's text, in lower case. The result is not validated.
+  public static String viewOf(String text) {
+    return text.substring(Math.min(text.length(), originEnd(text) + 1)).toLowerCase(Locale.ROOT);
   }
 
   /// Returns whether the character is a dot that no backslash escapes.

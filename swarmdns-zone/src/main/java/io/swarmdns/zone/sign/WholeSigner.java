@@ -69,7 +69,7 @@ public final class WholeSigner {
   /// @param workers runs the signing tasks, possibly on many threads
   public static ZoneVersion sign(
       ZoneVersion zone, int serial, SigningPlan plan, NameHash hasher, Executor workers) {
-    try (var builder = new ZoneBuilder(zone.origin(), hasher)) {
+    try (var builder = new ZoneBuilder(zone.id(), hasher)) {
       var signer = new WholeSigner(zone, serial, plan, builder, workers);
       signer.run();
       var notes = signer.signVariants();

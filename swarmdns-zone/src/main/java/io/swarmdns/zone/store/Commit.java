@@ -1,7 +1,6 @@
 package io.swarmdns.zone.store;
 
 import io.swarmdns.zone.name.DomainName;
-import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 
 /// The outcome of [ZoneStore#commit] or [ZoneStore#apply].
@@ -14,10 +13,6 @@ public sealed interface Commit {
     /// Returns the zone that caused the rejection.
     public DomainName origin() {
       return refusal.origin();
-    }
-
-    public ZoneId zone() {
-      return refusal.zone();
     }
 
     public List<String> errors() {

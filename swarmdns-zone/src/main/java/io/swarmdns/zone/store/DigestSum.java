@@ -59,7 +59,7 @@ public final class DigestSum {
     return sum.digest();
   }
 
-  /// Adds the notes that affect answers ([NoteKind#isSteering]) to the digest.
+  /// Adds the notes that affect answers ([NoteKind#affectsAnswers]) to the digest.
   public void add(ZoneNotes notes) {
     for (var name : notes.byOwner().entrySet()) {
       name.getValue()
@@ -97,7 +97,7 @@ public final class DigestSum {
   }
 
   private void hash(DomainName owner, int type, @Nullable RRsetData data) {
-    if (data == null || NoteKind.isNote(type) && !NoteKind.isSteering(type)) {
+    if (data == null || NoteKind.isNote(type) && !NoteKind.affectsAnswers(type)) {
       return;
     }
     begin(owner.wire(), owner.wireLength(), type, data.ttlSeconds(), data.records().size());

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,19 +14,19 @@ public final class ExpireTimers {
 
   private static final Timer NONE = new Timer(Long.MAX_VALUE, false);
 
-  private final Map<DomainName, Timer> timers = new ConcurrentHashMap<>();
+  private final Map<ZoneId, Timer> timers = new ConcurrentHashMap<>();
 
   ExpireTimers() {}
 
   public void set(ZoneId zone, Timer timer) {
-    timers.put(zone.requireDefaultView(), timer);
+    timers.put(zone, timer);
   }
 
   public void remove(ZoneId zone) {
-    timers.remove(zone.requireDefaultView());
+    timers.remove(zone);
   }
 
-  Timer get(DomainName origin) {
-    return timers.getOrDefault(origin, NONE);
+  Timer get(ZoneId zone) {
+    return timers.getOrDefault(zone, NONE);
   }
 }

@@ -15,7 +15,7 @@ final class ImageCompaction {
   static ZoneVersion imageOf(ZoneVersion version, NameHash hasher) {
     byte[] apex = version.origin().wire();
     byte[] owner = new byte[256];
-    try (var builder = new ZoneBuilder(version.origin(), hasher)) {
+    try (var builder = new ZoneBuilder(version.id(), hasher)) {
       var reader = new NodeReader(version.origin());
       var nodes = version.nodes();
       for (long node = nodes.next(); node != 0; node = nodes.next()) {

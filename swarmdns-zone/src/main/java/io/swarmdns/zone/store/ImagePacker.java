@@ -42,7 +42,7 @@ public final class ImagePacker implements AutoCloseable {
     used = ImageLayout.align(used + length, 64);
     Memory.copy(version.imageAddress(), address, length);
     region.retain();
-    var packed = ZoneVersion.ofImage(region, address, length, version.origin());
+    var packed = ZoneVersion.of(ZoneImage.at(region, address, length, version.id()));
     packed.inherit(version);
     version.release();
     return packed;

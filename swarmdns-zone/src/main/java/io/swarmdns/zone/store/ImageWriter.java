@@ -6,6 +6,7 @@ import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.memory.Region;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ final class ImageWriter {
   /// overlap.
   private static final int WINDOW = 16;
 
+  private final ZoneId id;
   private final DomainName origin;
   private final Workbench workbench;
   private final OwnerList owners;
@@ -47,9 +49,9 @@ final class ImageWriter {
   /// @param bytesNeeded an upper bound on the total size of all nodes, including empty
   ///   non-terminals
   /// @param depth the maximum number of labels that a name has below the apex
-  ImageWriter(
-      DomainName origin, Workbench workbench, OwnerList owners, long bytesNeeded, int depth) {
-    this.origin = origin;
+  ImageWriter(ZoneId id, Workbench workbench, OwnerList owners, long bytesNeeded, int depth) {
+    this.id = id;
+    origin = id.origin();
     this.workbench = workbench;
     this.owners = owners;
     this.bytesNeeded = bytesNeeded;
@@ -107,7 +109,7 @@ final class ImageWriter {
       Memory.putInt(base + ImageLayout.BUCKET_COUNT_AT, bucketCount);
       Memory.putOffset(base + ImageLayout.NSEC_AT, nsecAt);
       Memory.putOffset(base + ImageLayout.NSEC3_AT, nsec3At);
-      var image = new ZoneImage(region, base, origin);
+      var image = new ZoneImage(region, base, id);
       if (hasTargets) {
         new TargetResolver(image, workbench.name()).resolve();
       }

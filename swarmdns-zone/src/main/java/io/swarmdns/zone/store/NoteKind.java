@@ -25,12 +25,20 @@ public enum NoteKind {
   /// The health checks of a steered RRset that have passed.
   HEALTHY(7),
   /// The signatures of a steered RRset's variants.
-  VARIANT_SIGNATURES(8);
+  VARIANT_SIGNATURES(8),
+  /// The mark of a private zone, attached to its SOA record.
+  PRIVATE(9),
+  /// The mark of an overlay zone, attached to its SOA record.
+  OVERLAY(10),
+  /// The mark of an RRset that an overlay zone adds, replaces or hides.
+  OVERRIDE(11),
+  /// The mark of a PTR RRset that the cluster maintains.
+  AUTOMATIC_PTR(12);
 
   private static final int TYPE_BITS = 16;
 
   /// The highest type number that a note can have.
-  public static final int TYPE_MAX = (9 << TYPE_BITS) - 1;
+  public static final int TYPE_MAX = (13 << TYPE_BITS) - 1;
 
   private final int number;
 
@@ -52,15 +60,19 @@ public enum NoteKind {
     return type >= 1 << TYPE_BITS && type <= TYPE_MAX;
   }
 
-  /// Returns whether the type is a source record, or a note that depends on one. Such notes affect
-  /// the answers, so they count in the zone's digest.
+  /// Returns whether the type is a source record, or a note that depends on one.
   public static boolean isSteering(int type) {
+    return type >= SOURCE.on(0) && type < PRIVATE.on(0);
+  }
+
+  /// Returns whether the type is a note that affects answers, and so counts in the zone's digest.
+  public static boolean affectsAnswers(int type) {
     return isNote(type) && type >= SOURCE.on(0);
   }
 
   /// Returns whether the type is a note that the cluster derives from a source record.
   public static boolean isDerived(int type) {
-    return isNote(type) && type >= PLAN.on(0);
+    return type >= PLAN.on(0) && type < PRIVATE.on(0);
   }
 
   /// Returns the size limit for one note, counted like [RRsetData#BYTES_MAX].

@@ -1,7 +1,6 @@
 package io.swarmdns.zone.store;
 
 import io.swarmdns.zone.name.DomainName;
-import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 
 /// A condition that a zone must meet before changes are applied. The condition is evaluated against
@@ -10,10 +9,6 @@ import java.util.List;
 /// §2.4.4).
 public sealed interface Precondition {
   DomainName origin();
-
-  default ZoneId zone() {
-    return ZoneId.of(origin());
-  }
 
   /// The zone exists and has this SOA serial.
   record SerialIs(DomainName origin, int serial) implements Precondition {}

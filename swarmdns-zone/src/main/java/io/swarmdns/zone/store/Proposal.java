@@ -10,32 +10,37 @@ import org.jspecify.annotations.Nullable;
 /// creation.
 public final class Proposal implements Proposed {
   private final List<ZoneStep> steps;
-  private final List<ZoneResult> results;
+  private final List<InView<ZoneResult>> results;
 
   Proposal(List<ZoneStep> steps) {
     this.steps = List.copyOf(steps);
-    results = steps.stream().map(ZoneStep::result).toList();
+    results = steps.stream().map(step -> new InView<>(step.zone(), step.result())).toList();
   }
 
   /// Returns the computed result for each changed zone, in the form that followers apply. The list
   /// is empty if the changes have no effect.
   public List<ZoneResult> results() {
+    return results.stream().map(InView::value).toList();
+  }
+
+  /// Like [#results], but with the zone of each result.
+  public List<InView<ZoneResult>> resultsInViews() {
     return results;
   }
 
   /// Returns the proposed version of a zone. Returns null if this proposal removes the zone or does
   /// not affect the zone. The version is valid only until the proposal is published or discarded.
-  public @Nullable ZoneVersion version(DomainName origin) {
+  public @Nullable ZoneVersion version(ZoneId zone) {
     return steps.stream()
-        .filter(step -> step.origin().equals(origin))
+        .filter(step -> step.zone().equals(zone))
         .findFirst()
         .map(ZoneStep::next)
         .orElse(null);
   }
 
-  /// Like [#version(DomainName)].
-  public @Nullable ZoneVersion version(ZoneId zone) {
-    return version(zone.requireDefaultView());
+  /// Like [#version(ZoneId)], for the default view.
+  public @Nullable ZoneVersion version(DomainName origin) {
+    return version(ZoneId.of(origin));
   }
 
   List<ZoneStep> steps() {

@@ -1,6 +1,6 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// ones. Guarded by the commit lock.
 final class ProposalQueue {
   private final ArrayDeque<Proposal> proposals = new ArrayDeque<>();
-  private final Map<DomainName, ArrayDeque<ZoneStep>> stepsByZone = new HashMap<>();
+  private final Map<ZoneId, ArrayDeque<ZoneStep>> stepsByZone = new HashMap<>();
 
   boolean isEmpty() {
     return proposals.isEmpty();
@@ -25,15 +25,15 @@ final class ProposalQueue {
   }
 
   /// Returns the newest pending step for a zone, or null if there is none.
-  @Nullable ZoneStep lastStep(DomainName origin) {
-    var steps = stepsByZone.get(origin);
+  @Nullable ZoneStep lastStep(ZoneId zone) {
+    var steps = stepsByZone.get(zone);
     return steps == null ? null : steps.getLast();
   }
 
   void add(Proposal proposal) {
     proposals.add(proposal);
     for (var step : proposal.steps()) {
-      stepsByZone.computeIfAbsent(step.origin(), _ -> new ArrayDeque<>()).add(step);
+      stepsByZone.computeIfAbsent(step.zone(), _ -> new ArrayDeque<>()).add(step);
     }
   }
 
@@ -66,10 +66,10 @@ final class ProposalQueue {
 
   private void removeSteps(Proposal proposal, Consumer<ArrayDeque<ZoneStep>> removeOne) {
     for (var step : proposal.steps()) {
-      var steps = Objects.requireNonNull(stepsByZone.get(step.origin()));
+      var steps = Objects.requireNonNull(stepsByZone.get(step.zone()));
       removeOne.accept(steps);
       if (steps.isEmpty()) {
-        stepsByZone.remove(step.origin());
+        stepsByZone.remove(step.zone());
       }
     }
   }
@@ -84,7 +84,7 @@ final class ProposalQueue {
   /// Reapplies the pending edits of a zone on top of the zone's compacted image. Stops at the first
   /// pending step that replaces or removes the whole zone.
   void rebase(ZoneVersion before, ZoneVersion rebased, Workbench workbench) {
-    var steps = List.copyOf(stepsByZone.getOrDefault(before.origin(), new ArrayDeque<>()));
+    var steps = List.copyOf(stepsByZone.getOrDefault(before.id(), new ArrayDeque<>()));
     List<ZoneVersion> moved = new ArrayList<>();
     boolean done = false;
     try {

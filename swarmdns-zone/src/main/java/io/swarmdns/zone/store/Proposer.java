@@ -2,6 +2,7 @@ package io.swarmdns.zone.store;
 
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Refusal.Kind;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,7 +23,7 @@ final class Proposer {
   /// exist.
   @FunctionalInterface
   interface Newest {
-    @Nullable ZoneVersion of(DomainName origin);
+    @Nullable ZoneVersion of(ZoneId zone);
   }
 
   private static final String WRONG_HASH_SEED =
@@ -60,20 +61,25 @@ final class Proposer {
   ///   throws, the caller must discard the steps that were added
   /// @return the refusal, or null if the changes are accepted
   @Nullable Refusal propose(
-      List<ZoneChange> changes, List<Precondition> conditions, List<ZoneStep> steps) {
+      List<InView<ZoneChange>> changes,
+      List<InView<Precondition>> conditions,
+      List<ZoneStep> steps) {
     for (var condition : conditions) {
-      var refusal = preconditions.refusal(condition, newest.of(condition.origin()));
+      var refusal = preconditions.refusal(condition.value(), newest.of(condition.zone()));
       if (refusal != null) {
         return refusal;
       }
     }
-    Set<DomainName> seen = new HashSet<>();
+    Set<ZoneId> seen = new HashSet<>();
     for (var change : changes) {
       Refusal refusal;
       try {
-        refusal = seen.add(change.origin()) ? step(change, steps) : duplicateZone(change.origin());
+        refusal =
+            seen.add(change.zone())
+                ? step(change.zone(), change.value(), steps)
+                : duplicateZone(change.zone());
       } catch (EditRefused e) {
-        refusal = Refusal.of(Kind.INVALID, change.origin(), e.getMessage());
+        refusal = Refusal.of(Kind.INVALID, change.zone().origin(), e.getMessage());
       }
       if (refusal != null) {
         return refusal;
@@ -84,11 +90,13 @@ final class Proposer {
 
   /// Like [#propose], but for results that another cluster node has computed. Checks only that the
   /// results are well-formed and consistent with the local zone content.
-  @Nullable Refusal adopt(List<ZoneResult> results, List<ZoneStep> steps) {
-    Set<DomainName> seen = new HashSet<>();
+  @Nullable Refusal adopt(List<InView<ZoneResult>> results, List<ZoneStep> steps) {
+    Set<ZoneId> seen = new HashSet<>();
     for (var result : results) {
       var refusal =
-          seen.add(result.origin()) ? adopt(result, steps) : duplicateZone(result.origin());
+          seen.add(result.zone())
+              ? adopt(result.zone(), result.value(), steps)
+              : duplicateZone(result.zone());
       if (refusal != null) {
         return refusal;
       }
@@ -96,36 +104,37 @@ final class Proposer {
     return null;
   }
 
-  private static Refusal duplicateZone(DomainName origin) {
+  private static Refusal duplicateZone(ZoneId zone) {
     return Refusal.of(
-        Kind.MALFORMED, origin, "zone " + origin + " occurs more than once in the same commit");
+        Kind.MALFORMED,
+        zone.origin(),
+        "zone " + zone + " occurs more than once in the same commit");
   }
 
-  private @Nullable Refusal step(ZoneChange change, List<ZoneStep> steps) {
-    var base = newest.of(change.origin());
+  private @Nullable Refusal step(ZoneId zone, ZoneChange change, List<ZoneStep> steps) {
+    var base = newest.of(zone);
     return switch (change) {
       case ZoneChange.Create(ZoneVersion version) ->
           base == null
               ? replace(null, version, steps)
-              : Refusal.of(
-                  Kind.ZONE_EXISTS, change.origin(), "zone " + change.origin() + " already exists");
+              : Refusal.of(Kind.ZONE_EXISTS, change.origin(), "zone " + zone + " already exists");
       case ZoneChange.Replace(ZoneVersion version) -> replace(base, version, steps);
       case ZoneChange.Succeed(ZoneVersion version) -> succeed(base, version, steps);
       case ZoneChange.Restore(ZoneVersion version) -> place(base, version, steps);
       case ZoneChange.Edit(DomainName origin, var edits) ->
           edit(
+              zone,
               change,
               EditChecks.edits(origin, edits),
               draft -> EditResolver.set(draft, edits),
               steps);
       case ZoneChange.Update update ->
-          edit(change, update.operations(), EditResolver::apply, steps);
+          edit(zone, change, update.operations(), EditResolver::apply, steps);
       case ZoneChange.Authored authored ->
-          edit(change, authored.operations(), EditResolver::apply, steps);
+          edit(zone, change, authored.operations(), EditResolver::apply, steps);
       case ZoneChange.Dynamic dynamic ->
-          edit(change, dynamic.operations(), IgnoredUpdates::applyUnlessIgnored, steps);
-      case ZoneChange.Sign sign ->
-          base == null ? noSuchZone(sign.origin()) : sign(base, sign, steps);
+          edit(zone, change, dynamic.operations(), IgnoredUpdates::applyUnlessIgnored, steps);
+      case ZoneChange.Sign sign -> base == null ? noSuchZone(zone) : sign(base, sign, steps);
       case ZoneChange.Remove _ -> {
         if (base != null) {
           steps.add(ZoneStep.remove(base));
@@ -135,8 +144,8 @@ final class Proposer {
     };
   }
 
-  private static Refusal noSuchZone(DomainName origin) {
-    return Refusal.of(Kind.NO_SUCH_ZONE, origin, "zone " + origin + " does not exist");
+  private static Refusal noSuchZone(ZoneId zone) {
+    return Refusal.of(Kind.NO_SUCH_ZONE, zone.origin(), "zone " + zone + " does not exist");
   }
 
   private @Nullable Refusal replace(
@@ -149,7 +158,7 @@ final class Proposer {
             version.origin(),
             "the zone is signed, but its new content could not be signed;"
                 + " try again, and check: swarmctl dnssec status "
-                + version.origin());
+                + version.id());
       }
     }
     var refusal = place(base, version, steps);
@@ -193,12 +202,14 @@ final class Proposer {
   }
 
   private @Nullable Refusal edit(
+      ZoneId zone,
       ZoneChange edit,
       List<EditOperation> operations,
       BiConsumer<ZoneDraft, EditOperation> apply,
       List<ZoneStep> steps) {
     var malformed = EditChecks.operations(edit.origin(), operations);
-    return edit(edit, malformed, draft -> operations.forEach(it -> apply.accept(draft, it)), steps);
+    return edit(
+        zone, edit, malformed, draft -> operations.forEach(it -> apply.accept(draft, it)), steps);
   }
 
   /// Computes, signs and validates an edit of one zone.
@@ -206,13 +217,14 @@ final class Proposer {
   /// @param malformed the refusal from [EditChecks], or null if the edit is well-formed
   /// @param resolve applies the edit to the draft
   private @Nullable Refusal edit(
+      ZoneId zone,
       ZoneChange edit,
       @Nullable Refusal malformed,
       Consumer<ZoneDraft> resolve,
       List<ZoneStep> steps) {
-    var base = newest.of(edit.origin());
+    var base = newest.of(zone);
     if (base == null) {
-      return noSuchZone(edit.origin());
+      return noSuchZone(zone);
     }
     if (malformed != null) {
       return malformed;
@@ -331,8 +343,8 @@ final class Proposer {
     }
   }
 
-  private @Nullable Refusal adopt(ZoneResult result, List<ZoneStep> steps) {
-    var base = newest.of(result.origin());
+  private @Nullable Refusal adopt(ZoneId zone, ZoneResult result, List<ZoneStep> steps) {
+    var base = newest.of(zone);
     var refusal = predecessorRefusal(result, base);
     if (refusal != null) {
       return refusal;
@@ -415,33 +427,12 @@ final class Proposer {
     return stamp == null ? "no content" : stamp.toString();
   }
 
-  /// Returns the zone versions contained in the changes. The store takes over one reference to each
-  /// version.
-  static List<ZoneVersion> ownedVersions(List<ZoneChange> changes) {
-    List<ZoneVersion> given = new ArrayList<>();
-    for (var change : changes) {
-      switch (change) {
-        case ZoneChange.Create(ZoneVersion version) -> given.add(version);
-        case ZoneChange.Replace(ZoneVersion version) -> given.add(version);
-        case ZoneChange.Succeed(ZoneVersion version) -> given.add(version);
-        case ZoneChange.Restore(ZoneVersion version) -> given.add(version);
-        case ZoneChange.Remove _,
-            ZoneChange.Edit _,
-            ZoneChange.Update _,
-            ZoneChange.Authored _,
-            ZoneChange.Dynamic _,
-            ZoneChange.Sign _ -> {}
-      }
-    }
-    return given;
-  }
-
   /// Returns the zone versions contained in the results. The store takes over one reference to each
   /// version.
-  static List<ZoneVersion> ownedVersionsOf(List<ZoneResult> results) {
+  static List<ZoneVersion> ownedVersionsOf(List<InView<ZoneResult>> results) {
     List<ZoneVersion> given = new ArrayList<>();
     for (var result : results) {
-      if (result instanceof ZoneResult.Replaced replaced) {
+      if (result.value() instanceof ZoneResult.Replaced replaced) {
         given.add(replaced.version());
       }
     }

@@ -1,7 +1,6 @@
 package io.swarmdns.zone.store;
 
 import io.swarmdns.zone.name.DomainName;
-import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 
 /// The reason why changes were rejected. Given the same zone content, every cluster node rejects
@@ -40,10 +39,6 @@ public record Refusal(Kind kind, DomainName origin, List<String> errors, int rco
 
   public Refusal(Kind kind, DomainName origin, List<String> errors) {
     this(kind, origin, errors, 0);
-  }
-
-  public ZoneId zone() {
-    return ZoneId.of(origin);
   }
 
   static Refusal of(Kind kind, DomainName origin, String error) {

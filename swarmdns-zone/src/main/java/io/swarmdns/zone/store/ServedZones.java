@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 /// then answered from the group that is currently recorded as the zone's placement ([#placed]).
 /// Thread-safe.
 public final class ServedZones {
+  private static final ZoneId ROOT = ZoneId.of(DomainName.ROOT);
+
   private final ZoneStore first;
   private final Steering steering;
 
@@ -47,11 +49,11 @@ public final class ServedZones {
   /// Whether this node lacks placement group 0, which records the names of all zones.
   private boolean namesUnknown;
 
-  private Set<DomainName> expected = Set.of();
+  private Set<ZoneId> expected = Set.of();
 
   /// A remote placeholder for each zone in groups 1 and above, including zones that are also held
   /// locally.
-  private final Map<DomainName, Zone> placed = new HashMap<>();
+  private final Map<ZoneId, Zone> placed = new HashMap<>();
 
   private final Map<Integer, ZoneGroup> groups = new HashMap<>();
 
@@ -61,6 +63,8 @@ public final class ServedZones {
   private volatile OutdatedGroups outdated = OutdatedGroups.NONE;
 
   private volatile Set<DomainName> restricted = Set.of();
+  private volatile Set<ZoneId> restrictedZones = Set.of();
+  private volatile Set<ZoneId> markedPrivate = Set.of();
 
   /// The combined table, or null if queries are still answered directly from the table of the first
   /// store.
@@ -115,23 +119,23 @@ public final class ServedZones {
 
   /// Leases the zone's current version, which stays valid until the lease is closed. Returns empty
   /// if this node does not hold the zone.
-  public Optional<Lease<ZoneVersion>> lease(DomainName origin) {
+  public Optional<Lease<ZoneVersion>> lease(ZoneId id) {
     return epochs()
         .lease(() -> {
-          var zone = current().get(origin);
+          var zone = current().get(id);
           return zone == null ? null : zone.held();
         });
   }
 
-  /// Like [#lease(DomainName)].
-  public Optional<Lease<ZoneVersion>> lease(ZoneId zone) {
-    return lease(zone.requireDefaultView());
+  /// Like [#lease(ZoneId)], for the default view.
+  public Optional<Lease<ZoneVersion>> lease(DomainName origin) {
+    return lease(ZoneId.of(origin));
   }
 
   /// Returns the value of the EDNS EXPIRE option for a local version. See
   /// [Zone#secondsUntilExpiry].
   public long secondsUntilExpiry(ZoneVersion version) {
-    var zone = current().get(version.origin());
+    var zone = current().get(version.id());
     return zone == null ? 0 : zone.secondsUntilExpiry(version, System.currentTimeMillis());
   }
 
@@ -170,23 +174,40 @@ public final class ServedZones {
     return restricted;
   }
 
-  /// Like [#restricted].
+  /// Like [#restricted], but for all views.
   public Set<ZoneId> restrictedZones() {
-    return restricted.stream().map(ZoneId::of).collect(Collectors.toUnmodifiableSet());
+    return restrictedZones;
   }
 
   /// Replaces the set of [#restricted] zones.
   public void restrict(Set<DomainName> origins) {
-    restricted = Set.copyOf(origins);
+    restrictZones(inDefaultView(origins));
   }
 
   /// Like [#restrict].
   public void restrictZones(Set<ZoneId> zones) {
-    restrict(origins(zones));
+    restrictedZones = Set.copyOf(zones);
+    restricted =
+        zones.stream()
+            .filter(ZoneId::isInDefaultView)
+            .map(ZoneId::origin)
+            .collect(Collectors.toUnmodifiableSet());
   }
 
-  static Set<DomainName> origins(Set<ZoneId> zones) {
-    return zones.stream().map(ZoneId::requireDefaultView).collect(Collectors.toSet());
+  /// Sets the zones that the cluster's settings list as private, whether they are local or remote.
+  public void markPrivate(Set<ZoneId> zones) {
+    markedPrivate = Set.copyOf(zones);
+  }
+
+  /// Returns whether a zone is private according to the settings or to its local copy.
+  public boolean isPrivate(ZoneId id) {
+    var zone = current().get(id);
+    var version = zone == null ? null : zone.held();
+    return version != null && version.isPrivate() || markedPrivate.contains(id);
+  }
+
+  static Set<ZoneId> inDefaultView(Set<DomainName> origins) {
+    return origins.stream().map(ZoneId::of).collect(Collectors.toSet());
   }
 
   /// Starts serving the zones of a placement group from the given store.
@@ -230,33 +251,32 @@ public final class ServedZones {
   private synchronized void namesUnknown(boolean unknown) {
     if (unknown != namesUnknown) {
       namesUnknown = unknown;
-      switchTo(tables, List.of(DomainName.ROOT));
+      switchTo(tables, List.of(ROOT));
     }
   }
 
   /// Records the placement groups of zones.
   ///
   /// @param changed the new group of each zone whose placement has changed; deleted zones map to 0
-  public void placed(Map<DomainName, Integer> changed) {
+  public void placeZones(Map<ZoneId, Integer> changed) {
     joinFirst();
     synchronized (this) {
-      changed.forEach((origin, group) -> {
+      changed.forEach((id, group) -> {
         if (group == 0) {
-          placed.remove(origin);
+          placed.remove(id);
         } else {
-          placed.put(
-              origin, new Zone(hasher(), origin, groups.computeIfAbsent(group, ZoneGroup::new)));
+          placed.put(id, new Zone(hasher(), id, groups.computeIfAbsent(group, ZoneGroup::new)));
         }
       });
       switchTo(tables, changed.keySet());
     }
   }
 
-  /// Like [#placed].
-  public void placeZones(Map<ZoneId, Integer> changed) {
-    var byOrigin = new HashMap<DomainName, Integer>();
-    changed.forEach((zone, group) -> byOrigin.put(zone.requireDefaultView(), group));
-    placed(byOrigin);
+  /// Like [#placeZones], for the default view.
+  public void placed(Map<DomainName, Integer> changed) {
+    var byId = new HashMap<ZoneId, Integer>();
+    changed.forEach((origin, group) -> byId.put(ZoneId.of(origin), group));
+    placeZones(byId);
   }
 
   /// Sets whether this node's list of zones might be incomplete. If so, a name outside all known
@@ -265,25 +285,25 @@ public final class ServedZones {
     joinFirst();
     synchronized (this) {
       this.incomplete = incomplete;
-      switchTo(tables, List.of(DomainName.ROOT));
+      switchTo(tables, List.of(ROOT));
     }
   }
 
   /// Sets the zones of group 0 that this node is about to load. Each is treated as remote until it
   /// is loaded, so that its queries are not answered from a parent zone.
-  public void expect(Set<DomainName> origins) {
+  public void expectZones(Set<ZoneId> zones) {
     joinFirst();
     synchronized (this) {
       var changed = new HashSet<>(expected);
-      changed.addAll(origins);
-      expected = Set.copyOf(origins);
+      changed.addAll(zones);
+      expected = Set.copyOf(zones);
       switchTo(tables, changed);
     }
   }
 
-  /// Like [#expect].
-  public void expectZones(Set<ZoneId> zones) {
-    expect(origins(zones));
+  /// Like [#expectZones], for the default view.
+  public void expect(Set<DomainName> origins) {
+    expectZones(inDefaultView(origins));
   }
 
   private void joinFirst() {
@@ -296,7 +316,7 @@ public final class ServedZones {
   /// its own lock. If an `OutOfMemoryError` is thrown, the previous table stays in use.
   ///
   /// @param changed the zones that differ from the store's previous table
-  synchronized void show(ZoneGroup group, ZoneTable table, Collection<DomainName> changed) {
+  synchronized void show(ZoneGroup group, ZoneTable table, Collection<ZoneId> changed) {
     var next = new LinkedHashMap<>(tables);
     next.put(group, table);
     switchTo(next, changed);
@@ -306,11 +326,11 @@ public final class ServedZones {
   synchronized void hide(ZoneGroup group) {
     var next = new LinkedHashMap<>(tables);
     var hidden = Objects.requireNonNull(next.remove(group));
-    switchTo(next, names(hidden));
+    switchTo(next, ids(hidden));
   }
 
-  static List<DomainName> names(ZoneTable table) {
-    return table.zones().stream().map(Zone::origin).toList();
+  static List<ZoneId> ids(ZoneTable table) {
+    return table.zones().stream().map(Zone::id).toList();
   }
 
   /// Recomputes [#isSilent]. Called when a store's [ZoneStore#silentSeconds] or its set of expired
@@ -322,25 +342,24 @@ public final class ServedZones {
   /// Builds and publishes the combined table for the given store tables.
   ///
   /// @param changed the zone names whose entries in the combined table must be recomputed
-  private void switchTo(Map<ZoneGroup, ZoneTable> nextTables, Collection<DomainName> changed) {
+  private void switchTo(Map<ZoneGroup, ZoneTable> nextTables, Collection<ZoneId> changed) {
     var next = nextTable(nextTables, changed);
     tables = nextTables;
     updateSilence();
     current = next;
   }
 
-  private ZoneTable nextTable(
-      Map<ZoneGroup, ZoneTable> nextTables, Collection<DomainName> changed) {
+  private ZoneTable nextTable(Map<ZoneGroup, ZoneTable> nextTables, Collection<ZoneId> changed) {
     boolean allHere = placed.isEmpty() && expected.isEmpty() && !incomplete && !namesUnknown;
     if (nextTables.size() == 1 && allHere) {
       return nextTables.values().iterator().next();
     }
     var added = new ArrayList<Zone>();
-    var removed = new ArrayList<DomainName>();
-    for (var origin : changed) {
-      var zone = find(origin, nextTables);
+    var removed = new ArrayList<ZoneId>();
+    for (var id : changed) {
+      var zone = find(id, nextTables);
       if (zone == null) {
-        removed.add(origin);
+        removed.add(id);
       } else {
         added.add(zone);
       }
@@ -349,14 +368,13 @@ public final class ServedZones {
     return (before == null ? new ZoneTable(hasher()) : before).with(added, removed);
   }
 
-  /// Returns the local zone or remote placeholder to use for this zone name, or null if there is
-  /// none.
-  private @Nullable Zone find(DomainName origin, Map<ZoneGroup, ZoneTable> among) {
-    var elsewhere = placed.get(origin);
+  /// Returns the local zone or remote placeholder to use for this zone, or null if there is none.
+  private @Nullable Zone find(ZoneId id, Map<ZoneGroup, ZoneTable> among) {
+    var elsewhere = placed.get(id);
     int group = elsewhere == null ? 0 : elsewhere.group();
     Zone found = null;
     for (var table : among.values()) {
-      var held = table.get(origin);
+      var held = table.get(id);
       if (held != null && (found == null || held.group() == group)) {
         found = held;
       }
@@ -365,9 +383,9 @@ public final class ServedZones {
       return found;
     }
     // A placeholder for the root zone catches all names outside the known zones.
-    boolean unknown = (incomplete || namesUnknown) && origin.equals(DomainName.ROOT);
-    return elsewhere == null && (unknown || expected.contains(origin))
-        ? new Zone(hasher(), origin, new ZoneGroup(0))
+    boolean unknown = (incomplete || namesUnknown) && id.equals(ROOT);
+    return elsewhere == null && (unknown || expected.contains(id))
+        ? new Zone(hasher(), id, new ZoneGroup(0))
         : elsewhere;
   }
 }

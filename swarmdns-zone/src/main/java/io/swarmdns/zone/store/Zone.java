@@ -15,35 +15,35 @@ public final class Zone {
   /// so that the result exceeds the zone's SOA EXPIRE value.
   private static final int FOR_EVER = 0xffff_ffff;
 
-  private final DomainName origin;
+  private final ZoneId id;
   private final byte[] originWire;
   private final long hash;
   private final ZoneGroup group;
   private volatile @Nullable ZoneVersion current;
 
   Zone(NameHash hasher, ZoneVersion first, ZoneGroup group) {
-    this(hasher, first.origin(), first.originWire(), group);
+    this(hasher, first.id(), first.originWire(), group);
     current = first;
   }
 
   /// Creates a placeholder for a zone that only other nodes hold.
-  Zone(NameHash hasher, DomainName origin, ZoneGroup group) {
-    this(hasher, origin, origin.wire(), group);
+  Zone(NameHash hasher, ZoneId id, ZoneGroup group) {
+    this(hasher, id, id.origin().wire(), group);
   }
 
-  private Zone(NameHash hasher, DomainName origin, byte[] originWire, ZoneGroup group) {
-    this.origin = origin;
+  private Zone(NameHash hasher, ZoneId id, byte[] originWire, ZoneGroup group) {
+    this.id = id;
     this.originWire = originWire;
-    this.hash = hasher.hash(originWire);
+    this.hash = hasher.hash(originWire) + ZoneTable.offsetOf(id.view());
     this.group = group;
   }
 
   public ZoneId id() {
-    return ZoneId.of(origin);
+    return id;
   }
 
   public DomainName origin() {
-    return origin;
+    return id.origin();
   }
 
   /// Returns the current version. Call this method once per response, so that the whole response
@@ -66,14 +66,14 @@ public final class Zone {
   /// Returns the number of seconds, unsigned, since the zone was last confirmed to be current. See
   /// [ZoneStore#silentFor].
   public int silentSeconds() {
-    return group.expired().contains(origin) ? FOR_EVER : group.silentSecondsOf(origin);
+    return group.expired().contains(id) ? FOR_EVER : group.silentSecondsOf(id);
   }
 
   /// Returns the seconds until the given version of this zone expires unless it is confirmed again
   /// (RFC 7314 §3). The result is between 0 and the SOA EXPIRE value.
   public long secondsUntilExpiry(ZoneVersion version, long nowMillis) {
     long withoutLeader = version.expireSeconds() - Integer.toUnsignedLong(silentSeconds());
-    long withoutPrimary = (group.timers().get(origin).endMillis() - nowMillis) / 1_000;
+    long withoutPrimary = (group.timers().get(id).endMillis() - nowMillis) / 1_000;
     return Math.max(0, Math.min(withoutLeader, withoutPrimary));
   }
 
@@ -82,7 +82,8 @@ public final class Zone {
     return originWire;
   }
 
-  /// Returns the hash of the origin. All tables that contain this zone use the same hash function.
+  /// Returns the hash of the zone's ID. All tables that contain this zone use the same hash
+  /// function.
   long hash() {
     return hash;
   }

@@ -25,6 +25,7 @@ public final class ZoneBuilder implements RecordSink, AutoCloseable {
   /// @param line the line number in the zone file, or 0 if the problem concerns a whole RRset
   public record Problem(int line, String message, String advice) {}
 
+  private final ZoneId id;
   private final DomainName origin;
   private final byte[] originWire;
   private final Workbench workbench;
@@ -52,14 +53,20 @@ public final class ZoneBuilder implements RecordSink, AutoCloseable {
 
   /// @param hasher the name hash function of the store that will serve the zone
   public ZoneBuilder(ZoneId zone, NameHash hasher) {
-    this(zone.requireDefaultView(), hasher);
+    this(zone, new Workbench(hasher));
   }
 
   /// Creates a builder that reuses existing buffers.
   ///
   /// @param workbench the buffers, which must not be used for anything else until the zone is built
   public ZoneBuilder(DomainName origin, Workbench workbench) {
-    this.origin = origin;
+    this(ZoneId.of(origin), workbench);
+  }
+
+  /// Like [#ZoneBuilder(DomainName, Workbench)].
+  public ZoneBuilder(ZoneId zone, Workbench workbench) {
+    this.id = zone;
+    this.origin = zone.origin();
     this.originWire = origin.wire();
     this.workbench = workbench;
     enter(originWire, originWire.length, 0); // the apex always exists, even without records
@@ -221,7 +228,7 @@ public final class ZoneBuilder implements RecordSink, AutoCloseable {
   /// Builds the zone. May be called only once; afterwards the builder only reports problems and
   /// duplicates.
   public ZoneVersion build() {
-    var writer = new ImageWriter(origin, workbench, owners, bytesNeeded, depth);
+    var writer = new ImageWriter(id, workbench, owners, bytesNeeded, depth);
     var image = writer.write();
     duplicates = writer.duplicates();
     someDuplicates = writer.someDuplicates();

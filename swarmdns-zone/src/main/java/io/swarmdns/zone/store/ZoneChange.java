@@ -1,16 +1,11 @@
 package io.swarmdns.zone.store;
 
 import io.swarmdns.zone.name.DomainName;
-import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 
 /// A change to one zone, as passed to [ZoneStore#commit] or [ZoneStore#propose].
 public sealed interface ZoneChange {
   DomainName origin();
-
-  default ZoneId zone() {
-    return ZoneId.of(origin());
-  }
 
   /// Creates a zone with the given content. Rejected if the zone already exists.
   ///

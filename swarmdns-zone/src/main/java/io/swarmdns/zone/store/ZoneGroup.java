@@ -1,6 +1,6 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Set;
 
@@ -10,7 +10,7 @@ final class ZoneGroup {
   private final ExpireTimers timers = new ExpireTimers();
   private volatile int number;
   private volatile int silentSeconds;
-  private volatile Set<DomainName> expired = Set.of();
+  private volatile Set<ZoneId> expired = Set.of();
 
   /// @param number the placement group number; every node holds group 0
   ZoneGroup(int number) {
@@ -32,18 +32,18 @@ final class ZoneGroup {
   }
 
   /// Like [#silentSeconds()], but returns 0 for a zone that this node has confirmed itself.
-  int silentSecondsOf(DomainName origin) {
+  int silentSecondsOf(ZoneId zone) {
     int seconds = silentSeconds;
-    return seconds == 0 || timers.get(origin).isConfirmedLocally() ? 0 : seconds;
+    return seconds == 0 || timers.get(zone).isConfirmedLocally() ? 0 : seconds;
   }
 
   /// See [ZoneStore#expired].
-  List<DomainName> expiredBySilence(ZoneTable table) {
+  List<ZoneId> expiredBySilence(ZoneTable table) {
     return silentSeconds == 0
         ? List.of()
         : table.zones().stream()
-            .filter(zone -> zone.current().hasExpired(silentSecondsOf(zone.origin())))
-            .map(Zone::origin)
+            .filter(zone -> zone.current().hasExpired(silentSecondsOf(zone.id())))
+            .map(Zone::id)
             .sorted()
             .toList();
   }
@@ -57,12 +57,12 @@ final class ZoneGroup {
   }
 
   /// Returns the secondary zones that have expired individually, regardless of [#silentSeconds].
-  Set<DomainName> expired() {
+  Set<ZoneId> expired() {
     return expired;
   }
 
-  void expired(Set<DomainName> origins) {
-    expired = Set.copyOf(origins);
+  void expired(Set<ZoneId> zones) {
+    expired = Set.copyOf(zones);
   }
 
   /// Returns whether any zone in the group may have expired.

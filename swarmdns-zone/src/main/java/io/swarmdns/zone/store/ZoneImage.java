@@ -6,6 +6,7 @@ import static io.swarmdns.zone.store.ImageLayout.BUCKET_ENTRIES;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.memory.Region;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Arrays;
 
 /// The base image of a zone: all its nodes, packed off the heap in canonical order, with a hash
@@ -17,7 +18,7 @@ import java.util.Arrays;
 /// one for the node.
 final class ZoneImage {
   private final Region region;
-  private final DomainName origin;
+  private final ZoneId id;
   private final byte[] originWire;
   private final long base;
   private final long buckets;
@@ -29,11 +30,11 @@ final class ZoneImage {
   private final Nsec3Index otherNsec3;
 
   /// @param region the memory that contains the image; the image takes over the caller's reference
-  ZoneImage(Region region, long base, DomainName origin) {
+  ZoneImage(Region region, long base, ZoneId id) {
     this.region = region;
     this.base = base;
-    this.origin = origin;
-    originWire = origin.wire();
+    this.id = id;
+    originWire = id.origin().wire();
     buckets = base + Memory.getOffset(base + ImageLayout.BUCKETS_AT);
     bucketMask = Memory.getInt(base + ImageLayout.BUCKET_COUNT_AT) - 1;
     apex = base + Memory.getOffset(base + ImageLayout.NODES_AT);
@@ -53,7 +54,7 @@ final class ZoneImage {
   ///
   /// @throws IllegalArgumentException if the magic number, layout version, length or origin does
   ///   not match
-  static ZoneImage at(Region region, long base, long length, DomainName origin) {
+  static ZoneImage at(Region region, long base, long length, ZoneId id) {
     if (length < ImageLayout.ORIGIN_AT
         || Memory.getInt(base + ImageLayout.MAGIC_AT) != ImageLayout.MAGIC
         || Memory.getInt(base + ImageLayout.VERSION_AT) != ImageLayout.VERSION
@@ -63,11 +64,11 @@ final class ZoneImage {
     }
     byte[] wire = new byte[Memory.getInt(base + ImageLayout.ORIGIN_LENGTH_AT)];
     Memory.copyToArray(base + ImageLayout.ORIGIN_AT, wire, 0, wire.length);
-    var image = new ZoneImage(region, base, origin);
+    var image = new ZoneImage(region, base, id);
     if (!Arrays.equals(wire, image.originWire)) {
       var other = DomainName.ofWire(wire, 0, wire.length);
       throw new IllegalArgumentException(
-          "the zone image contains zone " + other + ", but " + origin + " was expected");
+          "the zone image contains zone " + other + ", but " + id.origin() + " was expected");
     }
     return image;
   }
@@ -84,8 +85,12 @@ final class ZoneImage {
     return Memory.getOffset(base + ImageLayout.LENGTH_AT);
   }
 
+  ZoneId id() {
+    return id;
+  }
+
   DomainName origin() {
-    return origin;
+    return id.origin();
   }
 
   /// Returns the origin in wire format. The array is not a copy and must not be modified.

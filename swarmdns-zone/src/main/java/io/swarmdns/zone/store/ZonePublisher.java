@@ -1,8 +1,8 @@
 package io.swarmdns.zone.store;
 
 import io.swarmdns.zone.memory.Epochs;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.select.Steering;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 /// Methods that change the table of zones run under the commit lock. The others are thread-safe.
 final class ZonePublisher {
   /// A change to one zone. `before` is null for a new zone, and `after` is null for a removed zone.
-  record Event(DomainName origin, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {}
+  record Event(ZoneId zone, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {}
 
   private final NameHash hasher;
   private final ZoneGroup group;
   private final Epochs epochs;
-  private final List<ZoneListener> listeners = new CopyOnWriteArrayList<>();
+  private final List<ZoneChangeListener> listeners = new CopyOnWriteArrayList<>();
   private volatile ZoneTable current;
   private volatile SteeringIndexer indexer;
 
@@ -39,7 +39,7 @@ final class ZonePublisher {
     return current;
   }
 
-  void subscribe(ZoneListener listener) {
+  void subscribe(ZoneChangeListener listener) {
     listeners.add(listener);
   }
 
@@ -62,7 +62,7 @@ final class ZonePublisher {
     }
     steerBy(served.steering());
     group.number(number);
-    served.show(group, current, ServedZones.names(current));
+    served.show(group, current, ServedZones.ids(current));
     servedBy = served;
     served.updateSilence(); // zones may have expired in the meantime
   }
@@ -85,13 +85,13 @@ final class ZonePublisher {
     var table = current;
     List<Event> events = new ArrayList<>(steps.size());
     List<ZoneVersion> versions = new ArrayList<>(steps.size());
-    List<DomainName> removed = new ArrayList<>();
+    List<ZoneId> removed = new ArrayList<>();
     for (var step : steps) {
-      var zone = table.get(step.origin());
+      var zone = table.get(step.zone());
       var next = step.next();
-      events.add(new Event(step.origin(), zone == null ? null : zone.current(), next));
+      events.add(new Event(step.zone(), zone == null ? null : zone.current(), next));
       if (next == null) {
-        removed.add(step.origin());
+        removed.add(step.zone());
       } else {
         var changes = step.changes();
         if (zone == null || changes == null) {
@@ -102,12 +102,12 @@ final class ZonePublisher {
         versions.add(next);
       }
     }
-    var only = steps.size() == 1 && removed.isEmpty() ? table.get(steps.getFirst().origin()) : null;
+    var only = steps.size() == 1 && removed.isEmpty() ? table.get(steps.getFirst().zone()) : null;
     if (only != null) {
       only.publish(versions.getFirst());
     } else if (!steps.isEmpty()) {
       var zones = versions.stream().map(version -> new Zone(hasher, version, group)).toList();
-      switchTo(table.with(zones, removed), steps.stream().map(ZoneStep::origin).toList());
+      switchTo(table.with(zones, removed), steps.stream().map(ZoneStep::zone).toList());
     }
     return events;
   }
@@ -115,7 +115,7 @@ final class ZonePublisher {
   /// Replaces the table of zones.
   ///
   /// @param changed the zones in which the two tables differ
-  private void switchTo(ZoneTable next, List<DomainName> changed) {
+  private void switchTo(ZoneTable next, List<ZoneId> changed) {
     var served = servedBy;
     if (served != null) {
       served.show(group, next, changed);
@@ -128,7 +128,7 @@ final class ZonePublisher {
   void notifyListeners(Event event) {
     for (var listener : listeners) {
       try {
-        listener.changed(event.origin, event.before, event.after);
+        listener.changed(event.zone, event.before, event.after);
       } catch (RuntimeException | Error e) {
         // The change is already visible, so still notify the other listeners and free the old
         // version.

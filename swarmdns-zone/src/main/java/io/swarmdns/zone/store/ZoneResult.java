@@ -1,7 +1,6 @@
 package io.swarmdns.zone.store;
 
 import io.swarmdns.zone.name.DomainName;
-import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -10,10 +9,6 @@ import org.jspecify.annotations.Nullable;
 /// leader's validation or signing.
 public sealed interface ZoneResult {
   DomainName origin();
-
-  default ZoneId zone() {
-    return ZoneId.of(origin());
-  }
 
   /// Identifies the zone's content before the change, or is null if the zone did not exist.
   @Nullable VersionStamp predecessor();

@@ -1,23 +1,23 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The effect of a proposal on one zone. Guarded by the commit lock.
 final class ZoneStep {
-  private final DomainName origin;
+  private final ZoneId zone;
   private final @Nullable VersionStamp predecessor;
   private final @Nullable List<RRsetChange> changes;
   private @Nullable ZoneVersion next;
 
   private ZoneStep(
-      DomainName origin,
+      ZoneId zone,
       @Nullable ZoneVersion base,
       @Nullable List<RRsetChange> changes,
       @Nullable ZoneVersion next) {
-    this.origin = origin;
+    this.zone = zone;
     predecessor = base == null || base.knownDigest() == null ? null : VersionStamp.of(base);
     this.changes = changes;
     this.next = next;
@@ -28,22 +28,22 @@ final class ZoneStep {
   /// @param next the result of applying the changes to `base`; the step takes over the caller's
   ///   reference
   static ZoneStep edit(ZoneVersion base, List<RRsetChange> changes, ZoneVersion next) {
-    return new ZoneStep(base.origin(), base, changes, next);
+    return new ZoneStep(base.id(), base, changes, next);
   }
 
   /// Creates a step that creates a zone or replaces its whole content.
   ///
   /// @param next the zone's new content; the step takes over the caller's reference
   static ZoneStep replace(@Nullable ZoneVersion base, ZoneVersion next) {
-    return new ZoneStep(next.origin(), base, null, next);
+    return new ZoneStep(next.id(), base, null, next);
   }
 
   static ZoneStep remove(ZoneVersion base) {
-    return new ZoneStep(base.origin(), base, null, null);
+    return new ZoneStep(base.id(), base, null, null);
   }
 
-  DomainName origin() {
-    return origin;
+  ZoneId zone() {
+    return zone;
   }
 
   /// Returns the zone's new version, or null if the step removes the zone.
@@ -68,13 +68,13 @@ final class ZoneStep {
     var after = next;
     if (changes != null) {
       return new ZoneResult.Edited(
-          origin,
+          zone.origin(),
           Objects.requireNonNull(predecessor),
           VersionStamp.of(Objects.requireNonNull(after)),
           changes);
     }
     return after == null
-        ? new ZoneResult.Removed(origin, Objects.requireNonNull(predecessor))
+        ? new ZoneResult.Removed(zone.origin(), Objects.requireNonNull(predecessor))
         : new ZoneResult.Replaced(predecessor, VersionStamp.of(after), after);
   }
 

@@ -126,33 +126,34 @@ public final class ZoneStore {
 
   /// Leases the zone's current version, which stays valid until the lease is closed. Returns empty
   /// if the zone does not exist.
-  public Optional<Lease<ZoneVersion>> lease(DomainName origin) {
+  public Optional<Lease<ZoneVersion>> lease(ZoneId zone) {
     // Read the table inside the callback. A table read earlier may contain a zone that has since
     // been removed and freed.
-    return epochs.lease(() -> currentVersion(origin));
+    return epochs.lease(() -> currentVersion(zone));
   }
 
-  /// Like [#lease(DomainName)].
-  public Optional<Lease<ZoneVersion>> lease(ZoneId zone) {
-    return lease(zone.requireDefaultView());
+  /// Like [#lease(ZoneId)], for the default view.
+  public Optional<Lease<ZoneVersion>> lease(DomainName origin) {
+    return lease(ZoneId.of(origin));
   }
 
   /// Returns the record types at a name, with one RRSIG entry for all signatures. The list is empty
   /// if the name or the zone does not exist.
-  public List<Integer> types(DomainName zone, DomainName owner) {
+  public List<Integer> types(ZoneId zone, DomainName owner) {
     var lease = lease(zone);
     if (lease.isEmpty()) {
       return List.of();
     }
     try (var held = lease.get()) {
       var version = held.get();
-      return new ZoneDraft(version, new OwnerLookup(hasher), new NodeRRsets(zone)).types(owner);
+      return new ZoneDraft(version, new OwnerLookup(hasher), new NodeRRsets(zone.origin()))
+          .types(owner);
     }
   }
 
-  /// Like [#types(DomainName, DomainName)].
-  public List<Integer> types(ZoneId zone, DomainName owner) {
-    return types(zone.requireDefaultView(), owner);
+  /// Like [#types(ZoneId, DomainName)], for the default view.
+  public List<Integer> types(DomainName origin, DomainName owner) {
+    return types(ZoneId.of(origin), owner);
   }
 
   /// Sets the time since the zones were last confirmed to be current. If this time exceeds a zone's
@@ -173,14 +174,14 @@ public final class ZoneStore {
   /// Sets the secondary zones that have expired because their primary servers have been unreachable
   /// for too long. These zones are not served, regardless of [#silentFor], until a later call omits
   /// them.
-  public void expire(Set<DomainName> origins) {
-    group.expired(origins);
+  public void expireZones(Set<ZoneId> zones) {
+    group.expired(zones);
     publisher.expiryChanged();
   }
 
-  /// Like [#expire].
-  public void expireZones(Set<ZoneId> zones) {
-    expire(ServedZones.origins(zones));
+  /// Like [#expireZones], for the default view.
+  public void expire(Set<DomainName> origins) {
+    expireZones(ServedZones.inDefaultView(origins));
   }
 
   /// Returns the expire timers of the secondary zones, which the EDNS EXPIRE option reports.
@@ -200,13 +201,13 @@ public final class ZoneStore {
 
   /// Returns the zones that are not served because [#silentSeconds] exceeds their SOA EXPIRE. Scans
   /// all zones, unless [#silentSeconds] is 0.
-  public List<DomainName> expired() {
+  public List<ZoneId> expiredZones() {
     return group.expiredBySilence(current());
   }
 
-  /// Like [#expired].
-  public List<ZoneId> expiredZones() {
-    return expired().stream().map(ZoneId::of).toList();
+  /// Like [#expiredZones], for the default view.
+  public List<DomainName> expired() {
+    return expiredZones().stream().filter(ZoneId::isInDefaultView).map(ZoneId::origin).toList();
   }
 
   /// Returns the publisher, whose table may only be changed under this store's commit lock.
@@ -226,25 +227,29 @@ public final class ZoneStore {
     publisher.leave(served);
   }
 
-  private @Nullable ZoneVersion currentVersion(DomainName origin) {
-    var zone = current().get(origin);
+  private @Nullable ZoneVersion currentVersion(ZoneId id) {
+    var zone = current().get(id);
     return zone == null ? null : zone.current();
   }
 
   /// Returns the zone's newest proposed or published version, on which the next proposal builds.
-  private @Nullable ZoneVersion newest(DomainName origin) {
-    var step = proposals.lastStep(origin);
-    return step == null ? currentVersion(origin) : step.next();
+  private @Nullable ZoneVersion newest(ZoneId zone) {
+    var step = proposals.lastStep(zone);
+    return step == null ? currentVersion(zone) : step.next();
   }
 
   /// Registers a listener for all subsequent changes.
-  public void subscribe(ZoneListener listener) {
+  public void addListener(ZoneChangeListener listener) {
     publisher.subscribe(listener);
   }
 
-  /// Like [#subscribe].
-  public void addListener(ZoneChangeListener listener) {
-    subscribe((origin, before, after) -> listener.changed(ZoneId.of(origin), before, after));
+  /// Like [#addListener], for the zones of the default view.
+  public void subscribe(ZoneListener listener) {
+    addListener((zone, before, after) -> {
+      if (zone.isInDefaultView()) {
+        listener.changed(zone.origin(), before, after);
+      }
+    });
   }
 
   /// Validates and publishes the changes atomically. The list must not contain more than one change
@@ -255,9 +260,14 @@ public final class ZoneStore {
   /// method throws because memory is exhausted or a validator fails.
   ///
   /// @throws IllegalStateException if proposals are pending
-  public synchronized Commit commit(List<ZoneChange> changes) {
+  public synchronized Commit commitInViews(List<InView<ZoneChange>> changes) {
     return commitNow(
-        Proposer.ownedVersions(changes), steps -> proposer.propose(changes, List.of(), steps));
+        InView.versionsOf(changes), steps -> proposer.propose(changes, List.of(), steps));
+  }
+
+  /// Like [#commitInViews], for the zones that [InView#of(ZoneChange)] selects.
+  public Commit commit(List<ZoneChange> changes) {
+    return commitInViews(changes.stream().map(InView::of).toList());
   }
 
   /// Waits until no proposal is pending, and then calls [#commit].
@@ -285,11 +295,16 @@ public final class ZoneStore {
   ///
   /// @throws IllegalStateException if proposals are pending; a node must discard its proposals when
   ///   it becomes a follower
-  public Commit apply(List<ZoneResult> results) {
-    results.forEach(result -> precomputeDigest(result.origin()));
+  public Commit applyInViews(List<InView<ZoneResult>> results) {
+    results.forEach(result -> precomputeDigest(result.zone()));
     synchronized (this) {
       return commitNow(Proposer.ownedVersionsOf(results), steps -> proposer.adopt(results, steps));
     }
+  }
+
+  /// Like [#applyInViews], for the zones that [InView#of(ZoneResult)] selects.
+  public Commit apply(List<ZoneResult> results) {
+    return applyInViews(results.stream().map(InView::of).toList());
   }
 
   /// Adds the steps of a commit to a list. Returns the refusal, or null on success.
@@ -334,8 +349,15 @@ public final class ZoneStore {
   ///
   /// @param preconditions the conditions that must hold before the changes are applied
   /// @return a [Proposal], which the caller must publish or discard, or a [Refusal]
-  public Proposed propose(List<ZoneChange> changes, List<Precondition> preconditions) {
+  public Proposed proposeInViews(
+      List<InView<ZoneChange>> changes, List<InView<Precondition>> preconditions) {
     return withDigests(changes, () -> proposeDigested(changes, preconditions));
+  }
+
+  /// Like [#proposeInViews], for the zones that [InView#of(ZoneChange)] selects.
+  public Proposed propose(List<ZoneChange> changes, List<Precondition> preconditions) {
+    return proposeInViews(
+        changes.stream().map(InView::of).toList(), preconditions.stream().map(InView::of).toList());
   }
 
   /// Performs a dry run: proposes the changes, passes the outcome to `reader`, and withdraws the
@@ -343,8 +365,10 @@ public final class ZoneStore {
   ///
   /// @param reader receives the outcome; this function runs under the commit lock and so blocks all
   ///   zone changes
-  public <T> T preview(
-      List<ZoneChange> changes, List<Precondition> preconditions, Function<Proposed, T> reader) {
+  public <T> T previewInViews(
+      List<InView<ZoneChange>> changes,
+      List<InView<Precondition>> preconditions,
+      Function<Proposed, T> reader) {
     return withDigests(
         changes,
         () -> {
@@ -361,13 +385,22 @@ public final class ZoneStore {
         });
   }
 
+  /// Like [#previewInViews], for the zones that [InView#of(ZoneChange)] selects.
+  public <T> T preview(
+      List<ZoneChange> changes, List<Precondition> preconditions, Function<Proposed, T> reader) {
+    return previewInViews(
+        changes.stream().map(InView::of).toList(),
+        preconditions.stream().map(InView::of).toList(),
+        reader);
+  }
+
   /// Computes the zone digests that the changes need, and then runs `work`, which acquires the
   /// commit lock.
-  private <T> T withDigests(List<ZoneChange> changes, Supplier<T> work) {
-    var given = Proposer.ownedVersions(changes);
+  private <T> T withDigests(List<InView<ZoneChange>> changes, Supplier<T> work) {
+    var given = InView.versionsOf(changes);
     try {
       given.forEach(ZoneVersion::digest);
-      changes.forEach(change -> precomputeDigest(change.origin()));
+      changes.forEach(change -> precomputeDigest(change.zone()));
       return work.get();
     } finally {
       given.forEach(ZoneVersion::release);
@@ -376,8 +409,8 @@ public final class ZoneStore {
 
   /// Computes the zone's digest before the commit lock is acquired, so that reading the whole zone
   /// does not block other changes.
-  private void precomputeDigest(DomainName origin) {
-    var lease = lease(origin);
+  private void precomputeDigest(ZoneId zone) {
+    var lease = lease(zone);
     if (lease.isPresent()) {
       try (var held = lease.get()) {
         held.get().digest();
@@ -386,9 +419,9 @@ public final class ZoneStore {
   }
 
   private synchronized Proposed proposeDigested(
-      List<ZoneChange> changes, List<Precondition> preconditions) {
+      List<InView<ZoneChange>> changes, List<InView<Precondition>> preconditions) {
     for (var change : changes) {
-      var base = newest(change.origin());
+      var base = newest(change.zone());
       if (base != null) {
         base.digest(); // already cached, unless the zone was replaced in the meantime
       }
@@ -445,8 +478,8 @@ public final class ZoneStore {
   /// image. The content and serial do not change, so listeners are not notified. The work runs on
   /// the caller's thread, while edits and proposals continue. Does nothing if the zone does not
   /// exist or has no edits.
-  public void fold(DomainName origin) {
-    var lease = lease(origin);
+  public void fold(ZoneId zone) {
+    var lease = lease(zone);
     if (lease.isEmpty()) {
       return;
     }
@@ -458,16 +491,16 @@ public final class ZoneStore {
     }
   }
 
-  /// Like [#fold(DomainName)].
-  public void fold(ZoneId zone) {
-    fold(zone.requireDefaultView());
+  /// Like [#fold(ZoneId)], for the default view.
+  public void fold(DomainName origin) {
+    fold(ZoneId.of(origin));
   }
 
   /// Replaces the base image of `before` with the compacted image, keeping any later edits.
   ///
   /// @param folded the compacted form of `before`; this method takes over the caller's reference
   synchronized void replaceImage(ZoneVersion before, ZoneVersion folded) {
-    var zone = current().get(before.origin());
+    var zone = current().get(before.id());
     var latest = zone == null ? null : zone.current();
     if (zone == null || latest == null || latest.image() != before.image()) {
       folded.release(); // the zone was replaced or removed during compaction

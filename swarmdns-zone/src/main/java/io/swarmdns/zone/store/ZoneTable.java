@@ -10,7 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A hash table of zones by name. Adding or removing a zone, or changing several zones atomically,
+/// A hash table of zones by ID. Adding or removing a zone, or changing several zones atomically,
 /// creates a new table. A change to a single zone only replaces the version inside its [Zone].
 /// Thread-safe.
 ///
@@ -48,9 +48,9 @@ public final class ZoneTable {
   /// Returns a new table with zones added and removed. A reader that uses a single table sees all
   /// these changes or none.
   ///
-  /// @param added the zones to add, which replace existing zones of the same name
-  /// @param removed the names of the zones to remove; unknown names are ignored
-  ZoneTable with(Collection<Zone> added, Collection<DomainName> removed) {
+  /// @param added the zones to add, which replace existing zones with the same ID
+  /// @param removed the IDs of the zones to remove; unknown IDs are ignored
+  ZoneTable with(Collection<Zone> added, Collection<ZoneId> removed) {
     var next = new Draft(this, size + added.size());
     removed.forEach(next::remove);
     added.forEach(next::put);
@@ -91,13 +91,13 @@ public final class ZoneTable {
     void put(Zone zone) {
       int segment = segment(zone.hash(), segments);
       var zones = own(segment);
-      int slot = find(zones, zone.hash(), zone.origin());
+      int slot = find(zones, zone.hash(), zone.id());
       if (zones[slot] == null) {
         size++;
         if (2 * ++sizes[segment] > zones.length) {
           zones = resized(zones, 2 * zones.length);
           segments[segment] = zones;
-          slot = find(zones, zone.hash(), zone.origin());
+          slot = find(zones, zone.hash(), zone.id());
         }
       }
       zones[slot] = zone;
@@ -127,20 +127,20 @@ public final class ZoneTable {
       var next = new Zone[capacity];
       for (var zone : zones) {
         if (zone != null) {
-          next[find(next, zone.hash(), zone.origin())] = zone;
+          next[find(next, zone.hash(), zone.id())] = zone;
         }
       }
       return next;
     }
 
-    void remove(DomainName origin) {
-      long hash = hasher.hash(origin.wire());
+    void remove(ZoneId id) {
+      long hash = hash(hasher, id);
       int segment = segment(hash, segments);
-      if (segments[segment][find(segments[segment], hash, origin)] == null) {
+      if (segments[segment][find(segments[segment], hash, id)] == null) {
         return;
       }
       var zones = own(segment);
-      int gap = find(zones, hash, origin);
+      int gap = find(zones, hash, id);
       size--;
       sizes[segment]--;
       // Move each later entry whose probe sequence passes through the gap into the gap, which
@@ -163,17 +163,27 @@ public final class ZoneTable {
     }
   }
 
+  private static long hash(NameHash hasher, ZoneId id) {
+    return hasher.hash(id.origin().wire()) + offsetOf(id.view());
+  }
+
+  /// Returns the number that is added to the hash of an origin in this view. It is 0 only for the
+  /// default view, so a search by the origin's hash finds no zone of another view.
+  static long offsetOf(String view) {
+    return view.isEmpty() ? 0 : (2L * view.hashCode() + 1) * 0x9e37_79b9_7f4a_7c15L;
+  }
+
   private static int segment(long hash, @Nullable Zone[][] segments) {
     return (int) (hash >>> 32) & segments.length - 1;
   }
 
   /// Returns the slot of the zone in its segment, or the empty slot where the zone would be
   /// inserted.
-  private static int find(@Nullable Zone[] zones, long hash, DomainName origin) {
+  private static int find(@Nullable Zone[] zones, long hash, ZoneId id) {
     int slot = (int) hash & zones.length - 1;
     while (true) {
       var zone = zones[slot];
-      if (zone == null || (zone.hash() == hash && zone.origin().equals(origin))) {
+      if (zone == null || (zone.hash() == hash && zone.id().equals(id))) {
         return slot;
       }
       slot = slot + 1 & zones.length - 1;
@@ -211,14 +221,15 @@ public final class ZoneTable {
     }
   }
 
+  /// Returns the zone with this origin in the default view, or null.
   public @Nullable Zone get(DomainName origin) {
-    long hash = hasher.hash(origin.wire());
-    var zones = segments[segment(hash, segments)];
-    return zones[find(zones, hash, origin)];
+    return get(ZoneId.of(origin));
   }
 
-  public @Nullable Zone get(ZoneId zone) {
-    return get(zone.requireDefaultView());
+  public @Nullable Zone get(ZoneId id) {
+    long hash = hash(hasher, id);
+    var zones = segments[segment(hash, segments)];
+    return zones[find(zones, hash, id)];
   }
 
   /// Returns all zones in no particular order.

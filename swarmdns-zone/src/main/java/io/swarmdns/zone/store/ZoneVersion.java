@@ -39,6 +39,7 @@ public final class ZoneVersion extends Counted {
   private volatile @Nullable ZoneDigest digest;
   private volatile UpdatedRRsets updated = UpdatedRRsets.NONE;
   private volatile ZoneNotes notes = ZoneNotes.NONE;
+  private volatile boolean isPrivate; // derived from the notes
   private volatile @Nullable VariantIndex steered;
 
   private ZoneVersion(ZoneImage image, @Nullable Edits edits) {
@@ -73,7 +74,7 @@ public final class ZoneVersion extends Counted {
   /// @throws IllegalArgumentException if the memory at `address` is not an image with the current
   ///   layout and the given length and origin
   public static ZoneVersion ofImage(Region region, long address, long length, DomainName origin) {
-    return of(ZoneImage.at(region, address, length, origin));
+    return of(ZoneImage.at(region, address, length, ZoneId.of(origin)));
   }
 
   /// Returns the address of the base image. The caller must hold a lease while reading the image.
@@ -127,7 +128,7 @@ public final class ZoneVersion extends Counted {
   }
 
   public ZoneId id() {
-    return ZoneId.of(origin);
+    return image.id();
   }
 
   public DomainName origin() {
@@ -219,9 +220,15 @@ public final class ZoneVersion extends Counted {
     return notes;
   }
 
+  /// Returns whether the zone answers only requesters that have a query grant.
+  public boolean isPrivate() {
+    return isPrivate;
+  }
+
   /// Sets the zone's notes. Must be called before the version is shared.
   public void rememberNotes(ZoneNotes known) {
     notes = known;
+    isPrivate = known.at(origin).containsKey(NoteKind.PRIVATE.on(RrType.SOA));
   }
 
   /// Returns the variants of the steered RRsets, or null if the zone has none. The result is
@@ -244,6 +251,7 @@ public final class ZoneVersion extends Counted {
   public void inherit(ZoneVersion other) {
     updated = other.updated;
     notes = other.notes;
+    isPrivate = other.isPrivate;
     steered = other.steered;
   }
 

@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -396,7 +397,7 @@ class ProposalTest {
 
   private Refusal refused(ZoneChange... changes) {
     long bytes = Region.bytesInUse();
-    int versions = Proposer.ownedVersions(List.of(changes)).size();
+    int versions = InView.versionsOf(Stream.of(changes).map(InView::of).toList()).size();
     var refusal = assertInstanceOf(Refusal.class, store.propose(List.of(changes), List.of()));
     assertTrue(versions > 0 ? Region.bytesInUse() < bytes : Region.bytesInUse() == bytes);
     return refusal;

@@ -8,6 +8,7 @@ import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ParsedName;
+import io.swarmdns.zone.name.ZoneId;
 import java.lang.foreign.Arena;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,14 +43,14 @@ class ZoneTableTest {
         for (int i = random.nextInt(4); i >= 0; i--) {
           var name = names.get(random.nextInt(names.size()));
           if (random.nextInt(4) == 0 ^ growing) {
-            added.put(name, new Zone(hasher, name, group));
+            added.put(name, new Zone(hasher, ZoneId.of(name), group));
           } else {
             removed.add(name);
           }
         }
         removed.removeAll(added.keySet());
         var before = Map.copyOf(model);
-        var next = table.with(added.values(), removed);
+        var next = table.with(added.values(), removed.stream().map(ZoneId::of).toList());
         model.keySet().removeAll(removed);
         model.putAll(added);
         check(before, table, names, scratch);
@@ -63,7 +64,7 @@ class ZoneTableTest {
   @Test
   void aTableOfManyZonesHasThemAll() {
     var names = names(4_000, new Random(5));
-    var zones = names.stream().map(name -> new Zone(hasher, name, group)).toList();
+    var zones = names.stream().map(name -> new Zone(hasher, ZoneId.of(name), group)).toList();
     Map<DomainName, Zone> model = new HashMap<>();
     zones.forEach(zone -> model.put(zone.origin(), zone));
     try (var arena = Arena.ofConfined()) {
@@ -77,7 +78,7 @@ class ZoneTableTest {
 
       var few = all;
       for (var name : names.subList(100, names.size())) {
-        few = few.with(List.of(), List.of(name));
+        few = few.with(List.of(), List.of(ZoneId.of(name)));
       }
       check(model, all, names, scratch);
       model.keySet().removeAll(new HashSet<>(names.subList(100, names.size())));

@@ -93,6 +93,7 @@ record AclPlan(List<LegacyZone> zones, ExistingClusterState cluster, ImportNotes
       case TRANSFER -> "transfer ";
       case NOTIFY -> "send NOTIFY for ";
       case UPDATE -> "update ";
+      case QUERY -> "query ";
       case VERB_UNSPECIFIED, UNRECOGNIZED -> throw new IllegalArgumentException(verb.name());
     };
   }
