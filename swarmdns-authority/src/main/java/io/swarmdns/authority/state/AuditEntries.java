@@ -108,7 +108,6 @@ final class AuditEntries {
       case SIGNING_POLICY -> "policy " + name + " for signing removed";
       case VIEW -> "view " + name + " deleted";
       case PRIVATE_ZONE -> "zone " + name + " is no longer private";
-      case AUTOMATIC_PTR -> "zone " + name + " no longer has automatic PTR records";
       default -> "";
     };
   }
@@ -164,11 +163,6 @@ final class AuditEntries {
       case POOL, STEERING_POLICY -> steering(now);
       case VIEW -> "view " + name + (before.isEmpty() ? " created" : " changed");
       case PRIVATE_ZONE -> "zone " + name + " is private";
-      case AUTOMATIC_PTR ->
-          "zone "
-              + name
-              + " has automatic PTR records for "
-              + String.join(", ", now.getAutomaticPtr().getZonesList());
       case KIND_UNSPECIFIED,
           KEY_SEAL,
           CATALOG_STANDING,

@@ -56,8 +56,7 @@ final class SettingsValidator {
     return switch (key.getKind()) {
       case PLACED_GROUP -> key.getName().matches("[1-9][0-9]{0,2}");
       case GRANT -> key.getName().matches("[1-9][0-9]{0,8}");
-      case PLACED_ZONE, PRIVATE_ZONE, AUTOMATIC_PTR, FOLLOWED_CATALOG, OFFERED_CATALOG ->
-          isZone(key.getName());
+      case PLACED_ZONE, PRIVATE_ZONE, FOLLOWED_CATALOG, OFFERED_CATALOG -> isZone(key.getName());
       default -> true;
     };
   }

@@ -140,7 +140,6 @@ final class HistoryModel {
       case VIEW -> all.views().contains(setting.getView());
       case PRIVATE_ZONE -> all.isPrivate(ZoneId.parse(name));
       case TSIG_KEY,
-          AUTOMATIC_PTR,
           GRANT,
           SECONDARY,
           PRIMARY_SOURCE,
