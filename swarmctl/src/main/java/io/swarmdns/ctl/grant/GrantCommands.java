@@ -2,6 +2,7 @@ package io.swarmdns.ctl.grant;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
@@ -24,13 +25,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `swarmctl grant`, `grants`, `revoke` and `may`: the ACL for zone transfers, NOTIFY and UPDATE.
+/// `swarmctl grant`, `grants`, `revoke` and `may`: the ACL for private zones, zone transfers,
+/// NOTIFY and UPDATE.
 public final class GrantCommands {
   private GrantCommands() {}
 
   @Command(
       name = "grant",
-      description = {"Adds an ACL entry that allows zone transfers, NOTIFY or dynamic updates."},
+      description = {
+        "Adds an ACL entry that allows queries of private zones, zone transfers, NOTIFY or dynamic updates."
+      },
       footer = {
         "",
         "A request is allowed if it matches at least one grant and no"
@@ -38,13 +42,17 @@ public final class GrantCommands {
             + " only if both conditions hold. Each grant gets a number, which"
             + " swarmctl grants shows and swarmctl revoke takes.",
         "",
+        "A grant or exception applies to one view: the default view, unless you use --view. A grant covers a private zone only if it names exactly that zone or has --include-private. An exception always covers private zones.",
+        "",
         "An update grant covers all records of its zones, unless you restrict"
             + " it to certain names or types. A grant that is restricted to names"
             + " covers NS, SOA, DNAME, RRSIG, NSEC, NSEC3 and NSEC3PARAM records"
             + " only if --type lists them; --type ANY covers all types.",
         "",
         "Examples:",
+        "  swarmctl grant query corp.example --from 10.0.0.0/8",
         "  swarmctl grant transfer example.org --key transfer.example.org",
+        "  swarmctl grant transfer --all-zones --view office --key office",
         "  swarmctl grant transfer --all-zones --from 192.0.2.0/24 --from 2001:db8::/32",
         "  swarmctl grant transfer secret.example.org --except",
         "  swarmctl grant update example.org --key acme --name _acme-challenge.www --type TXT",
@@ -54,9 +62,9 @@ public final class GrantCommands {
   public static final class AddGrant extends SwarmCommand {
     @Parameters(
         index = "0",
-        paramLabel = "transfer|notify|update",
+        paramLabel = "query|transfer|notify|update",
         description =
-            "Operation to allow. transfer: AXFR and IXFR from this cluster (BIND:"
+            "Operation to allow. query: queries of private zones (BIND: allow-query). transfer: AXFR and IXFR from this cluster (BIND:"
                 + " allow-transfer). notify: NOTIFY to this cluster (BIND: allow-notify)."
                 + " update: dynamic updates, RFC 2136 (BIND: allow-update, update-policy).")
     private GrantVerb verb = GrantVerb.transfer;
@@ -72,6 +80,13 @@ public final class GrantCommands {
         names = "--all-zones",
         description = "Apply the grant to all zones, including zones created later.")
     private boolean allZones;
+
+    @Mixin private ViewOption view = new ViewOption();
+
+    @Option(
+        names = "--include-private",
+        description = "Also cover the private zones that the grant does not name exactly.")
+    private boolean includePrivate;
 
     @Option(
         names = "--key",
@@ -120,13 +135,14 @@ public final class GrantCommands {
 
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
-      var origins = zones.stream().map(ZoneOrigins::absolute).toList();
+      var origins = view.zones(zones);
       var request =
           Grant.newBuilder()
               .addVerbs(verb.verb())
               .addAllZones(origins)
               .addAllKeys(keys.stream().map(ZoneOrigins::absolute).toList())
               .addAllNetworks(networks)
+              .setIncludePrivate(includePrivate)
               .setException(except);
       records.add(request, origins);
       var made = session.cluster().call(admin -> admin.addGrant(request.build()));
@@ -138,7 +154,7 @@ public final class GrantCommands {
 
   @Command(
       name = "grants",
-      description = "Lists the ACL for zone transfers, NOTIFY and dynamic updates.",
+      description = "Lists the ACL for private zones, zone transfers, NOTIFY and dynamic updates.",
       footer = {
         "",
         "A transfer or update that matches no grant is denied. A NOTIFY"
@@ -158,7 +174,7 @@ public final class GrantCommands {
                 "DO",
                 "verbs",
                 grant -> grant.getGrant().getVerbsList().stream().map(Cells::enumText).toList())
-            .withTableOnly("ZONES", grant -> orAll(grant.getGrant().getZonesList(), "all"))
+            .withTableOnly("ZONES", grant -> zones(grant.getGrant()))
             .withTableOnly("KEYS", grant -> keys(grant.getGrant()))
             .withTableOnly("FROM", grant -> orAll(grant.getGrant().getNetworksList(), "anywhere"))
             .withDetail("ZONES", "zones", grant -> List.copyOf(grant.getGrant().getZonesList()))
@@ -174,11 +190,20 @@ public final class GrantCommands {
             .withDetail(
                 "KEY'S AND BELOW", "self_below", grant -> orNull(grant.getGrant().getKeyTree()))
             .withDetail("TYPES", "types", grant -> List.copyOf(grant.getGrant().getTypesList()))
+            .withDetail(
+                "PRIVATE ZONES",
+                "include_private",
+                grant -> orNull(grant.getGrant().getIncludePrivate()))
             .withDetail("CREATED", "created", g -> Cells.time(g.getGrant().getCreatedMillis()));
 
     /// Returns null for false, so that the detail view omits unset options.
     private static @Nullable Boolean orNull(boolean isSo) {
       return isSo ? true : null;
+    }
+
+    private static String zones(Grant grant) {
+      return orAll(grant.getZonesList(), "all")
+          + (grant.getIncludePrivate() ? " (also private)" : "");
     }
 
     private static String keys(Grant grant) {
@@ -254,11 +279,11 @@ public final class GrantCommands {
   @Command(
       name = "may",
       description =
-          "Tests whether the ACL allows a transfer, NOTIFY or dynamic update, and explains why.",
+          "Tests whether the ACL allows a query, transfer, NOTIFY or dynamic update, and explains why.",
       footer = {
         "",
         "The command sends no DNS request and changes nothing. The exit code is 0"
-            + " if the request would be allowed, and 3 if it would be denied.",
+            + " if the request would be allowed, and 3 if it would be denied. Without --view, the address and the key select the view.",
         "",
         "Examples:",
         "  swarmctl may 192.0.2.53 transfer example.org",
@@ -274,8 +299,8 @@ public final class GrantCommands {
 
     @Parameters(
         index = "1",
-        paramLabel = "transfer|notify|update",
-        description = "Operation to test: transfer (AXFR, IXFR), notify or update.")
+        paramLabel = "query|transfer|notify|update",
+        description = "Operation to test: query, transfer (AXFR, IXFR), notify or update.")
     private GrantVerb verb = GrantVerb.transfer;
 
     @Parameters(
@@ -297,11 +322,13 @@ public final class GrantCommands {
         description = "TSIG key that signs the request. Default: unsigned.")
     private String key = "";
 
+    @Mixin private ViewOption view = new ViewOption();
+
     @Override
     protected void checkArguments() {
       if (!type.isEmpty() && verb != GrantVerb.update) {
         throw CommandFailure.usage(
-            "TYPE can be used only with update; transfer and notify apply to whole zones");
+            "TYPE can be used only with update; query, transfer and notify apply to whole zones");
       }
     }
 
@@ -314,9 +341,9 @@ public final class GrantCommands {
               .setKey(key.isEmpty() ? "" : ZoneOrigins.absolute(key))
               .setType(type);
       if (verb == GrantVerb.update) {
-        request.setName(ZoneOrigins.absolute(name));
+        request.setName(view.zone(name));
       } else {
-        request.setZone(ZoneOrigins.absolute(name));
+        request.setZone(view.zone(name));
       }
       var decision = session.cluster().call(admin -> admin.decideRight(request.build()));
       session.printJson(json ->
@@ -331,6 +358,7 @@ public final class GrantCommands {
 
   /// The operations that a grant can allow, spelled as on the command line.
   enum GrantVerb {
+    query(Grant.Verb.QUERY),
     transfer(Grant.Verb.TRANSFER),
     notify(Grant.Verb.NOTIFY),
     update(Grant.Verb.UPDATE);

@@ -22,7 +22,7 @@ import java.util.Optional;
 public record AclTestHandler(AdminContext context) {
   public RightDecision test(RightRequest request) {
     if (request.getVerb() == Verb.VERB_UNSPECIFIED || request.getVerb() == Verb.UNRECOGNIZED) {
-      throw Arguments.invalid("specify the operation to test: transfer, notify or update");
+      throw Arguments.invalid("specify the operation to test: query, transfer, notify or update");
     }
     if (request.getVerb() != Verb.UPDATE
         && !(request.getName().isEmpty() && request.getType().isEmpty())) {
@@ -46,7 +46,11 @@ public record AclTestHandler(AdminContext context) {
         && RefreshScheduler.isPrimary(context.clusterSettings(), zone, requester.address())) {
       return reply(new Decision(true, "the sender is a primary server of " + zone), List.of());
     }
-    var acl = new Acl(context.clusterSettings(), context.secondaries()::nameServerAddresses);
+    var acl =
+        new Acl(
+            context.clusterSettings(),
+            context.clusterSettings()::isPrivate,
+            context.secondaries()::nameServerAddresses);
     var decision = acl.decide(request.getVerb(), zone, requester);
     var known = context.locator().groupOf(zone).isPresent() ? "" : ", but the zone does not exist";
     if (!decision.allowed() && request.getVerb() == Verb.TRANSFER && needsOtherNode(zone)) {

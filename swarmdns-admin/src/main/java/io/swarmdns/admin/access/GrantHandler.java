@@ -5,7 +5,9 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.GrantValidator;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.admin.rpc.ZoneListCheck;
 import io.swarmdns.authority.acl.MetadataAcl;
+import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.ZoneMetadataView;
@@ -18,15 +20,17 @@ import io.swarmdns.proto.RemoveGrantsRequest;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Adds, lists and removes grants, which allow DNS clients to transfer zones, send NOTIFY or send
-/// dynamic updates.
+/// Adds, lists and removes grants, which allow DNS clients to query private zones, transfer zones,
+/// send NOTIFY or send dynamic updates.
 public record GrantHandler(AdminContext context) {
   private static final int GRANTS_MAX = 10_000;
   private static final int REPLY_BYTES_MAX = 3 << 20;
@@ -38,21 +42,31 @@ public record GrantHandler(AdminContext context) {
   }
 
   public GrantInfo add(Actor actor, Grant request) throws InterruptedException {
-    boolean isForUpdates = request.getVerbsList().contains(Verb.UPDATE);
-    context.requireLevel(isForUpdates ? FeatureLevel.UPDATES : FeatureLevel.TRANSFERS);
+    context.requireLevel(featureLevel(request));
     var grant =
         GrantValidator.validate(request).toBuilder()
             .setCreatedMillis(context.clock().millis())
             .build();
+    ZoneListCheck.requireViews(context.clusterSettings(), grant.getZonesList());
     context.changeIfNeeded(
         actor, now -> find(now, grant).isPresent() ? Optional.empty() : addChange(now, grant));
     var overridden = OverriddenGrants.warning(grant, numbered()).orElse("");
-    var warnings = Stream.of(overridden, advice(grant)).filter(text -> !text.isEmpty());
+    var warnings =
+        Stream.of(overridden, advice(grant), privacyAdvice(grant)).filter(text -> !text.isEmpty());
     return find(context.clusterSettings(), grant)
         .map(GrantHandler::info)
         .orElseGet(GrantInfo::newBuilder)
         .setAdvice(warnings.collect(Collectors.joining("; ")))
         .build();
+  }
+
+  private static int featureLevel(Grant grant) {
+    if (grant.getIncludePrivate() || grant.getVerbsList().contains(Verb.QUERY)) {
+      return FeatureLevel.DNSSEC_SAFETY;
+    }
+    return grant.getVerbsList().contains(Verb.UPDATE)
+        ? FeatureLevel.UPDATES
+        : FeatureLevel.TRANSFERS;
   }
 
   /// Finds an existing grant that equals the given one, ignoring the creation time.
@@ -103,13 +117,49 @@ public record GrantHandler(AdminContext context) {
         .orElse("");
   }
 
+  private String privacyAdvice(Grant grant) {
+    var selection =
+        ZoneSelection.parse(
+            grant.getZonesList(), grant.getIncludePrivate() || grant.getException());
+    var covered =
+        context.clusterSettings().all(Kind.PRIVATE_ZONE).stream()
+            .map(setting -> ZoneId.parse(setting.getKey().getName()))
+            .filter(selection::coversPrivate)
+            .toList();
+    if (grant.getVerbsList().contains(Verb.QUERY)) {
+      return selection.zones().stream()
+          .filter(zone ->
+              covered.stream()
+                  .noneMatch(
+                      new ZoneSelection(Set.of(zone), selection.includesPrivate())::coversPrivate))
+          .min(Comparator.naturalOrder())
+          .map(zone -> noEffectAdvice(grant, zone))
+          .orElse("");
+    }
+    return grant.getVerbsList().contains(Verb.TRANSFER)
+            && !grant.getException()
+            && !covered.isEmpty()
+        ? "secondary servers query the SOA record before a transfer, so for a private zone they also need a query grant; see swarmctl grant --help"
+        : "";
+  }
+
+  private static String noEffectAdvice(Grant grant, ZoneId zone) {
+    if (!zone.origin().equals(DomainName.ROOT)) {
+      return ("this %s has no effect on %s yet, because the zone is not private; make it private with: swarmctl zone set %2$s --private")
+          .formatted(noun(grant), zone);
+    }
+    return grant.getIncludePrivate() || grant.getException()
+        ? "this " + noun(grant) + " has no effect yet, because it covers no private zone"
+        : "this grant has no effect, because it names no private zone; to cover all private zones, use --include-private";
+  }
+
   /// Returns advice for an operator who, in an update grant, has mistaken a name inside a zone for
   /// a zone.
   private String hint(Grant grant, ZoneId granted) {
     return context
         .locator()
         .zoneOf(granted.origin())
-        .filter(_ -> grant.getVerbsList().contains(Verb.UPDATE))
+        .filter(_ -> granted.isInDefaultView() && grant.getVerbsList().contains(Verb.UPDATE))
         .map(zone ->
             "; to allow updates of this name, grant them for zone "
                 + zone

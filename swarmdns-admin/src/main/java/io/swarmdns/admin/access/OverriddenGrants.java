@@ -1,9 +1,9 @@
 package io.swarmdns.admin.access;
 
+import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.GrantInfo;
 import io.swarmdns.zone.name.DomainName;
-import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.Prefix;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +40,7 @@ final class OverriddenGrants {
         && !grant.getException()
         && covers(exception.getVerbsList(), grant.getVerbsList(), Object::equals)
         && covers(exception.getKeysList(), grant.getKeysList(), String::equals)
-        && covers(exception.getZonesList(), grant.getZonesList(), OverriddenGrants::containsZone)
+        && coversZone(exception, grant)
         && covers(
             exception.getNetworksList(), grant.getNetworksList(), OverriddenGrants::containsNetwork)
         && (exception.getTypesList().contains("ANY")
@@ -67,10 +67,10 @@ final class OverriddenGrants {
             .anyMatch(name -> trees.stream().anyMatch(tree -> containsName(tree, name)));
   }
 
-  private static boolean containsZone(String outer, String inner) {
-    var denied = ZoneId.parse(outer);
-    var granted = ZoneId.parse(inner);
-    return granted.view().equals(denied.view()) && granted.origin().isAtOrBelow(denied.origin());
+  private static boolean coversZone(Grant exception, Grant grant) {
+    var denied = ZoneSelection.parse(exception.getZonesList(), exception.getIncludePrivate());
+    var granted = ZoneSelection.parse(grant.getZonesList(), grant.getIncludePrivate());
+    return granted.zones().stream().anyMatch(denied::coversPublic);
   }
 
   private static boolean containsName(String outer, String inner) {

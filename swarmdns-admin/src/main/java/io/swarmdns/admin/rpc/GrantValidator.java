@@ -23,7 +23,7 @@ public final class GrantValidator {
   public static Grant validate(Grant wanted) {
     var verbs = wanted.getVerbsList().stream().distinct().sorted().toList();
     if (verbs.isEmpty() || verbs.contains(Verb.VERB_UNSPECIFIED)) {
-      throw Arguments.invalid("specify the operation to grant: transfer, notify or update");
+      throw Arguments.invalid("specify the operation to grant: query, transfer, notify or update");
     }
     if (verbs.contains(Verb.UNRECOGNIZED) || !wanted.getUnknownFields().asMap().isEmpty()) {
       throw Arguments.invalid(
@@ -36,7 +36,8 @@ public final class GrantValidator {
             .addAllNetworks(normalizeAll(wanted.getNetworksList(), GrantValidator::network))
             .addAllZones(
                 normalizeAll(wanted.getZonesList(), zone -> Arguments.zone(zone).toString()))
-            .setException(wanted.getException());
+            .setException(wanted.getException())
+            .setIncludePrivate(wanted.getIncludePrivate());
     addRecordConditions(wanted, grant);
     return grant.build();
   }

@@ -20,12 +20,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The access control list for zone transfers, NOTIFY and UPDATE, built from the cluster's
-/// settings. A request is denied unless a grant or the zone's metadata ([MetadataAcl]) allows it.
-/// Exceptions override both.
-///
-/// @param nameServers returns the addresses of a zone's name servers, for AUTO-NS; may block
-public record Acl(Settings settings, Function<ZoneId, List<InetAddress>> nameServers) {
+/// The access control list for zone transfers, NOTIFY, UPDATE and queries of private zones, built
+/// from the cluster's settings. A request is denied unless a grant or the zone's metadata
+/// ([MetadataAcl]) allows it. Exceptions override both.
+public final class Acl {
   /// A pseudo record type that stands for the default types. A grant for specific owner names
   /// allows the default types if the grant lists no types.
   public static final int DEFAULT_TYPES = RecordRange.DEFAULT_TYPES;
@@ -35,6 +33,14 @@ public record Acl(Settings settings, Function<ZoneId, List<InetAddress>> nameSer
   private static final SettingsView<Map<Verb, AclRuleTable>> RULES =
       new SettingsView<>(Kind.GRANT, Acl::tables);
 
+  private final Map<Verb, AclRuleTable> tables;
+
+  /// The settings from which the metadata of zones and catalogs is read.
+  private final Settings settings;
+
+  private final Predicate<ZoneId> isPrivate;
+  private final Function<ZoneId, List<InetAddress>> nameServers;
+
   /// The result of an ACL check.
   ///
   /// @param reason a message that names the deciding grant or exception, or states that no rule
@@ -43,7 +49,32 @@ public record Acl(Settings settings, Function<ZoneId, List<InetAddress>> nameSer
 
   /// Creates an ACL for NOTIFY and UPDATE, which do not depend on a zone's name servers.
   public Acl(Settings settings) {
-    this(settings, _ -> List.of());
+    this(settings, settings::isPrivate, _ -> List.of());
+  }
+
+  /// @param nameServers returns the addresses of a zone's name servers, for AUTO-NS; may block
+  public Acl(
+      Settings settings,
+      Predicate<ZoneId> isPrivate,
+      Function<ZoneId, List<InetAddress>> nameServers) {
+    this(settings.view(RULES), settings, isPrivate, nameServers);
+  }
+
+  private Acl(
+      Map<Verb, AclRuleTable> tables,
+      Settings settings,
+      Predicate<ZoneId> isPrivate,
+      Function<ZoneId, List<InetAddress>> nameServers) {
+    this.tables = tables;
+    this.settings = settings;
+    this.isPrivate = isPrivate;
+    this.nameServers = nameServers;
+  }
+
+  /// Returns an ACL that has the same grants but ignores all properties of zones, so its decisions
+  /// cannot reveal whether a zone exists.
+  public Acl forMissingZones() {
+    return new Acl(tables, Settings.EMPTY, _ -> false, _ -> List.of());
   }
 
   private static Map<Verb, AclRuleTable> tables(List<Setting> grants) {
@@ -56,14 +87,24 @@ public record Acl(Settings settings, Function<ZoneId, List<InetAddress>> nameSer
 
   private AclRuleTable rules(Verb verb) {
     // The map has a table for every verb.
-    return Objects.requireNonNull(settings.view(RULES).get(verb));
+    return Objects.requireNonNull(tables.get(verb));
+  }
+
+  private AclRequest request(Verb verb, ZoneId zone, Requester requester) {
+    var request = rules(verb).request(zone, requester);
+    return isPrivate.test(zone) || ZoneSelection.listsPrivateZones(settings, zone)
+        ? request.forPrivateZone()
+        : request;
   }
 
   /// Decides whether the requester may perform an operation on a whole zone. For UPDATE, this means
   /// permission to change every record. Takes a few microseconds, regardless of the number of
   /// grants.
   public Decision decide(Verb verb, ZoneId zone, Requester requester) {
-    var request = rules(verb).request(zone, requester);
+    if (verb == Verb.QUERY && !isPrivate.test(zone)) {
+      return new Decision(true, zone + " is not private, so it needs no query grant");
+    }
+    var request = request(verb, zone, requester);
     return decide(verb, request, requester, rule -> rule.matches(request));
   }
 
@@ -103,7 +144,7 @@ public record Acl(Settings settings, Function<ZoneId, List<InetAddress>> nameSer
     if (!owner.isAtOrBelow(zone.origin())) {
       return new Decision(false, owner + " is not in zone " + zone);
     }
-    var request = rules(Verb.UPDATE).request(zone, requester).forRecords(owner, types);
+    var request = request(Verb.UPDATE, zone, requester).forRecords(owner, types);
     return decide(Verb.UPDATE, request, requester, rule -> rule.matches(request));
   }
 
@@ -125,19 +166,19 @@ public record Acl(Settings settings, Function<ZoneId, List<InetAddress>> nameSer
   /// Decides whether an UPDATE that has only prerequisites is evaluated. A grant for any record of
   /// the zone is sufficient, because an UPDATE of that record could have the same prerequisites.
   public Decision decidePrerequisites(ZoneId zone, Requester requester) {
-    var request = rules(Verb.UPDATE).request(zone, requester);
+    var request = request(Verb.UPDATE, zone, requester);
     return decide(Verb.UPDATE, request, requester, rule -> rule.matchesPrerequisites(request));
   }
 
   /// Explains a denied request by describing the grants that match it in all but one condition.
   public List<String> nearMisses(Verb verb, ZoneId zone, Requester requester) {
-    return nearMisses(verb, rules(verb).request(zone, requester), requester);
+    return nearMisses(verb, request(verb, zone, requester), requester);
   }
 
   /// Like [#nearMisses], for a request that [#decideUpdate] has denied.
   public List<String> updateNearMisses(
       ZoneId zone, Requester requester, DomainName owner, int type) {
-    var request = rules(Verb.UPDATE).request(zone, requester).forRecords(owner, Set.of(type));
+    var request = request(Verb.UPDATE, zone, requester).forRecords(owner, Set.of(type));
     return nearMisses(Verb.UPDATE, request, requester);
   }
 

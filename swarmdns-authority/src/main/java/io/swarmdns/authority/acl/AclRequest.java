@@ -17,12 +17,24 @@ import java.util.Set;
 /// @param names the name ranges that contain the name to be changed; empty if the request applies
 ///   to the whole zone
 /// @param types the types of the records to be changed
+/// @param isPrivate whether the zone is private
 record AclRequest(
     List<ZoneId> zones,
     List<DomainName> keys,
     List<Prefix> networks,
     List<NameRange> names,
-    Set<Integer> types) {
+    Set<Integer> types,
+    boolean isPrivate) {
+  /// Creates a request for a public zone.
+  AclRequest(
+      List<ZoneId> zones,
+      List<DomainName> keys,
+      List<Prefix> networks,
+      List<NameRange> names,
+      Set<Integer> types) {
+    this(zones, keys, networks, names, types, /* isPrivate= */ false);
+  }
+
   /// Creates a request that applies to a whole zone.
   ///
   /// @param lengths the prefix lengths that the rules use for the requester's address family,
@@ -36,10 +48,14 @@ record AclRequest(
         Set.of(RrType.ANY));
   }
 
+  AclRequest forPrivateZone() {
+    return new AclRequest(zones, keys, networks, names, types, /* isPrivate= */ true);
+  }
+
   /// Returns a copy of this request that applies only to the given name and record types.
   AclRequest forRecords(DomainName owner, Set<Integer> types) {
     var ranges = NameRange.containing(owner, keys.stream().findFirst());
-    return new AclRequest(zones, keys, networks, ranges, types);
+    return new AclRequest(zones, keys, networks, ranges, types, isPrivate);
   }
 
   boolean isForWholeZone() {

@@ -26,6 +26,7 @@ record AclRule(
     Set<DomainName> keys,
     Set<Prefix> networks,
     Set<ZoneId> zones,
+    boolean includesPrivate,
     RecordRange records) {
   private static final int LISTED_MAX = 3;
 
@@ -43,7 +44,7 @@ record AclRule(
 
   private static AclRule denyAll(int number) {
     var verbs = EnumSet.allOf(Verb.class);
-    return new AclRule(number, true, verbs, Set.of(), Set.of(), Set.of(), RecordRange.ALL);
+    return new AclRule(number, true, verbs, Set.of(), Set.of(), Set.of(), true, RecordRange.ALL);
   }
 
   private static AclRule of(int number, Grant grant) {
@@ -63,6 +64,7 @@ record AclRule(
         parseAll(grant.getKeysList(), DomainName::parse),
         parseAll(grant.getNetworksList(), Prefix::parse),
         parseZones(grant.getZonesList()),
+        grant.getIncludePrivate(),
         records);
   }
 
@@ -98,7 +100,15 @@ record AclRule(
   private boolean matchesRequesterAndZone(AclRequest request) {
     return matchesAny(keys, request.keys())
         && matchesAny(zones, request.zones())
-        && matchesAny(networks, request.networks());
+        && matchesAny(networks, request.networks())
+        && !excludesPrivateZone(request);
+  }
+
+  /// An exception always covers private zones, so that making a zone private lifts no ban.
+  private boolean excludesPrivateZone(AclRequest request) {
+    return request.isPrivate()
+        && !isException
+        && !new ZoneSelection(zones, includesPrivate).coversPrivate(request.zones().getFirst());
   }
 
   private boolean matchesRecords(AclRequest request) {
@@ -121,6 +131,8 @@ record AclRule(
     }
     if (!matchesAny(zones, request.zones())) {
       mismatches.add("applies only to zone " + list(zones));
+    } else if (excludesPrivateZone(request)) {
+      mismatches.add("does not cover private zones; name the zone, or use --include-private");
     }
     if (!matchesRecords(request)) {
       mismatches.add(records.describeMismatch(request));

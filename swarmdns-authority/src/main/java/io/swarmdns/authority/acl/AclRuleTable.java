@@ -17,9 +17,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The ACL rules for one operation (transfer, NOTIFY or UPDATE), indexed by zone, TSIG key, network
-/// and name range. A request is compared only with the candidates from the most selective index, so
-/// matching stays fast with many rules.
+/// The ACL rules for one operation (query, transfer, NOTIFY or UPDATE), indexed by zone, TSIG key,
+/// network and name range. A request is compared only with the candidates from the most selective
+/// index, so matching stays fast with many rules.
 final class AclRuleTable {
   private static final Comparator<AclRule> EXCEPTIONS_FIRST =
       Comparator.comparing((AclRule rule) -> !rule.isException()).thenComparingInt(AclRule::number);

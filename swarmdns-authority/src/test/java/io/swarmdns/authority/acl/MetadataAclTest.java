@@ -37,7 +37,7 @@ class MetadataAclTest {
       var key = Settings.key(Kind.GRANT, Integer.toString(settings.size()));
       settings.add(Setting.newBuilder().setKey(key).setGrant(grant).build());
     }
-    return new Acl(Settings.of(settings), _ -> List.of(InetAddress.ofLiteral(INSIDE)));
+    return new Acl(Settings.of(settings), _ -> false, _ -> List.of(InetAddress.ofLiteral(INSIDE)));
   }
 
   private static Requester from(String address, String... key) {

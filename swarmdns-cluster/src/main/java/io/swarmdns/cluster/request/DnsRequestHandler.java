@@ -154,7 +154,7 @@ public record DnsRequestHandler(
   }
 
   private Acl acl() {
-    return new Acl(settings.get(), nameServers);
+    return new Acl(settings.get(), settings.get()::isPrivate, nameServers);
   }
 
   private long nowSeconds() {
