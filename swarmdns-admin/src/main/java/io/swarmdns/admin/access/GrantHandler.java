@@ -139,18 +139,21 @@ public record GrantHandler(AdminContext context) {
     return grant.getVerbsList().contains(Verb.TRANSFER)
             && !grant.getException()
             && !covered.isEmpty()
-        ? "secondary servers query the SOA record before a transfer, so for a private zone they also need a query grant; see swarmctl grant --help"
+        ? "secondary servers query the SOA record before a transfer, so for a private zone"
+            + " they also need: swarmctl grant query"
         : "";
   }
 
   private static String noEffectAdvice(Grant grant, ZoneId zone) {
     if (!zone.origin().equals(DomainName.ROOT)) {
-      return ("this %s has no effect on %s yet, because the zone is not private; make it private with: swarmctl zone set %2$s --private")
+      return ("this %s has no effect on %s yet, because the zone is not private;"
+              + " make it private with: swarmctl zone set %2$s --private")
           .formatted(noun(grant), zone);
     }
     return grant.getIncludePrivate() || grant.getException()
         ? "this " + noun(grant) + " has no effect yet, because it covers no private zone"
-        : "this grant has no effect, because it names no private zone; to cover all private zones, use --include-private";
+        : "this grant has no effect, because it names no private zone;"
+            + " to cover all private zones, use --include-private";
   }
 
   /// Returns advice for an operator who, in an update grant, has mistaken a name inside a zone for
