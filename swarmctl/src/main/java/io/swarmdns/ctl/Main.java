@@ -26,6 +26,7 @@ import io.swarmdns.ctl.swarm.AuditCommand;
 import io.swarmdns.ctl.swarm.StatusCommands;
 import io.swarmdns.ctl.token.TokenCommand;
 import io.swarmdns.ctl.trail.TrailCommand;
+import io.swarmdns.ctl.view.ViewCommand;
 import io.swarmdns.ctl.web.ApiKeyCommand;
 import io.swarmdns.ctl.web.WebCommand;
 import io.swarmdns.ctl.zone.ApplyCommand;
@@ -92,6 +93,7 @@ public final class Main extends CommandGroup implements RootCommand {
         ZoneCommand.class,
         RecordCommand.class,
         ApplyCommand.class,
+        ViewCommand.class,
         PoolCommand.class,
         SteeringCommand.class,
         ExplainCommand.class,

@@ -35,6 +35,7 @@ import io.swarmdns.admin.rpc.ZoneRouting;
 import io.swarmdns.admin.steer.ExplainHandler;
 import io.swarmdns.admin.steer.SteeringHandler;
 import io.swarmdns.admin.steer.SteeringUsesHandler;
+import io.swarmdns.admin.view.ViewHandler;
 import io.swarmdns.admin.xfr.CatalogHandler;
 import io.swarmdns.admin.xfr.FollowFileHandler;
 import io.swarmdns.admin.xfr.PrimaryServerHandler;
@@ -78,6 +79,7 @@ record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRe
     addSecondaryServers();
     addDnssec();
     addSteering();
+    addViews();
     addCluster(status);
     addCredentials();
     addDnsAccess();
@@ -272,6 +274,14 @@ record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRe
             READ,
             (_, request) -> explanations.explain(request))
         .routeByGroup(ExplainHandler::group);
+  }
+
+  private void addViews() {
+    var views = new ViewHandler(context);
+    rows.unary(AdminGrpc.getListViewsMethod(), READ, (_, _) -> views.list())
+        .http("GET view-definitions", "Lists the views in the order in which they are matched");
+    rows.unary(AdminGrpc.getPutViewMethod(), MANAGE, views::put);
+    rows.unary(AdminGrpc.getDeleteViewMethod(), MANAGE, views::delete);
   }
 
   private void addCluster(StatusHandler status) {

@@ -180,6 +180,9 @@ public record TsigKeyHandler(AdminContext context) {
         NotifyOptions.keys(secondary.getSecondary())
             .forEach(key -> uses.add(key, "secondary " + secondary.getKey().getName()));
       }
+      for (var view : now.views()) {
+        view.getClientsList().forEach(match -> uses.add(match.getKey(), "view " + view.getName()));
+      }
       for (var zone : now.all(Kind.PRIMARY_SOURCE)) {
         // List a catalog once instead of listing each of its member zones.
         var catalog = zone.getPrimarySource().getMember().getCatalog();

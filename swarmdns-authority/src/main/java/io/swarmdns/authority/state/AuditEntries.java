@@ -161,7 +161,11 @@ final class AuditEntries {
           "zone " + name + " has the metadata " + new ZoneMetadataView(now.getZoneMetadata()).all();
       case AUTO_PRIMARY -> "autoprimary " + name + " added";
       case POOL, STEERING_POLICY -> steering(now);
-      case VIEW -> "view " + name + (before.isEmpty() ? " created" : " changed");
+      case VIEW ->
+          "view "
+              + name
+              + (before.isEmpty() ? " created: " : " changed: ")
+              + ViewText.of(now.getView());
       case PRIVATE_ZONE -> "zone " + name + " is private";
       case KIND_UNSPECIFIED,
           KEY_SEAL,

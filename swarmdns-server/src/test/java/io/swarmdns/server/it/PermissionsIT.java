@@ -132,7 +132,8 @@ class PermissionsIT {
             "ListSteeringPolicies",
             "GetSteeringPolicy",
             "GetSteeringUses",
-            "ExplainSteering"));
+            "ExplainSteering",
+            "ListViews"));
     GROUPS.put(
         "Edit zones",
         Set.of(
@@ -152,7 +153,8 @@ class PermissionsIT {
             "DeletePool",
             "PutSteeringPolicy",
             "DeleteSteeringPolicy",
-            "ApplySteering"));
+            "ApplySteering",
+            "SetZonePrivacy"));
     GROUPS.put("`web`", Set.of("CreateLink"));
     GROUPS.put("Decrypt backups", Set.of("GetSavedZoneEpochs", "ExportSavedZone"));
     GROUPS.put("Drain that node", Set.of("DrainNode", "UndrainNode"));
@@ -201,6 +203,8 @@ class PermissionsIT {
             "ShowKey",
             "DeleteKey",
             "SetHmacMd5",
+            "PutView",
+            "DeleteView",
             "AddGrant",
             "RemoveGrants"));
   }

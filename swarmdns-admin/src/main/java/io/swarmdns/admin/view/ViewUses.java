@@ -1,0 +1,64 @@
+package io.swarmdns.admin.view;
+
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.View;
+import io.swarmdns.zone.name.ZoneId;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Finds the zones and settings that depend on a view.
+record ViewUses(AdminContext context, Settings settings, String view) {
+  private static final int SHOWN_MAX = 10;
+
+  /// Returns the view's zones, including secondary zones that await their first transfer.
+  List<ZoneId> zones() {
+    var secondaryZones =
+        settings.all(Kind.PRIMARY_SOURCE).stream().map(it -> ZoneId.parse(it.getKey().getName()));
+    return Stream.concat(context.locator().names(), secondaryZones)
+        .filter(zone -> zone.view().equals(view))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /// Returns the names of the views that refer to zones of this view.
+  List<String> referringViews() {
+    return settings.views().stream()
+        .filter(other -> other.getReferencesList().stream().anyMatch(this::isInView))
+        .map(View::getName)
+        .toList();
+  }
+
+  /// Describes the permissions for zones of this view, which would also apply to a later view of
+  /// the same name.
+  List<String> permissions() {
+    return Stream.of(
+            naming(Kind.GRANT, "grant", it -> it.getGrant().getZonesList()),
+            naming(Kind.SECONDARY, "secondary", it -> it.getSecondary().getZonesList()),
+            naming(Kind.OFFERED_CATALOG, "catalog", it -> it.getOfferedCatalog().getZonesList()),
+            naming(Kind.API_KEY, "API key", it -> it.getApiKey().getZonesList()),
+            naming(Kind.ADMIN, "administrator", it -> it.getAdmin().getZonesList()))
+        .flatMap(Function.identity())
+        .toList();
+  }
+
+  private Stream<String> naming(Kind kind, String noun, Function<Setting, List<String>> zones) {
+    return settings.all(kind).stream()
+        .filter(setting -> zones.apply(setting).stream().anyMatch(this::isInView))
+        .map(setting -> noun + " " + setting.getKey().getName());
+  }
+
+  private boolean isInView(String zone) {
+    return ZoneId.parse(zone).view().equals(view);
+  }
+
+  static String text(List<?> uses) {
+    return uses.stream().limit(SHOWN_MAX).map(String::valueOf).collect(Collectors.joining(", "))
+        + (uses.size() > SHOWN_MAX ? " and " + (uses.size() - SHOWN_MAX) + " more" : "");
+  }
+}
