@@ -11,6 +11,7 @@ import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.proto.SignatureRequest;
 import io.swarmdns.proto.SignatureText;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.offline.KeyRequest;
 import io.swarmdns.zone.offline.KeyResponse;
 import io.swarmdns.zone.offline.RequestText;
@@ -142,7 +143,8 @@ final class OfflineKskCommands {
         names = "--new-key",
         paramLabel = "DIRECTORY",
         description =
-            "Generate a new KSK, sign with it, and write its key files to this directory.")
+            "Generate a new KSK, sign with it, and write its key files to this directory,"
+                + " or to DIRECTORY/VIEW for a zone in a view.")
     private @Nullable Path directory;
 
     @Override
@@ -151,9 +153,11 @@ final class OfflineKskCommands {
         throw CommandFailure.usage(
             "specify the KSK with --key FILE, or generate one with --new-key DIRECTORY");
       }
-      var request = read();
+      var text = Files.readString(requestFile);
+      var request = read(text);
+      var zone = RequestText.zone(text);
       var out = RootCommand.of(spec).context().terminal().out();
-      show(out, request);
+      show(out, request, zone);
       var signer = new KskFile(request);
       var ksks = new ArrayList<ZoneKey>();
       for (var each : kskFiles) {
@@ -165,11 +169,15 @@ final class OfflineKskCommands {
       }
       var response = signed(request, ksks);
       if (made != null && directory != null) {
-        var path = BindKeyFiles.write(request.zone().toString(), made, directory);
+        var path =
+            BindKeyFiles.write(
+                request.zone().toString(),
+                made,
+                BindKeyFiles.directory(directory, zone.toString()));
         out.println("new KSK:   " + path + " (keep a backup copy)");
       }
-      Files.writeString(responseFile, response.write());
-      out.println("next: swarmctl dnssec import-response " + request.zone() + " " + responseFile);
+      Files.writeString(responseFile, response.write(zone.view()));
+      out.println("next: swarmctl dnssec import-response " + zone + " " + responseFile);
       return ExitCode.DONE.number();
     }
 
@@ -181,9 +189,9 @@ final class OfflineKskCommands {
       }
     }
 
-    private KeyRequest read() throws IOException {
+    private KeyRequest read(String text) {
       try {
-        var request = RequestText.read(Files.readString(requestFile));
+        var request = RequestText.read(text);
         var end = Instant.ofEpochSecond(request.untilSeconds());
         if (end.isBefore(Instant.now())) {
           throw CommandFailure.refused(
@@ -199,10 +207,10 @@ final class OfflineKskCommands {
       }
     }
 
-    private static void show(PrintWriter out, KeyRequest request) {
-      out.println("zone:      " + request.zone());
+    private static void show(PrintWriter out, KeyRequest request, ZoneId zone) {
+      out.println("zone:      " + zone);
       out.println("until:     " + Instant.ofEpochSecond(request.untilSeconds()));
-      out.println("sum:       " + RequestText.sum(request));
+      out.println("sum:       " + RequestText.sum(request, zone.view()));
     }
   }
 

@@ -10,6 +10,7 @@ import io.swarmdns.proto.SignatureRequest;
 import io.swarmdns.proto.SignatureText;
 import io.swarmdns.proto.ZoneSigning;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.offline.KeyResponse;
 import io.swarmdns.zone.offline.RequestText;
 import java.time.Duration;
 
@@ -44,8 +45,8 @@ public record ExternalKeyHandler(AdminContext context, DnssecHandler signing) {
                   actor.author(), zone.get(), Duration.ofDays(days), request.getOnline());
       return SignatureText.newBuilder()
           .setOrigin(id.toString())
-          .setText(RequestText.write(written))
-          .setSum(RequestText.sum(written))
+          .setText(RequestText.write(written, id.view()))
+          .setSum(RequestText.sum(written, id.view()))
           .setUntilMillis(1_000 * written.untilSeconds())
           .build();
     } catch (IllegalArgumentException e) {
@@ -57,6 +58,10 @@ public record ExternalKeyHandler(AdminContext context, DnssecHandler signing) {
       throws InterruptedException {
     var zone = requireSigned(actor, response.getOrigin());
     try {
+      var named = KeyResponse.zone(response.getText());
+      if (!named.equals(zone)) {
+        throw new IllegalArgumentException("is for a different zone, " + named);
+      }
       return signing.showIfSigned(
           zone, zones().importKskResponse(actor.author(), zone, response.getText()));
     } catch (IllegalArgumentException e) {

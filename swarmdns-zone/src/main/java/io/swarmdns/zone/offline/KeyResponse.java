@@ -1,6 +1,7 @@
 package io.swarmdns.zone.offline;
 
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.offline.KeyRequest.ListedKey;
 import io.swarmdns.zone.offline.KeyRequest.Role;
 import io.swarmdns.zone.sign.KeyData;
@@ -116,14 +117,25 @@ public record KeyResponse(KeyRequest request, List<Signed> signatures) {
   }
 
   public String write() {
-    var sheet = RequestText.document(KIND, request);
+    return write(ZoneId.DEFAULT_VIEW);
+  }
+
+  /// Formats the response for the zone in the given view.
+  public String write(String view) {
+    var zone = new ZoneId(request.zone(), view);
+    var sheet = RequestText.document(KIND, request, view);
     for (var each : signatures) {
       sheet.add(SIGNATURE, RdataText.of(RrType.RRSIG, each.data()));
     }
     return sheet.text(
         List.of(
-            "Signatures from the offline KSK of " + request.zone() + ", to be imported with:",
-            "  swarmctl dnssec import-response " + request.zone() + " THIS-FILE"));
+            "Signatures from the offline KSK of " + zone + ", to be imported with:",
+            "  swarmctl dnssec import-response " + zone + " THIS-FILE"));
+  }
+
+  /// Returns the zone that a response is for; see [#read].
+  public static ZoneId zone(String text) {
+    return RequestText.zone(ChecksummedText.parse(KIND, text));
   }
 
   /// Parses a response and verifies its signatures.

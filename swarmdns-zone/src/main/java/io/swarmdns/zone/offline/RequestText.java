@@ -2,6 +2,7 @@ package io.swarmdns.zone.offline;
 
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.offline.KeyRequest.ListedKey;
 import io.swarmdns.zone.offline.KeyRequest.Period;
 import io.swarmdns.zone.offline.KeyRequest.Role;
@@ -20,13 +21,23 @@ public final class RequestText {
   private static final String KIND = "swarmdns-key-request";
   private static final String VERSION = "1";
 
+  /// The version with a `view` line. Older programs reject it, instead of dropping the view.
+  private static final String VERSION_WITH_VIEW = "2";
+
   private RequestText() {}
 
   public static String write(KeyRequest request) {
-    return document(KIND, request)
+    return write(request, ZoneId.DEFAULT_VIEW);
+  }
+
+  /// Formats a request for the zone in the given view.
+  public static String write(KeyRequest request, String view) {
+    return document(KIND, request, view)
         .text(
             List.of(
-                "Signing request for the offline KSK of " + request.zone() + ", to be signed with:",
+                "Signing request for the offline KSK of "
+                    + new ZoneId(request.zone(), view)
+                    + ", to be signed with:",
                 "  swarmctl dnssec sign-request THIS-FILE RESPONSE-FILE --key KSK-FILE"));
   }
 
@@ -38,20 +49,40 @@ public final class RequestText {
     return request(ChecksummedText.parse(KIND, text));
   }
 
+  /// Returns the zone that a request is for; see [#read].
+  public static ZoneId zone(String text) {
+    return zone(ChecksummedText.parse(KIND, text));
+  }
+
+  static ZoneId zone(ChecksummedText document) {
+    var origin = request(document).zone();
+    return document.lines().getFirst().value().equals(VERSION)
+        ? ZoneId.of(origin)
+        : new ZoneId(origin, document.value("view"));
+  }
+
   /// Returns the request's checksum, which operators compare to verify that the request was not
   /// modified in transit.
   public static String sum(KeyRequest request) {
-    return document(KIND, request).checksum();
+    return sum(request, ZoneId.DEFAULT_VIEW);
   }
 
-  static ChecksummedText document(String kind, KeyRequest request) {
+  /// Returns the checksum of a request for the zone in the given view.
+  public static String sum(KeyRequest request, String view) {
+    return document(KIND, request, view).checksum();
+  }
+
+  static ChecksummedText document(String kind, KeyRequest request, String view) {
     var document =
         new ChecksummedText()
-            .add(kind, VERSION)
+            .add(kind, view.isEmpty() ? VERSION : VERSION_WITH_VIEW)
             .add("zone", request.zone())
             .add("written", time(request.writtenSeconds()))
             .add("until", time(request.untilSeconds()))
             .add("ttl", request.ttlSeconds());
+    if (!view.isEmpty()) {
+      document.add("view", view);
+    }
     for (var key : request.keys()) {
       document.add("key", name(key.role()) + " " + RdataText.of(RrType.DNSKEY, key.data()));
     }
@@ -75,7 +106,7 @@ public final class RequestText {
   ///
   /// @throws IllegalArgumentException if the document has an unsupported version or an invalid line
   static KeyRequest request(ChecksummedText document) {
-    if (!document.lines().getFirst().value().equals(VERSION)) {
+    if (!List.of(VERSION, VERSION_WITH_VIEW).contains(document.lines().getFirst().value())) {
       throw new IllegalArgumentException(
           "was written by a newer version of SwarmDNS; use swarmctl from that version");
     }
