@@ -11,7 +11,13 @@ import java.util.Set;
 ///
 /// @param label the pool's name; for a pool that exists only in a zone, followed by the first owner
 ///   name that uses the pool
-public record KnownPool(String label, Pool pool) {
+/// @param isHidden whether only a private zone or a zone in a view has the pool, so that the
+///   metrics must not name it
+public record KnownPool(String label, Pool pool, boolean isHidden) {
+  public KnownPool(String label, Pool pool) {
+    this(label, pool, false);
+  }
+
   private record Member(String label, String host) {}
 
   /// Returns the former ID of each check that has been edited, by its new ID. Pools of different

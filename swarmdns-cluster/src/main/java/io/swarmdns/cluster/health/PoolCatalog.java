@@ -2,6 +2,7 @@ package io.swarmdns.cluster.health;
 
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.SteeringSettings;
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.HealthCheck;
 import io.swarmdns.zone.steer.Pool;
@@ -87,14 +88,14 @@ final class PoolCatalog {
     var next = new HashMap<StoredZone, ZoneScan>();
     steeredZones.forEach((zone, notes) -> {
       var last = scans.get(zone);
-      next.put(zone, last != null && last.notes() == notes ? last : scanZone(notes));
+      next.put(zone, last != null && last.notes() == notes ? last : scanZone(zone.zone(), notes));
     });
     scans = next;
     var seen = new HashSet<PoolMember>();
     pools.forEach(known -> seen.addAll(members(known.pool())));
     next.values().stream()
         .flatMap(zone -> zone.pools().stream())
-        .sorted(Comparator.comparing(KnownPool::label))
+        .sorted(Comparator.comparing(KnownPool::isHidden).thenComparing(KnownPool::label))
         .filter(known -> seen.addAll(members(known.pool())))
         .forEach(pools::add);
     listener.accept(pools);
@@ -107,7 +108,10 @@ final class PoolCatalog {
   }
 
   /// Decodes each distinct plan once, because thousands of names may have the same plan.
-  private static ZoneScan scanZone(ZoneNotes notes) {
+  private static ZoneScan scanZone(ZoneId zone, ZoneNotes notes) {
+    boolean isHidden =
+        !zone.isInDefaultView()
+            || notes.at(zone.origin()).containsKey(NoteKind.PRIVATE.on(RrType.SOA));
     Set<RRsetData> plans = new HashSet<>();
     var pools = new ArrayList<KnownPool>();
     notes
@@ -118,7 +122,7 @@ final class PoolCatalog {
             if (plan != null && plans.add(plan)) {
               for (var pool :
                   Objects.requireNonNull(SteeredRRset.read(atOwner, type)).plan().pools()) {
-                pools.add(new KnownPool(pool.name() + " at " + owner, pool));
+                pools.add(new KnownPool(pool.name() + " at " + owner, pool, isHidden));
               }
             }
           }

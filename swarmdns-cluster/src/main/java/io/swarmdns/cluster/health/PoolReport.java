@@ -27,7 +27,7 @@ public final class PoolReport implements MetricSource {
   static final int TARGET_SERIES_MAX = 200;
 
   /// A target that follows its health check. The operator has decided about the other targets.
-  private record CheckedTarget(String pool, String host, HealthCheck check, CheckStatus status) {
+  private record CheckedTarget(KnownPool pool, String host, HealthCheck check, CheckStatus status) {
     /// A node that takes over a failing check needs `fall` intervals before it votes.
     boolean isStale() {
       var timing = check.timing();
@@ -35,7 +35,7 @@ public final class PoolReport implements MetricSource {
     }
 
     String describe() {
-      return "target " + host + " of pool " + pool;
+      return "target " + host + " of pool " + pool.label();
     }
 
     String error() {
@@ -68,7 +68,7 @@ public final class PoolReport implements MetricSource {
       if (target.state() == Target.State.AUTO) {
         statuses
             .apply(check.id(target))
-            .map(status -> new CheckedTarget(known.label(), target.host(), check, status))
+            .map(status -> new CheckedTarget(known, target.host(), check, status))
             .ifPresent(targets::add);
       }
     }
@@ -111,7 +111,7 @@ public final class PoolReport implements MetricSource {
   private void collectTargets(MetricSamples samples) {
     var seen = new HashSet<String>();
     targets.stream()
-        .filter(it -> it.status().verdict() != Verdict.PENDING)
+        .filter(it -> it.status().verdict() != Verdict.PENDING && !it.pool().isHidden())
         .sorted(Comparator.comparing(it -> it.status().verdict() == Verdict.UP))
         .filter(it -> seen.add(it.describe()))
         .limit(TARGET_SERIES_MAX)
@@ -119,7 +119,7 @@ public final class PoolReport implements MetricSource {
             samples.add(
                 Metric.POOL_TARGET_UP,
                 it.status().verdict() == Verdict.UP ? 1 : 0,
-                it.pool(),
+                it.pool().label(),
                 it.host()));
   }
 

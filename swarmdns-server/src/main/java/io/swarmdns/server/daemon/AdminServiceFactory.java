@@ -9,18 +9,21 @@ import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.health.HealthView;
 import io.swarmdns.authority.notify.NotifyService;
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.xfrin.ZoneComparer;
 import io.swarmdns.cluster.backup.ClusterVaults;
 import io.swarmdns.cluster.node.ClockSkewMonitor;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.cluster.node.ControlServices;
 import io.swarmdns.gossip.identity.Identity;
+import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.steer.AddressGuard;
 import io.swarmdns.zone.store.ServedZones;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.util.Collections;
 import java.util.List;
 
 /// Builds the gRPC admin service from the components of a cluster node.
@@ -94,6 +97,15 @@ record AdminServiceFactory(
 
   static ControlServices controlServices(AdminService admin, ClusterContext context) {
     var enrolment = context.options().bootstrap().map(admin::enrolment).orElseGet(admin::enrolment);
-    return new ControlServices(List.of(admin), enrolment, admin::warnings);
+    return new ControlServices(
+        List.of(admin),
+        enrolment,
+        () -> publicWarnings(admin.warnings(), context.state().settings()));
+  }
+
+  /// `/ready` has no authentication, and any warning can quote a private zone or a view.
+  private static List<String> publicWarnings(List<String> warnings, Settings settings) {
+    boolean isAllPublic = settings.views().isEmpty() && settings.all(Kind.PRIVATE_ZONE).isEmpty();
+    return isAllPublic ? warnings : Collections.nCopies(warnings.size(), "see swarmctl status");
   }
 }

@@ -119,7 +119,7 @@ public final class Node implements AutoCloseable {
     served =
         new ServedZones(
             store, new Steering(configuration.cluster().region(), Thread::startVirtualThread));
-    loadStatus = new ZoneLoadStatus(store);
+    loadStatus = new ZoneLoadStatus(store, served);
     totals = new ZoneTotals(served, loadStatus::failed);
     signatures = new SignatureMonitor(served);
     placeholders = new PlaceholderMonitor(served);

@@ -6,6 +6,8 @@ import io.swarmdns.server.observe.ClusterReadiness;
 import io.swarmdns.server.observe.NodeStatus;
 import io.swarmdns.server.warning.NodeWarnings;
 import io.swarmdns.server.zones.LoadReport;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
 import java.util.List;
 import java.util.Optional;
@@ -13,10 +15,12 @@ import java.util.Optional;
 /// The result of the last load of the zone files, for metrics and health checks. Thread-safe.
 final class ZoneLoadStatus {
   private final ZoneStore store;
+  private final ServedZones served;
   private volatile int failedCount;
   private volatile List<NodeStatus.FailedZone> failed = List.of();
 
-  ZoneLoadStatus(ZoneStore store) {
+  ZoneLoadStatus(ZoneStore store, ServedZones served) {
+    this.served = served;
     this.store = store;
   }
 
@@ -34,8 +38,11 @@ final class ZoneLoadStatus {
     return failedCount;
   }
 
+  /// Private zones are counted but not listed, because `/ready` has no authentication.
   NodeStatus status(NodeState state, Optional<ClusterReadiness> cluster) {
-    return new NodeStatus(state, store.current().size(), failedCount, failed, cluster);
+    var listed =
+        failed.stream().filter(each -> !served.isPrivate(ZoneId.parse(each.zone()))).toList();
+    return new NodeStatus(state, store.current().size(), failedCount, listed, cluster);
   }
 
   Optional<NodeWarning> warning() {

@@ -2,7 +2,6 @@ package io.swarmdns.server.observe;
 
 import io.swarmdns.zone.answer.QueryTap;
 import io.swarmdns.zone.name.DomainName;
-import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ServedZones;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +25,10 @@ public final class TopQueries {
 
   /// Names outside all served zones are grouped by this many trailing labels.
   private static final int NOT_SERVED_LABELS = 2;
+
+  /// Stands for all private zones and all zones that exist only in views, because the metrics
+  /// endpoint has no authentication.
+  private static final String HIDDEN = "(private)";
 
   private final ServedZones zones;
   private final List<QueryLogTap> taps = new CopyOnWriteArrayList<>();
@@ -77,11 +80,25 @@ public final class TopQueries {
 
   /// The query counts of one sampling period, by zone and by client.
   private final class Tally {
-    private final long startNanos = System.nanoTime();
+    private final long startNanos;
     private final Map<String, Double> served = new HashMap<>();
     private final Map<String, Double> notServed = new HashMap<>();
     private final Map<String, Double> clients = new HashMap<>();
     private final Map<QueryLogRing, Long> dropped = new HashMap<>();
+
+    /// The name under which the queries for each origin are counted.
+    private final Map<DomainName, String> labels = new HashMap<>();
+
+    Tally() {
+      for (var zone : zones.current().zones()) {
+        if (!zone.id().isInDefaultView() || zones.isPrivate(zone.id())) {
+          labels.putIfAbsent(zone.origin(), HIDDEN);
+        } else {
+          labels.put(zone.origin(), zone.origin().toString());
+        }
+      }
+      startNanos = System.nanoTime();
+    }
 
     void drain(QueryLogRing ring) {
       var samples = new ArrayList<LoggedQuery>();
@@ -105,10 +122,10 @@ public final class TopQueries {
         return;
       }
       var above = DomainName.ofWire(query.name(), 0, query.name().length).upwards().toList();
-      var zone =
-          above.stream().filter(name -> zones.current().get(ZoneId.of(name)) != null).findFirst();
-      var shown = zone.orElse(above.get(Math.max(0, above.size() - 1 - NOT_SERVED_LABELS)));
-      (zone.isPresent() ? served : notServed).merge(shown.toString(), weight, Double::sum);
+      var zone = above.stream().filter(labels::containsKey).findFirst().map(labels::get);
+      var shortened = above.get(Math.max(0, above.size() - 1 - NOT_SERVED_LABELS));
+      (zone.isPresent() ? served : notServed)
+          .merge(zone.orElseGet(shortened::toString), weight, Double::sum);
     }
 
     String json() {

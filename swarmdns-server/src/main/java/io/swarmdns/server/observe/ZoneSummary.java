@@ -10,8 +10,8 @@ import java.util.Map;
 /// @param failed the number of zones for which the latest zone file was rejected; an older version
 ///   of such a zone might still be served
 /// @param records the number of records in all served zones
-/// @param serials the SOA serial of each zone, as an unsigned number; empty if there are more than
-///   [#SERIALS_MAX] zones
+/// @param serials the SOA serial of each public zone of the default view, as an unsigned number;
+///   empty if there are more than [#SERIALS_MAX] zones
 public record ZoneSummary(
     int unsigned, int signed, int failed, long records, Map<ZoneId, Long> serials) {
   /// The maximum number of zones for which the serials are exported, as one time series per zone.

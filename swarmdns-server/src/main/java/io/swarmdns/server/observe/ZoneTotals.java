@@ -68,6 +68,9 @@ public final class ZoneTotals implements Supplier<ZoneSummary> {
     }
     Map<ZoneId, Long> serials = new HashMap<>();
     for (var zone : table.zones()) {
+      if (!zone.id().isInDefaultView() || served.isPrivate(zone.id())) {
+        continue; // The metrics endpoint has no authentication.
+      }
       served
           .lease(zone.id())
           .ifPresent(lease -> {
