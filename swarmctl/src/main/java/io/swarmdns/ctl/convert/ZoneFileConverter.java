@@ -79,6 +79,9 @@ public final class ZoneFileConverter implements AutoCloseable {
       for (var name : problems.namesWithAllowedErrors()) {
         writer.allowErrors(name);
       }
+      if (problems.isPrivate()) {
+        writer.privateZone();
+      }
       writer.flush();
       warnOfNameServers(
           nameServers,
@@ -138,6 +141,13 @@ public final class ZoneFileConverter implements AutoCloseable {
     read(file, source, records, problems);
     warnOfNameServers(
         nameServers, "the NS records for the provider's servers are skipped: ", "", problems);
+    if (problems.isPrivate()) {
+      problems.error(
+          file.name(),
+          0,
+          "the file contains the records of a private zone",
+          "to merge them, remove the line $PRIVATE");
+    }
     var operations = Operations.newBuilder();
     for (var rrset : rrsets.rrsets()) {
       var set = operations.addOperationsBuilder().getSetBuilder();

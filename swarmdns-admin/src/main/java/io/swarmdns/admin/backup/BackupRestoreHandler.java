@@ -31,6 +31,7 @@ import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.Soa;
 import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.ZoneTextWriter;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.HashMap;
@@ -162,6 +163,11 @@ public final class BackupRestoreHandler {
       throws InterruptedException {
     var id = Arguments.zone(request.getOrigin());
     var as = request.getAs().isEmpty() ? id : Arguments.zone(request.getAs());
+    if (!as.isInDefaultView() && context.clusterSettings().get(Kind.VIEW, as.view()).isEmpty()) {
+      throw Arguments.failedPrecondition(
+          "cannot restore %s, because its view does not exist; first run: swarmctl view create %s --from NETWORK"
+              .formatted(as, as.view()));
+    }
     var keys = new HashMap<ByteString, ByteString>();
     request.getKeysList().forEach(key -> keys.put(key.getEpoch(), key.getKey()));
     if (request.getLost() && (request.getUntilMillis() != 0 || !as.equals(id))) {
@@ -169,6 +175,11 @@ public final class BackupRestoreHandler {
           "a lost zone is exported only in its newest state and under its own name");
     }
     try {
+      if (context.clusterSettings().isPrivate(id)) {
+        // The zone may have become private only after the requested time.
+        responses.sendBlocking(
+            TextPiece.newBuilder().setText(ZoneTextWriter.PRIVATE + "\n").build());
+      }
       boolean found =
           request.getLost()
               ? exportLost(id, keys, responses)

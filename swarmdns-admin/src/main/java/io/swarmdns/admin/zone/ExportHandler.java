@@ -80,6 +80,10 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
       }
     }
 
+    boolean isWholeZone() {
+      return owner.isEmpty() && type == 0;
+    }
+
     boolean matches(int rrType, boolean atApex) {
       return type == 0 ? !isSignedHere || !SigningPlan.isOurs(rrType, atApex) : type == rrType;
     }
@@ -143,6 +147,9 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
       throws InterruptedException, IOException {
     var writer = new ZoneTextWriter(new TextChunkSink(responses));
     writer.origin(content.origin());
+    if (wanted.isWholeZone() && content.version().isPrivate()) {
+      writer.privateZone();
+    }
     try {
       wanted.forEach(content, (owner, rrsets) -> write(writer, owner, rrsets, wanted));
       writer.flush();
@@ -155,7 +162,7 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
   private static void write(
       ZoneTextWriter writer, DomainName owner, Map<Integer, RRsetData> rrsets, RecordFilter wanted)
       throws IOException {
-    boolean isWholeZone = wanted.owner.isEmpty() && wanted.type == 0;
+    boolean isWholeZone = wanted.isWholeZone();
     if (isWholeZone && ZoneChecks.needsAllowErrors(rrsets)) {
       writer.allowErrors(owner);
     }

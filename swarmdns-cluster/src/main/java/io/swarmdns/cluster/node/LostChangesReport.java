@@ -139,6 +139,9 @@ final class LostChangesReport {
       comment("zone " + id + " created or replaced; its last content is at the end of this file");
       wholeZones.add(id);
     } else {
+      if (!id.isInDefaultView()) {
+        comment("zone " + id);
+      }
       for (var change :
           DerivedData.authored(
               state.withoutDnssec(
@@ -152,7 +155,11 @@ final class LostChangesReport {
   private void rrset(
       String sign, DomainName owner, int type, io.swarmdns.zone.store.@Nullable RRsetData data)
       throws IOException {
-    if (data == null || NoteKind.RESTRICTED.has(type)) {
+    if (data == null || NoteKind.RESTRICTED.has(type) || type >= NoteKind.OVERLAY.on(0)) {
+      return;
+    }
+    if (NoteKind.PRIVATE.has(type)) {
+      comment("zone " + owner + " made " + (sign.equals("+") ? "private" : "public"));
       return;
     }
     if (NoteKind.recordType(type) != type) {
@@ -172,7 +179,11 @@ final class LostChangesReport {
       if (lease.isPresent()) {
         try (var held = lease.get()) {
           out.append('\n');
+          comment("zone " + zone);
           records.origin(zone.origin());
+          if (held.get().isPrivate()) {
+            records.privateZone();
+          }
           records.flush();
           wholeZone(held.get());
         }

@@ -157,13 +157,16 @@ final class ZoneLoadPass {
       failed(file.file(), LoadReportBuilder.firstError(file.file(), file.zone()));
       return 0;
     }
-    if (SourceRecord.anyIn(zone.version().get())) {
+    boolean isPrivate = zone.version().get().isPrivate();
+    if (isPrivate || SourceRecord.anyIn(zone.version().get())) {
       zone.version().get().release();
       var cause =
           LoadReportBuilder.error(
               file.file().path().toString(),
-              "POOL, STEER, ALIAS and LUA records do not work in a zone that is served directly"
-                  + " from its file, because the server must store the records derived from them",
+              isPrivate
+                  ? "a zone that is served directly from its file cannot be private"
+                  : "POOL, STEER, ALIAS and LUA records do not work in a zone that is served directly"
+                      + " from its file, because the server must store the records derived from them",
               "move the file out of the zone directory, reload, and run: swarmctl zone import "
                   + file.file().zone()
                   + " FILE");

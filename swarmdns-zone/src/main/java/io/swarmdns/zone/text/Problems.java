@@ -19,6 +19,7 @@ public final class Problems {
   private final List<Problem> list = new ArrayList<>();
   private final Set<DomainName> namesWithAllowedErrors = new HashSet<>();
   private final Set<DomainName> publicOnlyNames = new HashSet<>();
+  private boolean isPrivate;
   private int errors;
   private int warnings;
 
@@ -90,5 +91,14 @@ public final class Problems {
   /// Returns the names in `$PUBLIC-ONLY` directives ([ZoneTextWriter#publicOnly]).
   public Set<DomainName> publicOnlyNames() {
     return Set.copyOf(publicOnlyNames);
+  }
+
+  void markPrivate() {
+    isPrivate = true;
+  }
+
+  /// Returns whether the text has the `$PRIVATE` directive ([ZoneTextWriter#privateZone]).
+  public boolean isPrivate() {
+    return isPrivate;
   }
 }

@@ -232,6 +232,9 @@ final class ZoneLoad {
       requireCount(tokens, 2, 2, "$PUBLIC-ONLY name");
       byte[] name = name(tokens, 1);
       problems.addPublicOnly(DomainName.ofWire(name, 0, name.length));
+    } else if (tokens.isWord(0, ZoneTextWriter.PRIVATE)) {
+      requireCount(tokens, 1, 1, ZoneTextWriter.PRIVATE);
+      problems.markPrivate();
     } else if (!tokens.isWord(0, "$DATE")) {
       // $DATE is accepted and ignored, because BIND writes it into zone files.
       throw new SyntaxException(

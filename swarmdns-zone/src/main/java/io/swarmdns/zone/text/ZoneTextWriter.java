@@ -11,6 +11,9 @@ import java.io.IOException;
 /// Output is buffered and written in chunks of whole lines, a few tens of kilobytes at a time.
 /// Exceptions from the destination propagate to the caller. Not thread-safe.
 public final class ZoneTextWriter implements Flushable {
+  /// The directive that marks a zone as private.
+  public static final String PRIVATE = "$PRIVATE";
+
   /// The number of buffered characters that triggers a write. A chunk can exceed this size by one
   /// line of at most 1 MiB.
   static final int CHUNK_CHARS = 1 << 16;
@@ -48,6 +51,12 @@ public final class ZoneTextWriter implements Flushable {
   /// name to public addresses.
   public void publicOnly(DomainName name) throws IOException {
     lines.append("$PUBLIC-ONLY ").append(text(name));
+    endLine();
+  }
+
+  /// Writes the `$PRIVATE` directive, so that an import of the file cannot publish the zone.
+  public void privateZone() throws IOException {
+    lines.append(PRIVATE);
     endLine();
   }
 
