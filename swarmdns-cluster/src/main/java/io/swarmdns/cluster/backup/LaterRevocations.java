@@ -7,6 +7,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.TsigKey;
+import io.swarmdns.proto.View;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,7 @@ public final class LaterRevocations {
     this.newest = newest;
     findGrants();
     findExceptions();
+    findViews();
     findTsigKeys();
     findMetadata();
     findAutoPrimaries();
@@ -104,7 +106,8 @@ public final class LaterRevocations {
             + options(" --below ", grant.getTreesList())
             + options(" --type ", grant.getTypesList())
             + (grant.getKeyName() ? " --self" : "")
-            + (grant.getKeyTree() ? " --self-below" : "");
+            + (grant.getKeyTree() ? " --self-below" : "")
+            + (grant.getIncludePrivate() ? " --include-private" : "");
     return grant.getVerbsList().stream()
         .map(verb -> prefix + verb.name().toLowerCase(Locale.ROOT) + arguments)
         .collect(Collectors.joining("; "));
@@ -117,6 +120,29 @@ public final class LaterRevocations {
   /// Quotes a value for a shell, because a domain name can contain any character.
   private static String quoted(String value) {
     return value.matches("[\\w.:/-]+") ? value : "'" + value.replace("'", "'\\''") + "'";
+  }
+
+  /// A deleted view returns with its zones, but matches no client. Match lists are ordered and can
+  /// negate, so a changed view gets its newest definition instead of an intersection.
+  private void findViews() {
+    for (var setting : restored.all(Kind.VIEW)) {
+      var view = setting.getView();
+      var current = newest.get(Kind.VIEW, view.getName()).map(Setting::getView);
+      var next =
+          current
+              .map(View::toBuilder)
+              .orElseGet(() -> view.toBuilder().clearClients())
+              .setPosition(view.getPosition())
+              .build();
+      if (!next.equals(view)) {
+        add(
+            "view " + view.getName() + (current.isPresent() ? " was changed" : " was deleted"),
+            "swarmctl view set "
+                + view.getName()
+                + (current.isPresent() ? " --from NETWORK" : " --not-from any"));
+        change.addSet(setting.toBuilder().setView(next));
+      }
+    }
   }
 
   private void findTsigKeys() {
