@@ -150,7 +150,7 @@ class CommandOutputTest {
   void zonesAreListedAsTableAndAsJson() {
     assertEquals(
         """
-        ZONE              SERIAL  RECORDS  SIGNED  GROUP  CHANGED               BY     FOLLOWS FILE AT  PRIMARY
+        ZONE              SERIAL  RECORDS  SIGNED  GROUP  CHANGED               BY     FOLLOWS FILE AT  PRIMARY  FLAGS
         example.net.  2026112401        1  no          0  2026-09-21 14:13:20Z  alice
         example.org.           7        2  no          0  2026-09-21 14:13:20Z  alice
         """,
@@ -160,7 +160,7 @@ class CommandOutputTest {
         {"zones":[
         {"origin":"example.org.","serial":7,"records":2,"signed":false,\
         "group":0,"changed":"2026-09-21T14:13:20Z","changed_by":"alice","follows_node":null,\
-        "primaries":null,"confirmed":null,"failure":null}
+        "primaries":null,"confirmed":null,"failure":null,"view":null,"private":null,"overlay":null}
         ]}
         """,
         cli.run("zone", "list", "org", "-o", "json").out());

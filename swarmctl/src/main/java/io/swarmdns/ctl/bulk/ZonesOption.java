@@ -9,7 +9,6 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.ListZonesRequest;
-import io.swarmdns.proto.ZoneInfo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Stack;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.IParameterPreprocessor;
@@ -36,7 +36,7 @@ public final class ZonesOption {
       description =
           "Operate on many zones; replaces the ZONE argument. Give a file"
               + " with one zone name per line (- for standard input), or a"
-              + " quoted pattern with * or ?, such as '*.example'.")
+              + " quoted pattern with * or ?, such as '*.example'. A pattern matches in one view only.")
   private @Nullable String fileOrPattern;
 
   /// Inserts a placeholder for the ZONE argument, so that the following arguments keep their
@@ -93,22 +93,39 @@ public final class ZonesOption {
       throws InterruptedException {
     var matches =
         Pattern.compile(
-                Pattern.quote(pattern).replaceAll("\\*+", "\\\\E.*\\\\Q").replace("?", "\\E.\\Q"),
+                Pattern.quote(ZoneOrigins.origin(pattern))
+                    .replaceAll("\\*+", "\\\\E.*\\\\Q")
+                    .replace("?", "\\E.\\Q"),
                 Pattern.CASE_INSENSITIVE)
             .asMatchPredicate();
     String view = ZoneOrigins.view(pattern);
     var zones = new ArrayList<String>();
+    var otherViews = new TreeSet<String>();
     ZoneListPager.read(
         session.cluster(),
         ListZonesRequest.newBuilder().setPageSize(PAGE_SIZE),
         page -> {
-          page.stream()
-              .map(ZoneInfo::getOrigin)
-              .filter(id -> ZoneOrigins.view(id).equals(view))
-              .filter(matches)
-              .forEach(zones::add);
+          for (var zone : page) {
+            String id = zone.getOrigin();
+            if (!matches.test(ZoneOrigins.origin(id))) {
+              continue;
+            }
+            if (ZoneOrigins.view(id).equals(view)) {
+              zones.add(id);
+            } else {
+              otherViews.add(ZoneOrigins.view(id));
+            }
+          }
           return true;
         });
+    if (view.isEmpty() && !otherViews.isEmpty()) {
+      session
+          .terminal()
+          .err()
+          .println(
+              "swarmctl: zones in these views are selected only with --view: "
+                  + Printable.of(String.join(", ", otherViews)));
+    }
     return zones;
   }
 

@@ -1,7 +1,8 @@
 package io.swarmdns.ctl.steer;
 
-import io.swarmdns.ctl.typed.ZoneOrigins;
+import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.proto.SteeringName;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -16,12 +17,9 @@ final class NameArgument {
       description = "Zone that owns the pool or policy. Default: the cluster owns it.")
   private String zone = "";
 
-  SteeringName get() {
-    return SteeringName.newBuilder().setName(name).setZone(origin(zone)).build();
-  }
+  @Mixin private ViewOption view = new ViewOption();
 
-  /// Returns the absolute name of a zone, or an empty string for the cluster.
-  static String origin(String zone) {
-    return zone.isEmpty() ? "" : ZoneOrigins.absolute(zone);
+  SteeringName get() {
+    return SteeringName.newBuilder().setName(name).setZone(view.optionalZone(zone)).build();
   }
 }

@@ -3,6 +3,7 @@ package io.swarmdns.ctl.steer;
 import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.ListSteeringRequest;
@@ -82,9 +83,10 @@ public final class PoolCommand extends CommandGroup {
               paramLabel = "ZONE",
               defaultValue = "",
               description = "List only the pools that this zone owns.")
-          String zone)
+          String zone,
+      @Mixin ViewOption view)
       throws InterruptedException {
-    var request = ListSteeringRequest.newBuilder().setZone(NameArgument.origin(zone)).build();
+    var request = ListSteeringRequest.newBuilder().setZone(view.optionalZone(zone)).build();
     PoolView.list(session, session.cluster().call(admin -> admin.listPools(request)));
   }
 

@@ -3,6 +3,7 @@ package io.swarmdns.ctl.steer;
 import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
@@ -140,9 +141,10 @@ public final class SteeringCommand extends CommandGroup {
               paramLabel = "ZONE",
               defaultValue = "",
               description = "List only the policies that this zone owns.")
-          String zone)
+          String zone,
+      @Mixin ViewOption view)
       throws InterruptedException {
-    var request = ListSteeringRequest.newBuilder().setZone(NameArgument.origin(zone)).build();
+    var request = ListSteeringRequest.newBuilder().setZone(view.optionalZone(zone)).build();
     var policies =
         session.cluster().call(admin -> admin.listSteeringPolicies(request)).getPoliciesList();
     if (session.isJson()) {

@@ -3,6 +3,7 @@ package io.swarmdns.ctl.zone;
 import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.connect.ZoneListPager;
 import io.swarmdns.ctl.dnssec.DnssecStatusView;
@@ -204,12 +205,13 @@ public final class ZoneCommand extends CommandGroup {
   @Command(
       name = "list",
       aliases = "ls",
-      description = "Lists zones in canonical order.",
+      description = "Lists the zones of all views, or of one view, in canonical order.",
       footer = {
         "",
         "Examples:",
         "  swarmctl zone list",
         "  swarmctl zone list --deleted",
+        "  swarmctl zone list --view office",
         "  swarmctl zone list customer -o json | jq -r '.zones[].origin'"
       })
   static final class ListZones extends SwarmCommand {
@@ -236,19 +238,29 @@ public final class ZoneCommand extends CommandGroup {
         description = "Number of zones per request, from 1 to 10000.")
     private int pageSize;
 
+    @Mixin private ViewOption view = new ViewOption();
+
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
       if (deleted) {
-        var zones = DeletedZoneLookup.all(session, contains);
+        var zones =
+            DeletedZoneLookup.all(session, contains).stream()
+                .filter(zone -> view.lists(zone.getOrigin()))
+                .toList();
         session.list(DeletedZoneLookup.COLUMNS, "deleted_zones", "no deleted zones", zones);
         return ExitCode.DONE;
       }
       var listing = session.listing(ZoneColumns.COLUMNS, "zones", "no zones");
+      var request = ListZonesRequest.newBuilder().setPageSize(pageSize).setContains(contains);
+      if (view.isGiven()) {
+        request.setView(view.name());
+      }
       ZoneListPager.read(
           session.cluster(),
-          ListZonesRequest.newBuilder().setPageSize(pageSize).setContains(contains),
+          request,
           page -> {
-            page.forEach(listing::add);
+            // An older node ignores the view in the request.
+            page.stream().filter(zone -> view.lists(zone.getOrigin())).forEach(listing::add);
             // Stop if the output was closed, for example by a pipe into head.
             return !session.terminal().out().checkError();
           });
@@ -333,7 +345,11 @@ public final class ZoneCommand extends CommandGroup {
             .withTableOnly("PRIMARY", ZoneColumns::primary)
             .withDetail("PRIMARY", "primaries", zone -> Cells.orNull(primaries(zone)))
             .withDetail("CONFIRMED", "confirmed", zone -> Cells.time(zone.getConfirmedMillis()))
-            .withDetail("FAILURE", "failure", zone -> Cells.orNull(zone.getFailure()));
+            .withDetail("FAILURE", "failure", zone -> Cells.orNull(zone.getFailure()))
+            .withTableOnly("FLAGS", ZoneColumns::flags)
+            .withDetail("VIEW", "view", zone -> Cells.orNull(ZoneOrigins.view(zone.getOrigin())))
+            .withDetail("PRIVATE", "private", zone -> zone.getPrivate() ? true : null)
+            .withDetail("OVERLAY", "overlay", zone -> zone.getOverlay() ? true : null);
 
     /// The columns of the detail view. Zone lists omit the values that require a scan of the zone.
     static final Columns<ZoneInfo> DETAILS =
@@ -345,6 +361,13 @@ public final class ZoneCommand extends CommandGroup {
                 zone -> Cells.time(zone.getPresignedUntilMillis()));
 
     private ZoneColumns() {}
+
+    private static String flags(ZoneInfo zone) {
+      if (zone.getOverlay()) {
+        return zone.getPrivate() ? "private,overlay" : "overlay";
+      }
+      return zone.getPrivate() ? "private" : "";
+    }
 
     private static String primaries(ZoneInfo zone) {
       return String.join(",", zone.getPrimariesList());

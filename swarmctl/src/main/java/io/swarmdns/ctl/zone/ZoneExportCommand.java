@@ -55,8 +55,8 @@ final class ZoneExportCommand extends SwarmCommand {
       names = "--all",
       paramLabel = "DIR",
       description =
-          "Export all zones, or the zones selected with --zones, to"
-              + " files DIR/NAME.zone, which swarmctl apply can read. Pools and"
+          "Export all zones of one view, or the zones selected with --zones, to"
+              + " files DIR/NAME.zone or DIR/NAME..VIEW.zone, which swarmctl apply can read. Pools and"
               + " steering policies are written to DIR/steering.yaml.")
   private @Nullable Path directory;
 

@@ -5,6 +5,8 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Nearest;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
@@ -49,13 +51,28 @@ public final class ZoneNotFound {
       // Do not reveal zone names to API keys: the zone may belong to another customer.
       return Optional.empty();
     }
-    var typed = zone.toString();
+    if (!zone.isInDefaultView() && locator.settings().get().get(Kind.VIEW, zone.view()).isEmpty()) {
+      return Optional.of("view " + zone.view() + " does not exist; see swarmctl view list");
+    }
+    var zones = namesWithinBudget(locator);
+    // Never suggest the public zone instead of a zone in a view.
+    if (!zone.isInDefaultView() && zones.contains(ZoneId.of(zone.origin()))) {
+      return Optional.of(
+          "the view has no zone of its own; create one with: swarmctl zone create %s --overlay"
+              .formatted(zone));
+    }
+    var typed = zone.origin().toString();
     var names =
-        namesWithinBudget(locator).stream()
-            .map(ZoneId::toString)
+        zones.stream()
+            .filter(other -> other.view().equals(zone.view()))
+            .map(other -> other.origin().toString())
             .filter(name -> Math.abs(name.length() - typed.length()) <= 2)
             .toList();
-    return Nearest.to(typed, names).map(name -> "did you mean " + name + "?");
+    return zones.stream()
+        .filter(other -> other.origin().equals(zone.origin()))
+        .findFirst()
+        .or(() -> Nearest.to(typed, names).map(name -> zone.withOrigin(DomainName.parse(name))))
+        .map(other -> "did you mean " + other + "?");
   }
 
   /// Returns all zone names, or an empty list if the rate limit for suggestions is exceeded.

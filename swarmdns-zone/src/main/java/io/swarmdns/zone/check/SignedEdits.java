@@ -2,6 +2,7 @@ package io.swarmdns.zone.check;
 
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.RRset;
 import io.swarmdns.zone.store.RRsetChange;
@@ -42,7 +43,7 @@ public final class SignedEdits {
           after.origin()
               + ": the zone is signed externally, but the change contains no"
               + " signatures, so validating resolvers would reject the whole zone ("
-              + advice(after.origin())
+              + advice(after.id())
               + ")");
     }
     var old = apex(before);
@@ -58,12 +59,12 @@ public final class SignedEdits {
                 + " would reject the zone (re-sign the zone file after the last change)");
   }
 
-  private static String advice(DomainName origin) {
+  private static String advice(ZoneId zone) {
     return "edit and re-sign the zone file instead: run swarmctl zone export "
-        + origin
+        + zone
         + " --file FILE; edit FILE, increase its serial and sign it"
         + " with your keys; then run swarmctl zone import "
-        + origin
+        + zone
         + " SIGNED-FILE. Importing a file without signatures makes the zone unsigned";
   }
 
