@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Separates the data that people write (authored data) from the data that the cluster derives from
@@ -23,8 +22,7 @@ public final class DerivedData {
   /// Returns all RRsets and notes at a name, by type.
   static NavigableMap<Integer, RRsetData> rrsets(
       ZoneVersion zone, DomainName owner, OwnerLookup lookup) {
-    var draft = new ZoneDraft(zone, lookup, new NodeRRsets(zone.origin()));
-    return new TreeMap<>(draft.before(owner));
+    return lookup.rrsets(zone, owner, new NodeRRsets(zone.origin()));
   }
 
   /// Returns the RRsets at a name as a zone file would list them: with the source record, and

@@ -65,7 +65,8 @@ final class EditChecks {
       case EditOperation.AddRecords(var owner, int type, int ttl, var records) ->
           added(origin, owner, type, ttl, records);
       case EditOperation.RemoveRecords(var owner, int type, var _) -> place(origin, owner, type);
-      case EditOperation.DeleteRRset(var owner, int type) -> place(origin, owner, type);
+      case EditOperation.DeleteRRset(var owner, int type) ->
+          type == OverlayRules.ALL_OVERRIDES ? inZone(origin, owner) : place(origin, owner, type);
       case EditOperation.DeleteName(var owner) -> inZone(origin, owner);
       case EditOperation.Derive(var owner, var _) -> inZone(origin, owner);
     };

@@ -3,7 +3,10 @@ package io.swarmdns.zone.store;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ParsedName;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /// Finds nodes in a zone version by owner name, including nodes that have only NSEC3 records. Not
 /// thread-safe. The caller must keep the version alive during a lookup.
@@ -30,10 +33,7 @@ public final class OwnerLookup {
 
   /// Returns the first name below `owner`, ignoring names that have only NSEC3 records.
   public Optional<DomainName> firstBelow(ZoneVersion version, DomainName owner) {
-    int length = parse(version, owner);
-    long first = version.image().find(name.hash(0), name.lower(), length);
-    var edits = version.edits();
-    var nodes = new NodeCursor(version.image(), edits == null ? null : edits.overlay(), first);
+    var nodes = cursor(version, owner);
     for (long node = nodes.next(); node != 0; node = nodes.next()) {
       var next = NodeNames.absolute(node, version.origin());
       if (next.compareTo(owner) > 0 && !OwnerNode.has(node, OwnerNode.NSEC3_ONLY)) {
@@ -41,6 +41,44 @@ public final class OwnerLookup {
       }
     }
     return Optional.empty();
+  }
+
+  /// Visits the names at or below `top` in canonical order, except those with only NSEC3 records.
+  void forEachAtOrBelow(ZoneVersion version, DomainName top, Consumer<DomainName> visitor) {
+    var nodes = cursor(version, top);
+    for (long node = nodes.next(); node != 0; node = nodes.next()) {
+      var next = NodeNames.absolute(node, version.origin());
+      if (next.isAtOrBelow(top)) {
+        if (!OwnerNode.has(node, OwnerNode.NSEC3_ONLY)) {
+          visitor.accept(next);
+        }
+      } else if (next.compareTo(top) > 0) {
+        return;
+      }
+    }
+  }
+
+  /// Returns a cursor that reaches all names below `top`, and may start before that name.
+  private NodeCursor cursor(ZoneVersion version, DomainName top) {
+    int length = parse(version, top);
+    long first = version.image().find(name.hash(0), name.lower(), length);
+    var edits = version.edits();
+    return new NodeCursor(version.image(), edits == null ? null : edits.overlay(), first);
+  }
+
+  /// Returns all RRsets and notes at a name, by type.
+  NavigableMap<Integer, RRsetData> rrsets(
+      ZoneVersion version, DomainName owner, NodeRRsets buffer) {
+    var rrsets = new TreeMap<Integer, RRsetData>();
+    rrsets.putAll(version.notes().at(owner));
+    long node = find(version, owner);
+    if (node != 0) {
+      buffer.read(node);
+      for (int i = 0; i < buffer.count(); i++) {
+        rrsets.put(buffer.type(i), buffer.data(i));
+      }
+    }
+    return rrsets;
   }
 
   /// Loads a name into the buffer, and returns the length of its part below the apex.

@@ -57,6 +57,13 @@ public record SourceRecord(DomainName owner, int type, RRsetData data, Reach rea
     return sources;
   }
 
+  /// Like [#in], but without the records that an overlay inherits together with their derived data.
+  public static List<SourceRecord> ownIn(ZoneVersion zone) {
+    return in(zone).stream()
+        .filter(source -> !OverlayRules.isInherited(zone, source.owner(), source.type()))
+        .toList();
+  }
+
   public static boolean anyIn(ZoneVersion zone) {
     for (var name : zone.notes().byOwner().entrySet()) {
       if (of(name.getKey(), name.getValue()).isPresent()) {

@@ -46,15 +46,7 @@ final class ZoneDraft {
   private Name at(DomainName owner) {
     var name = names.get(owner);
     if (name == null) {
-      var before = new TreeMap<Integer, RRsetData>();
-      long node = lookup.find(base, owner);
-      if (node != 0) {
-        rrsets.read(node);
-        for (int i = 0; i < rrsets.count(); i++) {
-          before.put(rrsets.type(i), rrsets.data(i));
-        }
-      }
-      before.putAll(base.notes().at(owner));
+      var before = lookup.rrsets(base, owner, rrsets);
       name = new Name(before, new TreeMap<>(before), new TreeSet<>());
       names.put(owner, name);
     }

@@ -30,6 +30,13 @@ public record ZoneNotes(TreePMap<DomainName, TreePMap<Integer, RRsetData>> byOwn
     return notes == null ? TreePMap.empty() : notes;
   }
 
+  /// Returns the names with notes at or below a name, in canonical order.
+  List<DomainName> namesAtOrBelow(DomainName top) {
+    return byOwner.tailMap(top, true).keySet().stream()
+        .takeWhile(name -> name.isAtOrBelow(top))
+        .toList();
+  }
+
   /// Returns a copy with one note set or deleted.
   ///
   /// @param data the note's new content, or null to delete the note

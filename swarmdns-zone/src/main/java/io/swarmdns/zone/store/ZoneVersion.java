@@ -225,6 +225,16 @@ public final class ZoneVersion extends Counted {
     return isPrivate;
   }
 
+  /// Returns whether the zone is an overlay of the default view's zone ([OverlayRules]).
+  public boolean isOverlay() {
+    return !id().isInDefaultView() && notes.at(origin).containsKey(OverlayRules.OVERLAY_MARK);
+  }
+
+  /// Returns the zone whose DNSSEC keys apply: the base zone for an overlay, otherwise this zone.
+  public ZoneId keyOwner() {
+    return isOverlay() ? ZoneId.of(origin) : id();
+  }
+
   /// Sets the zone's notes. Must be called before the version is shared.
   public void rememberNotes(ZoneNotes known) {
     notes = known;

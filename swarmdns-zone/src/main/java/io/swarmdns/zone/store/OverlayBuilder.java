@@ -1,0 +1,115 @@
+package io.swarmdns.zone.store;
+
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.RrType;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/// Builds a whole overlay zone from its base zone and its overrides, without DNSSEC records. Reads
+/// the whole base zone, and needs no lock. Each instance builds one version.
+public final class OverlayBuilder {
+  private final ZoneVersion base;
+  private final ZoneVersion overlay;
+  private final NameHash hasher;
+  private final OwnerLookup lookup;
+  private final NodeRRsets buffer;
+  private ZoneNotes marks;
+  private ZoneNotes notes = ZoneNotes.NONE;
+
+  /// The caller must keep both versions alive.
+  ///
+  /// @param overlay the version that supplies the overrides
+  public OverlayBuilder(ZoneVersion base, ZoneVersion overlay, NameHash hasher) {
+    this.base = base;
+    this.overlay = overlay;
+    this.hasher = hasher;
+    lookup = new OwnerLookup(hasher);
+    buffer = new NodeRRsets(base.origin());
+    marks = overlay.notes();
+  }
+
+  /// Marks a version as an overlay. Must be called before the version is shared.
+  public static void mark(ZoneVersion zone) {
+    zone.rememberNotes(
+        zone.notes().with(zone.origin(), OverlayRules.OVERLAY_MARK, OverlayRules.MARK));
+  }
+
+  /// Treats the overlay as an imported zone file, in which each difference from the base zone is an
+  /// override.
+  public OverlayBuilder overridingDifferences() {
+    var rules = rules();
+    forEachName(owner -> {
+      var offered = DerivedData.authored(base, owner, lookup);
+      var wanted = DerivedData.authored(overlay, owner, lookup);
+      var types = new TreeSet<>(offered.keySet());
+      types.addAll(wanted.keySet());
+      for (int type : types) {
+        if (rules.isInheritable(owner, type)
+            && !OverlayRules.isSame(type, offered.get(type), wanted.get(type))) {
+          marks = marks.with(owner, NoteKind.OVERRIDE.on(type), OverlayRules.MARK);
+        }
+      }
+    });
+    return this;
+  }
+
+  private OverlayRules rules() {
+    return new OverlayRules(base, marks, name -> lookup.rrsets(overlay, name, buffer), lookup);
+  }
+
+  /// Visits each name that has records or notes in either zone once.
+  private void forEachName(Consumer<DomainName> visitor) {
+    var rest = new TreeSet<>(base.notes().byOwner().keySet());
+    rest.addAll(marks.byOwner().keySet());
+    lookup.forEachAtOrBelow(
+        overlay,
+        base.origin(),
+        owner -> {
+          if (lookup.find(base, owner) == 0) {
+            rest.add(owner);
+          }
+        });
+    lookup.forEachAtOrBelow(
+        base,
+        base.origin(),
+        owner -> {
+          rest.remove(owner);
+          visitor.accept(owner);
+        });
+    rest.forEach(visitor);
+  }
+
+  /// Returns the new version. The caller owns one reference to it.
+  public ZoneVersion build(int serial) {
+    var rules = rules();
+    try (var builder = new ZoneBuilder(overlay.id(), hasher)) {
+      forEachName(owner -> add(builder, owner, rules.at(owner).rrsets(), serial));
+      var version = builder.build();
+      var privacy = NoteKind.PRIVATE.on(RrType.SOA);
+      var apex = (overlay.isPrivate() ? overlay : base).notes().at(base.origin());
+      version.rememberNotes(notes.with(base.origin(), privacy, apex.get(privacy)));
+      version.rememberUpdated(overlay.updated());
+      mark(version);
+      return version;
+    }
+  }
+
+  private void add(
+      ZoneBuilder builder, DomainName owner, Map<Integer, RRsetData> rrsets, int serial) {
+    marks.at(owner).keySet().stream()
+        .filter(NoteKind.OVERRIDE::has)
+        .forEach(mark -> notes = notes.with(owner, mark, OverlayRules.MARK));
+    byte[] name = owner.wire();
+    rrsets.forEach((type, data) -> {
+      if (NoteKind.isNote(type)) {
+        notes = notes.with(owner, type, data);
+        return;
+      }
+      for (byte[] rdata : (type == RrType.SOA ? Soa.withSerial(data, serial) : data).records()) {
+        builder.record(name, name.length, type, data.ttlSeconds(), rdata, 0, rdata.length, 0);
+      }
+    });
+  }
+}
