@@ -29,10 +29,15 @@ public final class ProxyHeaders {
         .put((byte) ((source.length == 4 ? 0x10 : 0x20) | transport))
         .putShort((short) length)
         .put(source)
-        .put(new byte[source.length])
+        .put(destination(client).getAddress())
         .putShort((short) CLIENT_PORT)
         .putShort((short) 53)
         .array();
+  }
+
+  /// Returns the destination address in the result of [#proxy].
+  public static InetAddress destination(String client) {
+    return InetAddress.ofLiteral(client.contains(":") ? "2001:db8:ffff::53" : "203.0.113.53");
   }
 
   public static byte[] local() {

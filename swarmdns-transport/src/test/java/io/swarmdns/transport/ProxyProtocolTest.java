@@ -109,8 +109,14 @@ final class ProxyProtocolTest {
   }
 
   private static ClientAddress client(Transport transport, String address, int port) {
-    var bits = ClientPrefix.of(InetAddress.ofLiteral(address));
-    return new ClientAddress(transport, bits.high(), bits.low(), port);
+    return client(transport, address, port, ProxyHeaders.destination(address));
+  }
+
+  private static ClientAddress client(
+      Transport transport, String address, int port, InetAddress local) {
+    var from = ClientPrefix.of(InetAddress.ofLiteral(address));
+    var to = ClientPrefix.of(local);
+    return new ClientAddress(transport, from.high(), from.low(), port, "", to.high(), to.low());
   }
 
   /// Answers the next relayed query, which must be the query with ID 1, and returns its client.
@@ -148,7 +154,9 @@ final class ProxyProtocolTest {
       assertEquals(
           client(Transport.UDP, V6_CLIENT, CLIENT_PORT),
           query(socket, padded(proxy(DGRAM, V6_CLIENT), ProxyHeader.BYTES_MAX)));
-      assertEquals(client(Transport.UDP, PROXY, socket.getLocalPort()), query(socket, local()));
+      assertEquals(
+          client(Transport.UDP, PROXY, socket.getLocalPort(), socket.getInetAddress()),
+          query(socket, local()));
       assertEquals(3, total(frontends, Counter.PROXY_HEADER_ACCEPTED));
     }
   }

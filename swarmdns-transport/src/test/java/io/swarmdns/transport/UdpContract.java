@@ -267,7 +267,13 @@ public abstract class UdpContract {
         ClientPrefix address = ClientPrefix.of(InetAddress.ofLiteral(host));
         assertEquals(
             new ClientAddress(
-                Batch.Transport.UDP, address.high(), address.low(), client.getLocalPort()),
+                Batch.Transport.UDP,
+                address.high(),
+                address.low(),
+                client.getLocalPort(),
+                "",
+                address.high(),
+                address.low()),
             asked.exchange().client());
         asked.answer();
         assertArrayEquals(Queries.answer(Queries.query(5)), receive(client));

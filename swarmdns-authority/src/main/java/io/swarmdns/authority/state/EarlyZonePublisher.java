@@ -43,6 +43,12 @@ final class EarlyZonePublisher {
     }
   }
 
+  /// Applies the snapshot's settings to queries. Call this before the first zone is published,
+  /// because the settings decide who may see the zones.
+  void apply(Settings settings) {
+    new ServedZoneUpdater(served).onSettingsChanged(settings, settings.byKey().keySet());
+  }
+
   /// Publishes the versions and removes them from the list. Does nothing if the previous
   /// publication was too recent, or if the zone names are unknown.
   void publish(List<ZoneVersion> versions) {

@@ -159,7 +159,12 @@ final class SnapshotReader implements AutoCloseable {
           requests.put(next.getRequest().getRequestId(), outcome(next.getRequest()));
           advance();
         }
-        case ZONE -> readZone(next.getZone());
+        case ZONE -> {
+          if (zones.isEmpty()) { // all settings precede the first zone
+            publisher.ifPresent(early -> early.apply(Settings.of(allSettings)));
+          }
+          readZone(next.getZone());
+        }
         case DELETED_ZONE -> readTombstone(next.getDeletedZone());
         default ->
             throw new IOException(

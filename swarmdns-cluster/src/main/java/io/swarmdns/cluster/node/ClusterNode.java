@@ -7,6 +7,7 @@ import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.leader.PeerGroupDispatcher;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.state.ServedZoneUpdater;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;

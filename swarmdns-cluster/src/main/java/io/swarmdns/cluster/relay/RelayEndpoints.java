@@ -3,13 +3,11 @@ package io.swarmdns.cluster.relay;
 import io.grpc.BindableService;
 import io.swarmdns.cluster.status.RelayMetrics;
 import io.swarmdns.gossip.identity.ClusterTrust;
-import io.swarmdns.gossip.relay.ClientQuery;
 import io.swarmdns.gossip.relay.LocalCopies;
 import io.swarmdns.gossip.relay.PeerPheromone;
 import io.swarmdns.gossip.relay.QueryRelay;
 import io.swarmdns.gossip.relay.RelayPeer;
 import io.swarmdns.gossip.relay.RelayService;
-import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.transport.core.DeferredQuery;
 import io.swarmdns.transport.core.Relay;
 import io.swarmdns.zone.answer.Responder;
@@ -102,25 +100,9 @@ public final class RelayEndpoints implements Relay, AutoCloseable {
 
   @Override
   public void relay(int group, DeferredQuery exchange) {
-    var client = exchange.client();
-    outbound.relay(
-        group,
-        new ClientQuery(
-            exchange.query(),
-            client.high(),
-            client.low(),
-            client.port(),
-            transport(client),
-            region),
-        exchange);
-  }
-
-  private static ClientQuery.Transport transport(ClientAddress client) {
-    return switch (client.transport()) {
-      case UDP -> ClientQuery.Transport.UDP;
-      case TCP -> ClientQuery.Transport.TCP;
-      case TLS -> ClientQuery.Transport.TLS;
-    };
+    var query =
+        RelayedQueryResponder.query(exchange.query(), exchange.client(), region, exchange.view());
+    outbound.relay(group, query, exchange);
   }
 
   @Override

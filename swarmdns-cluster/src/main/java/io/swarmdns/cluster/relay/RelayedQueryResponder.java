@@ -2,20 +2,24 @@ package io.swarmdns.cluster.relay;
 
 import io.swarmdns.gossip.relay.ClientQuery;
 import io.swarmdns.gossip.relay.RelayedQueryHandler;
+import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.answer.Responder;
 import io.swarmdns.zone.memory.Memory;
+import io.swarmdns.zone.name.DomainName;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Answers the queries that other nodes relay to this node. The responses match those of a direct
 /// query, because the same kind of engine is used, with the original client's address and transport
-/// and the receiving node's region. A query that this node cannot answer is not relayed again.
+/// and the receiving node's region and view. A query that this node cannot answer is not relayed
+/// again.
 ///
 /// All callers share one engine under a lock. One engine is sufficient, because relayed queries may
 /// use at most one processor core. Thread-safe.
@@ -64,17 +68,56 @@ public final class RelayedQueryResponder implements RelayedQueryHandler, AutoClo
 
   @Override
   public synchronized List<Outcome> answer(List<ClientQuery> queries) {
+    return answer(queries, access);
+  }
+
+  private List<Outcome> answer(List<ClientQuery> queries, Consumer<Batch> options) {
     var outcomes = new ArrayList<Outcome>(queries.size());
     int from = 0;
     while (from < queries.size()) {
       var buffer = bufferFor(queries.get(from));
       int taken = buffer.load(queries, from);
-      access.accept(buffer.batch);
+      options.accept(buffer.batch);
       engine.answer(buffer.batch);
       buffer.outcomes(outcomes);
       from += taken;
     }
     return outcomes;
+  }
+
+  /// Answers one query that the request handler has accepted.
+  ///
+  /// @param message the query without its TSIG record
+  /// @param key the verified TSIG key, which counts for views and query grants
+  /// @return the response, or empty if none should be sent
+  public synchronized Optional<byte[]> answer(
+      byte[] message, ClientAddress client, Optional<DomainName> key) {
+    var query = query(message, client, client.region(), Optional.empty());
+    var outcomes =
+        answer(List.of(query), access.andThen(batch -> key.ifPresent(batch::signedWith)));
+    return outcomes.getFirst() instanceof Outcome.Answer(byte[] answer)
+        ? Optional.of(answer)
+        : Optional.empty();
+  }
+
+  static ClientQuery query(
+      byte[] message, ClientAddress client, String region, Optional<String> view) {
+    var transport =
+        switch (client.transport()) {
+          case UDP -> ClientQuery.Transport.UDP;
+          case TCP -> ClientQuery.Transport.TCP;
+          case TLS -> ClientQuery.Transport.TLS;
+        };
+    return new ClientQuery(
+        message,
+        client.high(),
+        client.low(),
+        client.port(),
+        transport,
+        region,
+        client.localHigh(),
+        client.localLow(),
+        view);
   }
 
   private BatchBuffer bufferFor(ClientQuery query) {
@@ -111,14 +154,15 @@ public final class RelayedQueryResponder implements RelayedQueryHandler, AutoClo
       return ((long) bytes + Memory.SLACK_BYTES + ALIGNMENT_BYTES - 1) & -ALIGNMENT_BYTES;
     }
 
-    /// Fills the batch with consecutive queries of the same transport and region, starting at index
-    /// `from`.
+    /// Fills the batch with consecutive queries of the same transport, region and view, starting at
+    /// index `from`.
     ///
     /// @return the number of queries loaded, at least one
     int load(List<ClientQuery> all, int from) {
       var first = all.get(from);
       batch.clear();
       batch.receivedIn(first.region());
+      first.view().ifPresent(batch::inView);
       long end = 0;
       int at = from;
       while (at < all.size() && batch.size() < batch.capacity()) {
@@ -126,18 +170,21 @@ public final class RelayedQueryResponder implements RelayedQueryHandler, AutoClo
         int length = query.message().length;
         if (query.transport() != first.transport()
             || !query.region().equals(first.region())
+            || !query.view().equals(first.view())
             || end + stride(length) > queries.byteSize()) {
           break;
         }
         Memory.copyFromArray(query.message(), 0, queries.address() + end, length);
-        batch.add(
-            queries.address() + end,
-            length,
-            answers.address() + batch.size() * answerStride,
-            answerBytes,
-            query.clientHigh(),
-            query.clientLow(),
-            query.clientPort());
+        int slot =
+            batch.add(
+                queries.address() + end,
+                length,
+                answers.address() + batch.size() * answerStride,
+                answerBytes,
+                query.clientHigh(),
+                query.clientLow(),
+                query.clientPort());
+        batch.localAddress(slot, query.localHigh(), query.localLow());
         end += stride(length);
         at++;
       }

@@ -1,5 +1,7 @@
 package io.swarmdns.gossip.relay;
 
+import java.util.Optional;
+
 /// A client's query, with the client information that the answering node needs.
 ///
 /// @param message the DNS message as received, 2 to 65,535 bytes; must not be modified
@@ -9,13 +11,18 @@ package io.swarmdns.gossip.relay;
 /// @param clientPort 0 to 65,535
 /// @param region the region of the node that received the query, or empty to use the region of the
 ///   node that answers
+/// @param localHigh the first eight bytes of the address that received the query
+/// @param view the client's view, or empty if the node that answers has to select it
 public record ClientQuery(
     byte[] message,
     long clientHigh,
     long clientLow,
     int clientPort,
     Transport transport,
-    String region) {
+    String region,
+    long localHigh,
+    long localLow,
+    Optional<String> view) {
   /// The size of the message ID, which the response repeats (RFC 1035 §4.1.1).
   static final int MESSAGE_MIN_BYTES = 2;
 
@@ -40,9 +47,9 @@ public record ClientQuery(
     }
   }
 
-  /// Creates a query without a region.
+  /// Creates a query without a region, a local address or a view.
   public ClientQuery(
       byte[] message, long clientHigh, long clientLow, int clientPort, Transport transport) {
-    this(message, clientHigh, clientLow, clientPort, transport, "");
+    this(message, clientHigh, clientLow, clientPort, transport, "", 0, 0, Optional.empty());
   }
 }

@@ -17,13 +17,17 @@ final class RelayMessages {
   private RelayMessages() {}
 
   static RelayedQuery of(ClientQuery query) {
-    return RelayedQuery.newBuilder()
+    var message = RelayedQuery.newBuilder();
+    query.view().ifPresent(message::setView);
+    return message
         // No copy is needed: a query's bytes are never modified.
         .setMessage(UnsafeByteOperations.unsafeWrap(query.message()))
         .setClientHigh(query.clientHigh())
         .setClientLow(query.clientLow())
         .setClientPort(query.clientPort())
         .setRegion(query.region())
+        .setLocalHigh(query.localHigh())
+        .setLocalLow(query.localLow())
         .setWay(
             switch (query.transport()) {
               case UDP -> RelayedQuery.Way.UDP;
@@ -65,7 +69,10 @@ final class RelayMessages {
               query.getClientLow(),
               query.getClientPort(),
               transportOf(query),
-              query.getRegion()));
+              query.getRegion(),
+              query.getLocalHigh(),
+              query.getLocalLow(),
+              query.hasView() ? Optional.of(query.getView()) : Optional.empty()));
     }
     return queries;
   }

@@ -197,10 +197,21 @@ class RelayResponderTest {
   @Test
   void aQueryArrivesAsItWasSent() {
     var query =
-        new ClientQuery(new byte[] {1, 2, 3}, -2, 3, 65_535, ClientQuery.Transport.TLS, "fra");
+        new ClientQuery(
+            new byte[] {1, 2, 3},
+            -2,
+            3,
+            65_535,
+            ClientQuery.Transport.TLS,
+            "fra",
+            -4,
+            5,
+            Optional.of("office"));
     var message = RelayedQueries.newBuilder().addQueries(RelayMessages.of(query)).build();
     var arrived = RelayMessages.queries(message).getFirst();
     assertEquals("fra", arrived.region());
+    assertEquals(Optional.of("office"), arrived.view());
+    assertEquals(List.of(-4L, 5L), List.of(arrived.localHigh(), arrived.localLow()));
     assertEquals(ByteString.copyFrom(query.message()), ByteString.copyFrom(arrived.message()));
     assertEquals(
         List.of(

@@ -42,10 +42,7 @@ import io.swarmdns.cluster.request.TransferProxyService;
 import io.swarmdns.cluster.request.UpdateForwardHandler;
 import io.swarmdns.cluster.request.UpdateHandler;
 import io.swarmdns.cluster.status.NodeWarning;
-import io.swarmdns.gossip.relay.ClientQuery;
-import io.swarmdns.gossip.relay.RelayedQueryHandler.Outcome;
 import io.swarmdns.server.observe.SecondarySummary;
-import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.zone.store.ServedZones;
 import java.net.InetAddress;
 import java.security.SecureRandom;
@@ -192,7 +189,7 @@ final class AuthorityServices {
             this::settings,
             notifier::nameServerAddresses,
             new XfrResponder(served.hasher(), ixfrSource(context), served::secondsUntilExpiry),
-            (message, client) -> answer(responder, message, client),
+            (message, client) -> responder.answer(message, client, Optional.empty()),
             (zone, requester) ->
                 refresh.onNotify(zone, requester) || unknown.onNotify(zone, requester),
             updates,
@@ -215,17 +212,6 @@ final class AuthorityServices {
           ? Optional.empty()
           : group.get().state().changesBetween(zone, from, to);
     };
-  }
-
-  private static Optional<byte[]> answer(
-      RelayedQueryResponder responder, byte[] message, ClientAddress client) {
-    var transport = ClientQuery.Transport.valueOf(client.transport().name());
-    var query =
-        new ClientQuery(
-            message, client.high(), client.low(), client.port(), transport, client.region());
-    return responder.answer(List.of(query)).getFirst() instanceof Outcome.Answer(byte[] answer)
-        ? Optional.of(answer)
-        : Optional.empty();
   }
 
   /// Returns the check that queries name servers for their DNSKEY records. The check uses

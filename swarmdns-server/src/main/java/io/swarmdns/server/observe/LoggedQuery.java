@@ -20,6 +20,7 @@ import org.xbill.DNS.Type;
 /// @param rcode the response code including the extended EDNS bits, 0 to 4095
 /// @param answerBytes the length of the response; 0 if there was none
 /// @param relayed whether the query was relayed to another node instead of being answered here
+/// @param view the client's view; empty for the default view, which is not logged
 @SuppressWarnings("ArrayRecordComponent") // instances exist only while one line is written
 record LoggedQuery(
     long timeMillis,
@@ -33,7 +34,8 @@ record LoggedQuery(
     int answerFlags,
     int rcode,
     int answerBytes,
-    boolean relayed) {
+    boolean relayed,
+    String view) {
   private static final int AA = 0x0400;
   private static final int TC = 0x0200;
   private static final int RD = 0x0100;
@@ -55,7 +57,7 @@ record LoggedQuery(
       to.append(is(answerFlags, AA) ? " +aa" : "").append(is(answerFlags, TC) ? " +tc" : "");
       to.append(' ').append(answerBytes);
     }
-    to.append('\n');
+    to.append(view.isEmpty() ? "" : " view=" + view).append('\n');
   }
 
   /// Appends one line with a JSON object. Omits `name`, `class` and `type` if the query has no
@@ -64,6 +66,9 @@ record LoggedQuery(
     to.append("{\"time\":\"").append(Instant.ofEpochMilli(timeMillis));
     to.append("\",\"transport\":\"").append(EngineMetrics.label(transport));
     to.append("\",\"client\":\"").append(clientText()).append("\",\"port\":").append(port);
+    if (!view.isEmpty()) {
+      to.append(",\"view\":\"").append(view).append('"');
+    }
     if (name.length > 0) {
       to.append(",\"name\":");
       JsonText.quote(to, nameText());

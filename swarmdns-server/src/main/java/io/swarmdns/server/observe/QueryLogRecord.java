@@ -4,6 +4,7 @@ import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.memory.Memory;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 
 /// The binary layout of a [QueryLogRing] record, which describes one query and its response.
 ///
@@ -27,6 +28,8 @@ final class QueryLogRecord {
   private static final int NAME_LENGTH_AT = 56;
   private static final int RELAYED_AT = 60;
   private static final int NAME_AT = 64;
+  private static final int VIEW_LENGTH_AT = 320;
+  private static final int VIEW_AT = 321; // at most 63 ASCII characters
   private static final int OPT = 41;
   private static final Transport[] TRANSPORTS = Transport.values();
 
@@ -71,7 +74,15 @@ final class QueryLogRecord {
       Memory.putInt(record + TYPE_AT, Memory.getShort(name + nameLength));
       Memory.putInt(record + CLASS_AT, Memory.getShort(name + nameLength + 2));
     }
+    writeView(record, batch.view(slot));
     writeAnswer(record, batch.answerAddress(slot), batch.answerLength(slot), nameLength);
+  }
+
+  private static void writeView(long record, String view) {
+    Memory.putByte(record + VIEW_LENGTH_AT, view.length());
+    for (int i = 0; i < view.length(); i++) {
+      Memory.putByte(record + VIEW_AT + i, view.charAt(i));
+    }
   }
 
   private static void writeAnswer(long record, long answer, int length, int nameLength) {
@@ -101,6 +112,8 @@ final class QueryLogRecord {
         .putLong(Memory.getLong(record + CLIENT_LOW_AT));
     byte[] name = new byte[Memory.getInt(record + NAME_LENGTH_AT)];
     Memory.copyToArray(record + NAME_AT, name, 0, name.length);
+    byte[] view = new byte[Memory.getByte(record + VIEW_LENGTH_AT)];
+    Memory.copyToArray(record + VIEW_AT, view, 0, view.length);
     return new LoggedQuery(
         Memory.getLong(record + TIME_AT),
         TRANSPORTS[Memory.getInt(record + TRANSPORT_AT)],
@@ -113,6 +126,7 @@ final class QueryLogRecord {
         Memory.getInt(record + ANSWER_FLAGS_AT),
         Memory.getInt(record + RCODE_AT),
         Memory.getInt(record + ANSWER_LENGTH_AT),
-        Memory.getInt(record + RELAYED_AT) != 0);
+        Memory.getInt(record + RELAYED_AT) != 0,
+        new String(view, StandardCharsets.US_ASCII));
   }
 }

@@ -12,15 +12,37 @@ import java.nio.ByteBuffer;
 /// @param low the last eight bytes of the address
 /// @param region the region of the node that received and forwarded the query, or empty if this
 ///   node received the query
+/// @param localHigh the first eight bytes of the address that received the query, or of the
+///   destination in a PROXY protocol header; the address is `::` if it is unknown
 public record ClientAddress(
-    Batch.Transport transport, long high, long low, int port, String region) {
-  /// Creates the address of a client that sent its query to this node.
+    Batch.Transport transport,
+    long high,
+    long low,
+    int port,
+    String region,
+    long localHigh,
+    long localLow) {
+  /// Creates the address of a client that sent its query to an unknown address of this node.
   public ClientAddress(Batch.Transport transport, long high, long low, int port) {
     this(transport, high, low, port, "");
   }
 
+  /// Creates the address of a client that sent its query to an unknown address.
+  public ClientAddress(Batch.Transport transport, long high, long low, int port, String region) {
+    this(transport, high, low, port, region, 0, 0);
+  }
+
   /// Returns the client's address. An IPv4-mapped address is returned as an IPv4 address.
   public InetAddress address() {
+    return address(high, low);
+  }
+
+  /// Returns the address that received the query.
+  public InetAddress localAddress() {
+    return address(localHigh, localLow);
+  }
+
+  private static InetAddress address(long high, long low) {
     try {
       // getByAddress converts an IPv4-mapped address to an Inet4Address.
       return InetAddress.getByAddress(

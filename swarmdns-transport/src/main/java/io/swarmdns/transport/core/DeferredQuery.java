@@ -4,6 +4,7 @@ import io.swarmdns.gossip.relay.RelayReply;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.memory.Memory;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -18,6 +19,7 @@ public final class DeferredQuery implements RelayReply {
   private final ReturnPath returnPath;
   private final byte[] query;
   private final ClientAddress client;
+  private final Optional<String> view;
   private final boolean hasLocalAnswer;
 
   /// The permit to send one message. It is released when the connection can accept the next
@@ -42,7 +44,11 @@ public final class DeferredQuery implements RelayReply {
             batch.transport(),
             batch.clientHigh(slot),
             batch.clientLow(slot),
-            batch.clientPort(slot));
+            batch.clientPort(slot),
+            "",
+            batch.localHigh(slot),
+            batch.localLow(slot));
+    view = batch.hasCurrentViews() ? Optional.of(batch.view(slot)) : Optional.empty();
   }
 
   /// Returns the query in wire format. The caller must not modify the array.
@@ -52,6 +58,11 @@ public final class DeferredQuery implements RelayReply {
 
   public ClientAddress client() {
     return client;
+  }
+
+  /// Returns the view of an unsigned query, or empty if this node's views may be outdated.
+  public Optional<String> view() {
+    return view;
   }
 
   @Override

@@ -170,9 +170,15 @@ public final class LinuxSyscalls {
   static void getsockname(MemorySegment errno, int fd, MemorySegment address) throws IOException {
     try (Arena arena = Arena.ofConfined()) {
       long length = arena.allocateFrom(INT, Math.toIntExact(address.byteSize())).address();
-      int result = call(Handles.GETSOCKNAME, errno, fd, address.address(), length, 0, 0);
-      check("getsockname", result, errno);
+      check("getsockname", getsockname(errno, fd, address.address(), length), errno);
     }
+  }
+
+  /// Like the other overload, but with the arguments of [#accept].
+  ///
+  /// @return 0, or -1 with `errno` set
+  public static int getsockname(MemorySegment errno, int fd, long address, long addressLength) {
+    return call(Handles.GETSOCKNAME, errno, fd, address, addressLength, 0, 0);
   }
 
   /// Sets a socket option whose value is a C `int` or a structure of several `int` fields.

@@ -2,12 +2,13 @@ package io.swarmdns.transport.core;
 
 import io.netty.buffer.ByteBuf;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
+import io.swarmdns.zone.answer.Batch;
 import java.util.HexFormat;
 
 /// Parses version 2 headers of the PROXY protocol (HAProxy's `proxy-protocol.txt`, §2.2), with
 /// which a proxy reports the address of its client.
 ///
-/// The accessors describe the last header that was [Result#VALID]. The destination address and the
+/// The accessors describe the last header that was [Result#VALID]. The destination port and the
 /// TLVs are skipped. Parsing does not allocate. Not thread-safe.
 public final class ProxyHeader {
   /// The size of the largest accepted header, including its TLVs.
@@ -52,6 +53,9 @@ public final class ProxyHeader {
   private long low;
   private int port;
   private boolean datagram;
+  private boolean hasDestination;
+  private long destinationHigh;
+  private long destinationLow;
 
   /// Parses the header at the start of the `available` bytes from `index`. Does not change the
   /// buffer's indexes.
@@ -79,7 +83,8 @@ public final class ProxyHeader {
     if (length > available) {
       return Result.TRUNCATED;
     }
-    if (command == V2_PROXY) {
+    hasDestination = command == V2_PROXY;
+    if (hasDestination) {
       return parseClient(in, index);
     }
     high = proxyHigh;
@@ -89,9 +94,9 @@ public final class ProxyHeader {
     return Result.VALID;
   }
 
-  /// Reads the source from the address block: source address, destination address, source port and
-  /// destination port. A header without an IP address is rejected, because the unknown client would
-  /// otherwise get the proxy's grants.
+  /// Reads the address block: source address, destination address, source port and destination
+  /// port. A header without an IP address is rejected, because the unknown client would otherwise
+  /// get the proxy's grants.
   private Result parseClient(ByteBuf in, int index) {
     int protocol = in.getUnsignedByte(index + PROTOCOL_AT);
     int addressBytes =
@@ -107,6 +112,10 @@ public final class ProxyHeader {
     boolean v4 = addressBytes == Integer.BYTES;
     high = v4 ? 0 : in.getLong(source);
     low = v4 ? ClientPrefix.mapped(in.getInt(source)) : in.getLong(source + Long.BYTES);
+    int destination = source + addressBytes;
+    destinationHigh = v4 ? 0 : in.getLong(destination);
+    destinationLow =
+        v4 ? ClientPrefix.mapped(in.getInt(destination)) : in.getLong(destination + Long.BYTES);
     port = in.getUnsignedShort(source + 2 * addressBytes);
     datagram = protocol == UDP_V4 || protocol == UDP_V6;
     return Result.VALID;
@@ -128,6 +137,20 @@ public final class ProxyHeader {
 
   public int port() {
     return port;
+  }
+
+  /// Returns the address to which the client sent its query.
+  ///
+  /// @param received the address that received the header, which counts for the LOCAL command
+  public ClientPrefix destination(ClientPrefix received) {
+    return hasDestination ? new ClientPrefix(destinationHigh, destinationLow) : received;
+  }
+
+  /// Makes the header's destination the local address of a query, without allocating.
+  public void copyDestination(Batch batch, int slot) {
+    if (hasDestination) {
+      batch.localAddress(slot, destinationHigh, destinationLow);
+    }
   }
 
   /// Returns whether the client reached the proxy over UDP, so that its address may be spoofed.

@@ -182,7 +182,9 @@ public final class QueryDispatcher {
     byte[] query = exchange.query();
     var client = exchange.client();
     var address = new ClientPrefix(client.high(), client.low());
-    fallbackBatch.add(Unpooled.wrappedBuffer(query), 0, query.length, address, client.port());
+    var local = new ClientPrefix(client.localHigh(), client.localLow());
+    fallbackBatch.add(
+        Unpooled.wrappedBuffer(query), 0, query.length, address, client.port(), local);
     var batch = fallbackBatch.batch();
     batch.giveBack();
     loop.answer(batch);

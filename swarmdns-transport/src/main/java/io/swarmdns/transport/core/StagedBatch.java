@@ -50,12 +50,16 @@ public final class StagedBatch {
   }
 
   /// Copies a query into the batch. The query must fit; see [#fits].
-  public void add(ByteBuf from, int index, int length, ClientPrefix client, int port) {
+  ///
+  /// @param local the address that received the query
+  public void add(
+      ByteBuf from, int index, int length, ClientPrefix client, int port, ClientPrefix local) {
     queryBytes.limit(queryEnd + length).position(queryEnd);
     from.getBytes(index, queryBytes);
     long answer = answers.address() + (long) batch.size() * answerStride();
     long query = queries.address() + queryEnd;
-    batch.add(query, length, answer, answerCapacity, client.high(), client.low(), port);
+    int slot = batch.add(query, length, answer, answerCapacity, client.high(), client.low(), port);
+    batch.localAddress(slot, local.high(), local.low());
     queryEnd += stride(length);
   }
 

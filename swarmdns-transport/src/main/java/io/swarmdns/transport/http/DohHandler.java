@@ -37,6 +37,10 @@ final class DohHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   private static final AsciiString STREAM =
       HttpConversionUtil.ExtensionHeaderNames.STREAM_ID.text();
 
+  // RFC 8484 §5.1: a shared cache must not store a response that is specific to one client.
+  private static final String PRIVATE_CACHES = "private, max-age=";
+  private static final String ALL_CACHES = "max-age=";
+
   private final NettyStream socket;
   private final HttpOptions options;
   private final InetSocketAddress peer;
@@ -97,10 +101,14 @@ final class DohHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
       return;
     }
     int before = pending;
-    socket.service().load(query, ClientPrefix.of(client), peer.getPort(), reply);
+    socket
+        .service()
+        .load(query, ClientPrefix.of(client), peer.getPort(), socket.connection().local(), reply);
     var answer = socket.service().answer(reply.ctx.alloc());
     if (answer.isReadable()) {
-      reply.answer(answer.skipBytes(StreamService.LENGTH_BYTES));
+      reply.answer(
+          answer.skipBytes(StreamService.LENGTH_BYTES),
+          socket.service().dependsOnClient() ? PRIVATE_CACHES : ALL_CACHES);
       return;
     }
     answer.release();
@@ -122,7 +130,8 @@ final class DohHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
       this.stream = stream;
     }
 
-    void answer(ByteBuf message) {
+    /// @param caches the Cache-Control header, without the number of seconds
+    void answer(ByteBuf message, String caches) {
       var response =
           new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK, message);
       response
@@ -130,7 +139,7 @@ final class DohHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
           .set(HttpHeaderNames.CONTENT_TYPE, MESSAGE)
           .set(
               HttpHeaderNames.CACHE_CONTROL,
-              "max-age=" + DohMessages.minTtlSeconds(message.nioBuffer().slice()));
+              caches + DohMessages.minTtlSeconds(message.nioBuffer().slice()));
       send(response);
       socket.service().connections().touch(socket.connection());
     }
@@ -160,7 +169,7 @@ final class DohHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     public void write(byte[] message) {
       if (!isSent) {
         socket.service().count(StreamProtocol.HTTPS.answered);
-        answer(Unpooled.wrappedBuffer(message));
+        answer(Unpooled.wrappedBuffer(message), PRIVATE_CACHES); // it may have been steered
       }
     }
 

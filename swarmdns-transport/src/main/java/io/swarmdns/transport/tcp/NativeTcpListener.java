@@ -6,6 +6,7 @@ import io.netty.channel.epoll.EpollIoOps;
 import io.netty.channel.unix.FileDescriptor;
 import io.netty.util.concurrent.Future;
 import io.swarmdns.system.RateLimitedLogger;
+import io.swarmdns.transport.core.ClientPrefix;
 import io.swarmdns.transport.core.LinuxAddress;
 import io.swarmdns.transport.core.LinuxSyscalls;
 import io.swarmdns.transport.core.LinuxTcpSocket;
@@ -35,8 +36,10 @@ public final class NativeTcpListener extends NativeListener {
   private final List<NativeTcpContext> loops;
   private final NativeTcpContext own;
   private final TrustedProxies proxies;
+  private final ClientPrefix bound;
   private final MemorySegment errno = LinuxSyscalls.newErrno();
   private final MemorySegment client = Arena.ofAuto().allocate(LinuxAddress.BYTES_MAX, Long.BYTES);
+  private final MemorySegment local = Arena.ofAuto().allocate(LinuxAddress.BYTES_MAX, Long.BYTES);
   private final MemorySegment clientLength = Arena.ofAuto().allocate(ValueLayout.JAVA_INT);
   private int next;
 
@@ -50,6 +53,7 @@ public final class NativeTcpListener extends NativeListener {
     this.loops = List.copyOf(loops);
     this.own = own;
     this.proxies = proxies;
+    this.bound = ClientPrefix.of(address.getAddress());
   }
 
   /// Listens on the address. Connections are accepted on the event loop of `own`, which must be one
@@ -93,6 +97,7 @@ public final class NativeTcpListener extends NativeListener {
             new FileDescriptor(fd),
             LinuxAddress.client(client.address()),
             LinuxAddress.port(client.address()),
+            localAddress(fd),
             proxies);
     if (streams == own) {
       stream.open();
@@ -100,6 +105,16 @@ public final class NativeTcpListener extends NativeListener {
       streams.eventLoop().execute(stream::open);
     }
     return true;
+  }
+
+  /// Returns the address to which a client connected, or the wildcard if that address is unknown.
+  private ClientPrefix localAddress(int connection) {
+    // accept() has left the size of this family's addresses in clientLength.
+    return address().getAddress().isAnyLocalAddress()
+            && LinuxSyscalls.getsockname(errno, connection, local.address(), clientLength.address())
+                == 0
+        ? LinuxAddress.client(local.address())
+        : bound;
   }
 
   /// Stops accepting connections for a moment, so that the event loop does not spin on failing

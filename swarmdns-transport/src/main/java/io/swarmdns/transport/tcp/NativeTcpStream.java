@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// Most connections carry a single query. Such a connection takes six system calls here (accept,
 /// receive, send, epoll_ctl, receive for the end of the stream, and close), compared with fifteen
-/// for a Netty channel. Confined to its event loop's thread.
+/// for a Netty channel. A wildcard listener adds getsockname. Confined to its event loop's thread.
 final class NativeTcpStream implements EpollIoHandle, StreamSocket {
   private static final RateLimitedLogger LOG =
       new RateLimitedLogger(LoggerFactory.getLogger(NativeTcpStream.class));
@@ -48,10 +48,11 @@ final class NativeTcpStream implements EpollIoHandle, StreamSocket {
       FileDescriptor socket,
       ClientPrefix client,
       int port,
+      ClientPrefix local,
       TrustedProxies proxies) {
     this.context = context;
     this.socket = socket;
-    this.connection = new StreamConnection(context.service(), this, client, port);
+    this.connection = new StreamConnection(context.service(), this, client, port, local);
     connection.expectProxyHeaderFrom(proxies);
   }
 

@@ -25,11 +25,17 @@ public final class NettyStream extends ChannelInboundHandlerAdapter implements S
   private final StreamConnection connection;
   private long heldBytes;
 
-  public NettyStream(StreamService service, Channel channel, InetSocketAddress remote) {
+  public NettyStream(
+      StreamService service, Channel channel, InetSocketAddress remote, InetSocketAddress local) {
     this.service = service;
     this.channel = channel;
     this.connection =
-        new StreamConnection(service, this, ClientPrefix.of(remote.getAddress()), remote.getPort());
+        new StreamConnection(
+            service,
+            this,
+            ClientPrefix.of(remote.getAddress()),
+            remote.getPort(),
+            ClientPrefix.of(local.getAddress()));
   }
 
   public StreamService service() {

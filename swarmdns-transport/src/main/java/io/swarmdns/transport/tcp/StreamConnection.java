@@ -38,10 +38,11 @@ public final class StreamConnection implements ReturnPath {
 
   private final StreamSocket socket;
 
-  // A PROXY protocol header can replace these three values before the first query.
+  // A PROXY protocol header can replace these four values before the first query.
   private StreamService service;
   private ClientPrefix client;
   private int port;
+  private ClientPrefix local;
 
   /// The part of the PROXY protocol header that has arrived; null if no header is expected.
   private @Nullable ByteBuf partialHeader;
@@ -57,11 +58,17 @@ public final class StreamConnection implements ReturnPath {
   private boolean inputEnded;
   private boolean ending;
 
-  StreamConnection(StreamService service, StreamSocket socket, ClientPrefix client, int port) {
+  StreamConnection(
+      StreamService service,
+      StreamSocket socket,
+      ClientPrefix client,
+      int port,
+      ClientPrefix local) {
     this.service = service;
     this.socket = socket;
     this.client = client;
     this.port = port;
+    this.local = local;
   }
 
   ClientPrefix client() {
@@ -70,6 +77,11 @@ public final class StreamConnection implements ReturnPath {
 
   int port() {
     return port;
+  }
+
+  /// Returns the address to which the client connected.
+  public ClientPrefix local() {
+    return local;
   }
 
   /// Requires a PROXY protocol header if the peer is one of the proxies. Call this method before
@@ -123,6 +135,7 @@ public final class StreamConnection implements ReturnPath {
   private boolean adoptClient(ProxyHeader header) {
     client = new ClientPrefix(header.high(), header.low());
     port = header.port();
+    local = header.destination(local);
     if (header.isDatagram()) {
       service = service.forUdpClients();
       return true;

@@ -65,8 +65,10 @@ public final class StreamServer {
     protected void initChannel(Channel channel) {
       StreamService service = services.get(channel.eventLoop());
       // The remote address is missing if the client has already disconnected.
-      if (service != null && channel.remoteAddress() instanceof InetSocketAddress remote) {
-        var stream = new NettyStream(service, channel, remote);
+      if (service != null
+          && channel.remoteAddress() instanceof InetSocketAddress remote
+          && channel.localAddress() instanceof InetSocketAddress local) {
+        var stream = new NettyStream(service, channel, remote, local);
         stream.connection().expectProxyHeaderFrom(proxies);
         if (stream.connection().awaitsProxyHeader()) {
           channel.pipeline().addLast(new ProxyHeaderHandler(stream.connection()));

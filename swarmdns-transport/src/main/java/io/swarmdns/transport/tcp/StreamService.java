@@ -108,7 +108,12 @@ public final class StreamService {
         break;
       }
       staged.add(
-          in, in.readerIndex() + LENGTH_BYTES, length, connection.client(), connection.port());
+          in,
+          in.readerIndex() + LENGTH_BYTES,
+          length,
+          connection.client(),
+          connection.port(),
+          connection.local());
       in.skipBytes(LENGTH_BYTES + length);
     }
     return batch.size();
@@ -116,10 +121,16 @@ public final class StreamService {
 
   /// Loads a single query that has no length prefix and has its own return path, as in DNS over
   /// HTTPS.
-  public void load(ByteBuf query, ClientPrefix client, int port, ReturnPath wayBack) {
+  public void load(
+      ByteBuf query, ClientPrefix client, int port, ClientPrefix local, ReturnPath wayBack) {
     returnPath = wayBack;
     staged.clear();
-    staged.add(query, query.readerIndex(), query.readableBytes(), client, port);
+    staged.add(query, query.readerIndex(), query.readableBytes(), client, port, local);
+  }
+
+  /// Returns whether another client might get different responses than those of the last [#answer].
+  public boolean dependsOnClient() {
+    return staged.batch().dependsOnClient();
   }
 
   /// Returns the number of queries in the batch.

@@ -79,7 +79,7 @@ public record DoqServer(TlsIdentity identity, ConnectionLimits limits, FrontendO
                         .pipeline()
                         .addLast(
                             new SingleQueryValidator(),
-                            new NettyStream(service, stream, peer(stream.parent())));
+                            new NettyStream(service, stream, peer(stream.parent()), address));
                   }
                 })
             .build();

@@ -150,7 +150,9 @@ public final class DatagramRing {
 
   /// Adds the received datagrams to the batch. Drops datagrams that are oversized or come from port
   /// 0, and datagrams from proxies that lack a valid PROXY protocol header.
-  void load(int received, TrustedProxies proxies, FrontendCounters counters) {
+  ///
+  /// @param bound the socket's address
+  void load(int received, ClientPrefix bound, TrustedProxies proxies, FrontendCounters counters) {
     batch.clear();
     for (int slot = 0; slot < received; slot++) {
       long header = receiveHeader(slot);
@@ -161,7 +163,7 @@ public final class DatagramRing {
       } else if (port == 0) {
         counters.add(Counter.UDP_DROPPED_PORT_ZERO, 1);
       } else {
-        add(slot, (int) Memory.getLong(header + LENGTH_AT), name, port, proxies, counters);
+        add(slot, (int) Memory.getLong(header + LENGTH_AT), name, port, bound, proxies, counters);
       }
     }
   }
@@ -171,6 +173,7 @@ public final class DatagramRing {
       int length,
       long name,
       int port,
+      ClientPrefix bound,
       TrustedProxies proxies,
       FrontendCounters counters) {
     long high = 0;
@@ -195,9 +198,12 @@ public final class DatagramRing {
             proxyHeader.high(),
             proxyHeader.low(),
             proxyHeader.port());
+        setLocalAddress(slot, bound);
+        proxyHeader.copyDestination(batch, batch.size() - 1);
       }
     } else {
       addQuery(slot, 0, length, high, low, port);
+      setLocalAddress(slot, bound);
     }
   }
 
@@ -208,6 +214,20 @@ public final class DatagramRing {
     int query =
         batch.add(queryAddress(slot) + offset, length, answer, ANSWER_BYTES, high, low, port);
     slotOfQuery[query] = slot;
+  }
+
+  /// Sets the local address of the newest query. Only a wildcard socket gets a control message.
+  private void setLocalAddress(int slot, ClientPrefix bound) {
+    int query = batch.size() - 1;
+    long control = controlAddress(slot);
+    if (Memory.getLong(receiveHeader(slot) + CONTROL_LENGTH_AT) == 0) {
+      batch.localAddress(query, bound.high(), bound.low());
+    } else if (Memory.getByte(nameAddress(slot)) == LinuxAddress.AF_INET) {
+      batch.localAddress(query, 0, ClientPrefix.mapped(Memory.getInt(control + V4_DESTINATION_AT)));
+    } else {
+      long address = control + CONTROL_DATA_AT;
+      batch.localAddress(query, networkLong(address), networkLong(address + Long.BYTES));
+    }
   }
 
   /// Copies the data needed to respond later to a query in the batch: the length of the client's

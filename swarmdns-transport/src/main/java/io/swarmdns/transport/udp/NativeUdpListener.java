@@ -4,6 +4,7 @@ import io.netty.channel.IoEvent;
 import io.netty.channel.IoRegistration;
 import io.netty.channel.unix.FileDescriptor;
 import io.netty.util.concurrent.Future;
+import io.swarmdns.transport.core.ClientPrefix;
 import io.swarmdns.transport.core.DnsEventLoop;
 import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
@@ -43,6 +44,7 @@ public final class NativeUdpListener extends NativeListener {
   private final QueryDispatcher dispatcher;
   private final UdpLatencyProbe probe;
   private final TrustedProxies proxies;
+  private final ClientPrefix bound;
 
   private NativeUdpListener(
       DnsEventLoop loop,
@@ -55,6 +57,7 @@ public final class NativeUdpListener extends NativeListener {
     this.counters = loop.counters();
     this.ring = ring;
     this.proxies = proxies;
+    this.bound = ClientPrefix.of(address.getAddress());
     this.probe = new UdpLatencyProbe(socket.intValue(), counters);
     this.dispatcher =
         new QueryDispatcher(
@@ -109,7 +112,7 @@ public final class NativeUdpListener extends NativeListener {
       return -1;
     }
     counters.add(Counter.UDP_RECEIVED, received);
-    ring.load(received, proxies, counters);
+    ring.load(received, bound, proxies, counters);
     dispatcher.answer(ring.batch);
     int messages = ring.stage();
     int dealtWith = ring.answers(0, messages) + ring.batch.relayed();

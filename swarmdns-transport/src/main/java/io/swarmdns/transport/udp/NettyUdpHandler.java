@@ -43,6 +43,7 @@ public final class NettyUdpHandler extends ChannelInboundHandlerAdapter {
   private final FrontendCounters counters;
   private final QueryDispatcher dispatcher;
   private final StagedBatch staged;
+  private final ClientPrefix bound;
   private final TrustedProxies proxies;
   private final ProxyHeader proxyHeader = new ProxyHeader();
   private final InetSocketAddress[] clients = new InetSocketAddress[SLOTS];
@@ -53,7 +54,8 @@ public final class NettyUdpHandler extends ChannelInboundHandlerAdapter {
   @SuppressWarnings("NullAway.Init") // handlerAdded() sets it before the first read
   private ChannelHandlerContext context;
 
-  private NettyUdpHandler(DnsEventLoop loop, TrustedProxies proxies) {
+  private NettyUdpHandler(DnsEventLoop loop, ClientPrefix bound, TrustedProxies proxies) {
+    this.bound = bound;
     this.proxies = proxies;
     this.counters = loop.counters();
     this.dispatcher =
@@ -88,7 +90,7 @@ public final class NettyUdpHandler extends ChannelInboundHandlerAdapter {
       UdpOptions options,
       TrustedProxies proxies)
       throws IOException {
-    var handler = new NettyUdpHandler(loop, proxies);
+    var handler = new NettyUdpHandler(loop, ClientPrefix.of(address.getAddress()), proxies);
     Bootstrap bootstrap =
         new Bootstrap().group(loop.eventLoop()).handler(handler).localAddress(address);
     channels.configureDatagram(bootstrap, address, options);
@@ -138,7 +140,7 @@ public final class NettyUdpHandler extends ChannelInboundHandlerAdapter {
     ClientPrefix address = ClientPrefix.of(client.getAddress());
     int start = content.readerIndex();
     if (!proxies.contains(address.high(), address.low())) {
-      staged.add(content, start, length, address, client.getPort());
+      staged.add(content, start, length, address, client.getPort(), bound);
       return;
     }
     var result =
@@ -147,7 +149,8 @@ public final class NettyUdpHandler extends ChannelInboundHandlerAdapter {
     if (result == ProxyHeader.Result.VALID) {
       var original = new ClientPrefix(proxyHeader.high(), proxyHeader.low());
       int skipped = proxyHeader.length();
-      staged.add(content, start + skipped, length - skipped, original, proxyHeader.port());
+      var local = proxyHeader.destination(bound);
+      staged.add(content, start + skipped, length - skipped, original, proxyHeader.port(), local);
     }
   }
 

@@ -1,5 +1,10 @@
 package io.swarmdns.zone.answer;
 
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
 /// A batch of up to `capacity` queries for the engine, together with the buffers for their
 /// responses.
 ///
@@ -30,6 +35,9 @@ public final class Batch {
   private final long[] clientHigh;
   private final long[] clientLow;
   private final int[] clientPort;
+  private final long[] localHigh;
+  private final long[] localLow;
+  private final String[] view;
   private final Transport transport;
   private final int[] relayedTo;
   private final boolean[] hasLocalAnswer;
@@ -42,6 +50,10 @@ public final class Batch {
   private int roomForUnproven;
   private boolean returned;
   private String region = "";
+  private @Nullable String givenView;
+  private @Nullable DomainName key;
+  private boolean hasCurrentViews;
+  private boolean dependsOnClient;
 
   public Batch(Transport transport, int capacity) {
     this.transport = transport;
@@ -53,6 +65,10 @@ public final class Batch {
     clientHigh = new long[capacity];
     clientLow = new long[capacity];
     clientPort = new int[capacity];
+    localHigh = new long[capacity];
+    localLow = new long[capacity];
+    view = new String[capacity];
+    Arrays.fill(view, ZoneId.DEFAULT_VIEW);
     relayedTo = new int[capacity];
     hasLocalAnswer = new boolean[capacity];
   }
@@ -70,7 +86,7 @@ public final class Batch {
   }
 
   /// Removes all queries, and resets the options set by [#offer], [#offerRequests], [#permit],
-  /// [#preferLocalAnswers], [#receivedIn] and [#giveBack].
+  /// [#preferLocalAnswers], [#receivedIn], [#inView], [#signedWith] and [#giveBack].
   public void clear() {
     size = 0;
     relayed = 0;
@@ -80,6 +96,53 @@ public final class Batch {
     prefersLocalAnswers = false;
     returned = false;
     region = "";
+    givenView = null;
+    key = null;
+  }
+
+  /// Declares that the node that received these queries has already selected their view.
+  public void inView(String name) {
+    givenView = name;
+  }
+
+  @Nullable String givenView() {
+    return givenView;
+  }
+
+  /// Declares that the caller has verified and removed a TSIG record with this key from each query.
+  public void signedWith(DomainName keyName) {
+    key = keyName;
+  }
+
+  @Nullable DomainName key() {
+    return key;
+  }
+
+  /// Returns the name of the view that the engine selected for a query; empty for the default view.
+  public String view(int slot) {
+    return view[slot];
+  }
+
+  void view(int slot, String name) {
+    view[slot] = name;
+  }
+
+  /// Returns false if other nodes may have newer view definitions than those behind [#view].
+  public boolean hasCurrentViews() {
+    return hasCurrentViews;
+  }
+
+  void hasCurrentViews(boolean areCurrent) {
+    hasCurrentViews = areCurrent;
+  }
+
+  /// Returns whether another client might get different responses to the same queries.
+  public boolean dependsOnClient() {
+    return dependsOnClient;
+  }
+
+  void dependsOnClient(boolean depends) {
+    dependsOnClient = depends;
   }
 
   /// Declares that a node in the given region received these queries and relayed them to this node.
@@ -210,9 +273,25 @@ public final class Batch {
     clientHigh[slot] = clientHighBits;
     clientLow[slot] = clientLowBits;
     clientPort[slot] = port;
+    localAddress(slot, 0, 0);
     relayedTo[slot] = NOT_RELAYED;
     hasLocalAnswer[slot] = false;
     return slot;
+  }
+
+  /// Sets the address that received a query, in the same form as the client's address. Without this
+  /// call, the address is `::`.
+  public void localAddress(int slot, long highBits, long lowBits) {
+    localHigh[slot] = highBits;
+    localLow[slot] = lowBits;
+  }
+
+  public long localHigh(int slot) {
+    return localHigh[slot];
+  }
+
+  public long localLow(int slot) {
+    return localLow[slot];
   }
 
   public long queryAddress(int slot) {

@@ -3,6 +3,7 @@ package io.swarmdns.zone.answer;
 import io.swarmdns.zone.message.Query;
 import io.swarmdns.zone.message.Query.Verdict;
 import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.view.ViewZones;
 import org.jspecify.annotations.Nullable;
 
 /// The state of one query as it passes through the stages of the [Responder]. Instances are reused
@@ -12,6 +13,9 @@ final class QueryState {
 
   final Query query;
   Verdict verdict = Verdict.DROP;
+
+  /// The client's view, or null if this node does not know the view that another node selected.
+  @Nullable ViewZones view;
 
   /// The zone version that answers the query, or null if this node has none.
   @Nullable ZoneVersion zone;

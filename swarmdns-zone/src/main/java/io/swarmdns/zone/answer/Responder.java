@@ -7,17 +7,17 @@ import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.message.OptWriter;
 import io.swarmdns.zone.message.Query;
 import io.swarmdns.zone.message.Query.Verdict;
-import io.swarmdns.zone.name.DomainName;
-import io.swarmdns.zone.name.ParsedName;
 import io.swarmdns.zone.name.Rcode;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.OutdatedGroups;
 import io.swarmdns.zone.store.ServedZones;
+import io.swarmdns.zone.store.ZoneFinder;
 import io.swarmdns.zone.store.ZoneStore;
-import io.swarmdns.zone.store.ZoneTable;
 import io.swarmdns.zone.store.ZoneVersion;
-import java.util.Set;
+import io.swarmdns.zone.view.ViewZones;
+import io.swarmdns.zone.view.Views;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -43,11 +43,12 @@ public final class Responder implements AutoCloseable {
   private final SteeredAnswer steered;
   private final ZoneAnswer zoneAnswer;
   private final ResponseWriter writer;
+  private final ZoneFinder finder;
   private long nowMillis; // monotonic time at the start of the current batch
-  private boolean silent; // ServedZones.isSilent() for the current batch
   private Freshness freshness = Freshness.CURRENT; // for the current batch
   private OutdatedGroups outdated = OutdatedGroups.NONE; // for the current batch
-  private Set<DomainName> restricted = Set.of(); // for the current batch
+  private Views views = Views.NONE; // for the current batch
+  private boolean knowsAllZones; // for the current batch
   private int limitedCount;
   private volatile ResolvedSettings resolved;
   private final QueryTap tap;
@@ -75,7 +76,8 @@ public final class Responder implements AutoCloseable {
     this.tap = tap;
     this.reader = served.epochs().register();
     this.steered = new SteeredAnswer(served.steering(), out);
-    this.zoneAnswer = new ZoneAnswer(served.hasher(), out, steered);
+    this.finder = new ZoneFinder(served);
+    this.zoneAnswer = new ZoneAnswer(served.hasher(), out, steered, finder);
     this.writer = new ResponseWriter(out, counters);
     for (int i = 0; i < WINDOW; i++) {
       window[i] = new QueryState(new Query(served.hasher()));
@@ -111,14 +113,10 @@ public final class Responder implements AutoCloseable {
     steered.beginBatch(batch);
     reader.enter();
     try {
-      freshness = served.freshness();
-      outdated = served.outdated();
-      var zones = served.current();
-      silent = served.isSilent();
-      restricted = batch.isPermitted() ? Set.of() : served.restricted();
+      readServedZones(batch);
       for (int from = 0; from < batch.size(); from += WINDOW) {
         int count = Math.min(WINDOW, batch.size() - from);
-        locate(batch, from, count, zones);
+        locate(batch, from, count);
         readAhead.touch(window, count);
         steered.prefetch(window, from, count);
         for (int i = 0; i < count; i++) {
@@ -141,8 +139,19 @@ public final class Responder implements AutoCloseable {
     tap.answered(batch);
   }
 
-  /// Parses the queries and finds their zones.
-  private void locate(Batch batch, int from, int count, ZoneTable zones) {
+  private void readServedZones(Batch batch) {
+    freshness = served.freshness();
+    outdated = served.outdated();
+    knowsAllZones = served.knowsAllZones();
+    views = served.views();
+    finder.begin(batch.key());
+    batch.hasCurrentViews(knowsAllZones && freshness == Freshness.CURRENT && !outdated.affects(0));
+    // This is the same for all names, so that it does not reveal where the private zones are.
+    batch.dependsOnClient(!views.isEmpty() || !served.queryGrants().isEmpty());
+  }
+
+  /// Parses the queries and finds their views and zones.
+  private void locate(Batch batch, int from, int count) {
     boolean proven = batch.transport() != Transport.UDP || batch.isReturned();
     for (int i = 0; i < count; i++) {
       var pending = window[i];
@@ -155,40 +164,49 @@ public final class Responder implements AutoCloseable {
       pending.mayRelay = false;
       pending.expireSeconds = OptWriter.NO_EXPIRE;
       pending.verified = proven;
+      pending.view = viewOf(batch, from + i);
+      batch.view(from + i, pending.view == null ? ZoneId.DEFAULT_VIEW : pending.view.name());
       if (pending.verdict == Verdict.WELL_FORMED && query.qclass() == CLASS_IN) {
-        pending.zone = zoneFor(query.name(), query.type(), zones, pending);
+        pending.zone = zoneFor(batch, from + i, pending);
       }
     }
   }
 
-  /// Finds the closest enclosing zone of the name. A DS query for a zone apex uses the parent zone
-  /// instead, if that zone is also served (RFC 4035 §3.1.4.1).
-  private @Nullable ZoneVersion zoneFor(
-      ParsedName name, int type, ZoneTable zones, QueryState pending) {
-    int label = zones.apexLabel(name, 0);
-    if (label < 0) {
-      pending.apexLabel = name.labelCount();
+  /// Selects a view by the real source address. Any client can claim any EDNS Client Subnet.
+  private @Nullable ViewZones viewOf(Batch batch, int slot) {
+    var given = batch.givenView();
+    return given != null
+        ? views.named(given)
+        : views
+            .selector(batch.key())
+            .select(
+                batch.clientHigh(slot),
+                batch.clientLow(slot),
+                batch.localHigh(slot),
+                batch.localLow(slot));
+  }
+
+  /// Finds the zone of a query, and returns its local version if there is one.
+  private @Nullable ZoneVersion zoneFor(Batch batch, int slot, QueryState pending) {
+    var query = pending.query;
+    var view = pending.view;
+    pending.apexLabel = query.name().labelCount();
+    if (view == null || !(knowsAllZones || view.isDefault())) {
+      pending.relayGroup = 0; // the view may have zones that this node does not know yet
       return null;
     }
-    if (label == 0 && type == RrType.DS && name.labelCount() > 0) {
-      int above = zones.apexLabel(name, 1);
-      label = above < 0 ? label : above;
-    }
-    pending.apexLabel = label;
-    var zone = zones.at(name, label);
-    if (zone == null) {
+    finder.setRequester(view, batch.clientHigh(slot), batch.clientLow(slot));
+    var zone = finder.find(query.name(), query.type());
+    pending.isRestricted = zone != null && !batch.isPermitted() && finder.isRestricted(zone);
+    if (zone == null || pending.isRestricted) {
       return null;
     }
-    if (!restricted.isEmpty() && restricted.contains(zone.origin())) {
-      pending.isRestricted = true;
-      pending.apexLabel = name.labelCount();
-      return null;
-    }
+    pending.apexLabel = finder.apexLabel();
     pending.group = zone.group();
-    var version = zone.held();
-    if (version == null || silent && version.hasExpired(zone.silentSeconds())) {
+    var version = finder.version();
+    if (version == null || !finder.isAvailable(zone)) {
       pending.relayGroup = pending.group;
-    } else if (type == RrType.SOA && label == 0 && pending.query.asksExpire()) {
+    } else if (query.type() == RrType.SOA && pending.apexLabel == 0 && query.asksExpire()) {
       pending.expireSeconds = zone.secondsUntilExpiry(version, System.currentTimeMillis());
     }
     return version;
@@ -234,7 +252,9 @@ public final class Responder implements AutoCloseable {
       var pending = window[i];
       if (pending.isLimited()) {
         long network = limiting.network(batch.clientHigh(from + i), batch.clientLow(from + i));
-        pending.accountHash = limiting.table().hash(network, pending.account.hash());
+        // Clients of one network can be in different views, and then get different responses.
+        long account = pending.account.hash() ^ batch.view(from + i).hashCode();
+        pending.accountHash = limiting.table().hash(network, account);
         pending.accountRead = limiting.table().touch(pending.accountHash);
       }
     }
@@ -318,11 +338,16 @@ public final class Responder implements AutoCloseable {
       return finishRemote(batch, answer, pending, limit);
     }
     var zone = pending.zone;
-    if (zone == null || pending.verdict != Verdict.WELL_FORMED || isTransfer(query.type())) {
+    var view = pending.view;
+    if (zone == null
+        || view == null
+        || pending.verdict != Verdict.WELL_FORMED
+        || isTransfer(query.type())) {
       return writer.finishError(answer, pending, rules.chaosRecords(), limit);
     }
     boolean all = stream || rules.settings().anyInFull();
-    zoneAnswer.allowOtherZones(rules.settings().leavesZone() ? served.current() : null, silent);
+    finder.setRequester(view, batch.clientHigh(slot), batch.clientLow(slot));
+    zoneAnswer.allowOtherZones(rules.settings().leavesZone());
     steered.beginQuery(slot, query.subnet());
     boolean fits =
         zoneAnswer.write(

@@ -64,6 +64,7 @@ final class SteeredAnswer {
             : selector.select(variants, batch.clientHigh(slot), batch.clientLow(slot));
     scopeBits = Math.max(scopeBits, selector.scopeBits());
     isWritten = true;
+    batch.dependsOnClient(true);
     return out.records(variants.records(variant))
         && (!dnssec || out.records(variants.signatures(variant)));
   }

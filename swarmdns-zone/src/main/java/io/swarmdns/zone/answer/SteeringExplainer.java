@@ -4,12 +4,16 @@ import io.swarmdns.zone.answer.ZoneLookup.Outcome;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ParsedName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.select.Explainer;
 import io.swarmdns.zone.select.Explanation;
 import io.swarmdns.zone.select.Selector;
 import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.ServedZones;
+import io.swarmdns.zone.store.ZoneFinder;
 import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.AddressBits;
+import io.swarmdns.zone.view.Views;
 import java.lang.ref.Reference;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
@@ -18,25 +22,34 @@ import java.util.Optional;
 /// Explains the answer to a query for a steered name, with the lookup and the selection that the
 /// [Responder] uses.
 public final class SteeringExplainer {
-  private static final int ADDRESS_BYTES = 16;
-
   private SteeringExplainer() {}
 
-  /// Returns the explanation, or empty if the name has no steered RRset for the type or this node
-  /// does not hold its zone. Wildcards apply, and a steered CNAME answers every type.
-  ///
-  /// @param region the region of the node that receives the query; empty for this node
+  /// Like the other overload, for the zone that answers an unsigned query from the client.
   public static Optional<Explanation> explain(
       ServedZones served, DomainName name, int type, InetAddress client, String region) {
-    var table = served.current();
-    var origin = name.upwards().filter(zone -> table.get(zone) != null).findFirst();
-    try (var lease = origin.flatMap(served::lease).orElse(null)) {
+    return ZoneFinder.closest(served, name, type, client, Views.UNKNOWN_ADDRESS, Optional.empty())
+        .flatMap(zone -> explain(served, zone.id(), name, type, client, region));
+  }
+
+  /// Returns the explanation, or empty if the name has no steered RRset for the type or this node
+  /// does not hold the zone. Wildcards apply, and a steered CNAME answers every type.
+  ///
+  /// @param zone a zone that encloses the name
+  /// @param region the region of the node that receives the query; empty for this node
+  public static Optional<Explanation> explain(
+      ServedZones served,
+      ZoneId zone,
+      DomainName name,
+      int type,
+      InetAddress client,
+      String region) {
+    try (var lease = served.lease(zone).orElse(null)) {
       if (lease == null) {
         return Optional.empty();
       }
       var selector = new Selector(served.steering());
       selector.begin(region);
-      return explain(served, lease.get(), name, type, selector, mapped(client));
+      return explain(served, lease.get(), name, type, selector, AddressBits.of(client));
     }
   }
 
@@ -46,7 +59,7 @@ public final class SteeringExplainer {
       DomainName name,
       int type,
       Selector selector,
-      ByteBuffer client) {
+      AddressBits client) {
     var parsed = new ParsedName(served.hasher());
     var lookup = new ZoneLookup(served.hasher());
     try {
@@ -60,7 +73,7 @@ public final class SteeringExplainer {
       int answerType = OwnerNode.has(lookup.node(), OwnerNode.CNAME) ? RrType.CNAME : type;
       var owner = owner(lookup.node(), zone);
       return Optional.ofNullable(index.get(lookup.ownerHash(parsed), answerType))
-          .map(it -> Explainer.explain(selector, owner, it, client.getLong(0), client.getLong(8)));
+          .map(it -> Explainer.explain(selector, owner, it, client.high(), client.low()));
     } finally {
       // Both objects own off-heap memory, which is freed when they become unreachable.
       Reference.reachabilityFence(parsed);
@@ -75,13 +88,5 @@ public final class SteeringExplainer {
             .put(zone.origin().wire())
             .array();
     return DomainName.ofWire(wire, 0, wire.length);
-  }
-
-  /// Returns the 16 bytes of an address. An IPv4 address is IPv4-mapped (RFC 4291 §2.5.5.2).
-  private static ByteBuffer mapped(InetAddress address) {
-    byte[] bytes = address.getAddress();
-    return ByteBuffer.allocate(ADDRESS_BYTES)
-        .putShort(10, (short) 0xffff)
-        .put(ADDRESS_BYTES - bytes.length, bytes);
   }
 }

@@ -9,11 +9,10 @@ import io.swarmdns.zone.name.Rcode;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.RRset;
-import io.swarmdns.zone.store.ZoneTable;
+import io.swarmdns.zone.store.ZoneFinder;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
-import org.jspecify.annotations.Nullable;
 
 /// Answers one question from one zone, writing the response section by section. Implements RFC 1034
 /// §4.3.2 from step 3 onwards.
@@ -30,6 +29,7 @@ final class ZoneAnswer {
   private final ZoneLookup lookup;
   private final MessageWriter out;
   private final SteeredAnswer steered;
+  private final ZoneFinder others;
   private final DenialWriter denial;
   private final AdditionalSection additional;
   private final ParsedName[] chain = new ParsedName[CHAIN_MAX + 1];
@@ -48,10 +48,7 @@ final class ZoneAnswer {
 
   private ZoneVersion zone;
 
-  /// The zones into which aliases may be followed, or null to stay within the current zone.
-  private @Nullable ZoneTable others;
-
-  private boolean othersMayExpire;
+  private boolean mayLeaveZone;
   private boolean hasLeftZone;
   private int type;
   private boolean dnssec;
@@ -74,8 +71,10 @@ final class ZoneAnswer {
   private int additionalCount;
   private AnswerKind kind = AnswerKind.POSITIVE;
 
+  /// @param others finds the zones of alias targets; the caller sets its requester for each query
   @SuppressWarnings("NullAway.Init") // write() sets zone
-  ZoneAnswer(NameHash hasher, MessageWriter out, SteeredAnswer steered) {
+  ZoneAnswer(NameHash hasher, MessageWriter out, SteeredAnswer steered, ZoneFinder others) {
+    this.others = others;
     this.lookup = new ZoneLookup(hasher);
     this.out = out;
     this.steered = steered;
@@ -116,16 +115,10 @@ final class ZoneAnswer {
     return kind == AnswerKind.NXDOMAIN || kind == AnswerKind.NODATA ? zoneLabel : firstLabel;
   }
 
-  /// Sets the other zones into which aliases (CNAME and DNAME records) are followed. For a query
-  /// with the DO bit, aliases are never followed into another zone, because the DNSSEC proofs would
-  /// span several zones.
-  ///
-  /// @param zones the zones on this node, or null to follow aliases only within the queried zone
-  /// @param mayExpire whether to check each of these zones for expiry, because this node has lost
-  ///   contact with a leader
-  void allowOtherZones(@Nullable ZoneTable zones, boolean mayExpire) {
-    others = zones;
-    othersMayExpire = mayExpire;
+  /// Sets whether aliases (CNAME and DNAME records) are followed into other zones. For a query with
+  /// the DO bit, they never are, because the DNSSEC proofs would span several zones.
+  void allowOtherZones(boolean isAllowed) {
+    mayLeaveZone = isAllowed;
   }
 
   /// Writes the answer, authority and additional sections. Returns false if a required RRset does
@@ -143,7 +136,7 @@ final class ZoneAnswer {
     zone = version;
     type = questionType;
     dnssec = wantsDnssec && version.isSigned();
-    others = wantsDnssec ? null : others;
+    mayLeaveZone &= !wantsDnssec;
     stream = overStream;
     chain[0] = question;
     apexLabel = apex;
@@ -254,7 +247,9 @@ final class ZoneAnswer {
       return false;
     }
     int apex = next.labelCount() - zone.originLabels();
-    if (apex >= 0 && zone.isOrigin(next, apex)) {
+    if (apex >= 0
+        && zone.isOrigin(next, apex)
+        && !others.findsInternalZoneBelow(next, type, apex)) {
       apexLabel = apex;
     } else if (!enterOtherZone(next)) {
       return false;
@@ -262,23 +257,19 @@ final class ZoneAnswer {
     return !isInChain(next);
   }
 
-  /// Continues the lookup in the closest enclosing zone of the name. Returns false if leaving the
-  /// current zone is not allowed, or if this node cannot serve the other zone.
+  /// Continues the lookup in the client's closest enclosing zone of the name. Returns false if
+  /// leaving the current zone is not allowed, or if this node cannot serve the other zone.
   private boolean enterOtherZone(ParsedName name) {
-    if (others == null || dnssec) {
-      return false;
-    }
-    int label = others.apexLabel(name, 0);
-    var other = label < 0 ? null : others.at(name, label);
-    if (other == null) {
-      return false;
-    }
-    var version = other.held();
-    if (version == null || othersMayExpire && version.hasExpired(other.silentSeconds())) {
+    var other = mayLeaveZone ? others.find(name, type) : null;
+    var version = others.version();
+    if (other == null
+        || version == null
+        || !others.isAvailable(other)
+        || others.isRestricted(other)) {
       return false;
     }
     zone = version;
-    apexLabel = label;
+    apexLabel = others.apexLabel();
     hasLeftZone = true;
     return true;
   }

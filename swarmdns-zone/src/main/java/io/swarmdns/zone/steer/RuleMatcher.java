@@ -15,9 +15,9 @@ final class RuleMatcher {
   private static final int ADDRESS_BITS = 128;
 
   /// Boundaries are numbers in which the IPv6 addresses follow the IPv4 addresses.
-  private static final BigInteger IPV6_START = BigInteger.ONE.shiftLeft(ADDRESS_BITS);
+  static final BigInteger IPV6_START = BigInteger.ONE.shiftLeft(ADDRESS_BITS);
 
-  private static final BigInteger IPV6_END = IPV6_START.shiftLeft(1);
+  static final BigInteger IPV6_END = IPV6_START.shiftLeft(1);
 
   private final Condition[] conditions;
   private final AddressMap segments;
@@ -102,13 +102,13 @@ final class RuleMatcher {
         .toArray(BigInteger[]::new);
   }
 
-  private static BigInteger start(Prefix network) {
+  static BigInteger start(Prefix network) {
     byte[] address = network.address().getAddress();
     var start = new BigInteger(1, Arrays.copyOf(address, ADDRESS_BITS / Byte.SIZE));
     return address.length == Integer.BYTES ? start : start.add(IPV6_START);
   }
 
-  private static BigInteger end(Prefix network) {
+  static BigInteger end(Prefix network) {
     return start(network).add(BigInteger.ONE.shiftLeft(ADDRESS_BITS - network.length()));
   }
 

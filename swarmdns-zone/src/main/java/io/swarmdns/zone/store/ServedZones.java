@@ -7,6 +7,9 @@ import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.select.Steering;
 import io.swarmdns.zone.select.VariantIndex;
+import io.swarmdns.zone.view.QueryGrant;
+import io.swarmdns.zone.view.QueryGrants;
+import io.swarmdns.zone.view.Views;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -44,10 +47,10 @@ public final class ServedZones {
 
   // The inputs of the combined table. Guarded by this object's lock.
   private Map<ZoneGroup, ZoneTable> tables = Map.of();
-  private boolean incomplete;
+  private volatile boolean incomplete;
 
   /// Whether this node lacks placement group 0, which records the names of all zones.
-  private boolean namesUnknown;
+  private volatile boolean namesUnknown;
 
   private Set<ZoneId> expected = Set.of();
 
@@ -65,6 +68,8 @@ public final class ServedZones {
   private volatile Set<DomainName> restricted = Set.of();
   private volatile Set<ZoneId> restrictedZones = Set.of();
   private volatile Set<ZoneId> markedPrivate = Set.of();
+  private volatile Views views = Views.NONE;
+  private volatile QueryGrants queryGrants;
 
   /// The combined table, or null if queries are still answered directly from the table of the first
   /// store.
@@ -80,6 +85,7 @@ public final class ServedZones {
   public ServedZones(ZoneStore first, Steering steering) {
     this.first = first;
     this.steering = steering;
+    queryGrants = new QueryGrants(first.hasher(), List.of());
     stores.put(0, first);
     synchronized (first) {
       first.publisher().steerBy(steering);
@@ -197,6 +203,32 @@ public final class ServedZones {
   /// Sets the zones that the cluster's settings list as private, whether they are local or remote.
   public void markPrivate(Set<ZoneId> zones) {
     markedPrivate = Set.copyOf(zones);
+  }
+
+  Set<ZoneId> markedPrivate() {
+    return markedPrivate;
+  }
+
+  public Views views() {
+    return views;
+  }
+
+  public void setViews(Views next) {
+    views = next;
+  }
+
+  public QueryGrants queryGrants() {
+    return queryGrants;
+  }
+
+  /// Replaces the grants for private zones. Initially, nobody has a grant.
+  public void setQueryGrants(List<QueryGrant> grants) {
+    queryGrants = new QueryGrants(hasher(), grants);
+  }
+
+  /// Returns whether the table has an entry for every zone of the cluster.
+  public boolean knowsAllZones() {
+    return !incomplete && !namesUnknown;
   }
 
   /// Returns whether a zone is private according to the settings or to its local copy.
@@ -350,7 +382,7 @@ public final class ServedZones {
   }
 
   private ZoneTable nextTable(Map<ZoneGroup, ZoneTable> nextTables, Collection<ZoneId> changed) {
-    boolean allHere = placed.isEmpty() && expected.isEmpty() && !incomplete && !namesUnknown;
+    boolean allHere = placed.isEmpty() && expected.isEmpty() && knowsAllZones();
     if (nextTables.size() == 1 && allHere) {
       return nextTables.values().iterator().next();
     }
@@ -383,7 +415,7 @@ public final class ServedZones {
       return found;
     }
     // A placeholder for the root zone catches all names outside the known zones.
-    boolean unknown = (incomplete || namesUnknown) && id.equals(ROOT);
+    boolean unknown = !knowsAllZones() && id.equals(ROOT);
     return elsewhere == null && (unknown || expected.contains(id))
         ? new Zone(hasher(), id, new ZoneGroup(0))
         : elsewhere;

@@ -194,8 +194,7 @@ public final class ZoneTable {
   /// index of the label at which that zone's origin starts, or -1 if no zone encloses the suffix.
   /// Does not allocate.
   public int apexLabel(ParsedName name, int from) {
-    int labels = name.labelCount();
-    for (int label = Math.max(from, labels - deepest); label <= labels - shallowest; label++) {
+    for (int label = Math.max(from, firstApexLabel(name)); label <= lastApexLabel(name); label++) {
       if (at(name, label) != null) {
         return label;
       }
@@ -203,10 +202,24 @@ public final class ZoneTable {
     return -1;
   }
 
-  /// Returns the zone whose origin equals the name's suffix that starts at `label`, or null. Does
-  /// not allocate.
+  /// Returns a lower bound for the index of a label at which a zone's origin starts.
+  int firstApexLabel(ParsedName name) {
+    return name.labelCount() - deepest;
+  }
+
+  /// Like [#firstApexLabel], but returns an upper bound.
+  int lastApexLabel(ParsedName name) {
+    return name.labelCount() - shallowest;
+  }
+
+  /// Returns the default view's zone whose origin equals the name's suffix that starts at `label`,
+  /// or null. Does not allocate.
   public @Nullable Zone at(ParsedName name, int label) {
-    long hash = name.hash(label);
+    return at(name, label, ZoneId.DEFAULT_VIEW);
+  }
+
+  @Nullable Zone at(ParsedName name, int label, String view) {
+    long hash = name.hash(label) + offsetOf(view);
     var zones = segments[segment(hash, segments)];
     int slot = (int) hash & zones.length - 1;
     while (true) {
@@ -214,7 +227,9 @@ public final class ZoneTable {
       if (zone == null) {
         return null;
       }
-      if (zone.hash() == hash && name.suffixEquals(label, zone.originWire())) {
+      if (zone.hash() == hash
+          && name.suffixEquals(label, zone.originWire())
+          && zone.id().view().equals(view)) {
         return zone;
       }
       slot = slot + 1 & zones.length - 1;

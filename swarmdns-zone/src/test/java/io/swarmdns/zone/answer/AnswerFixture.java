@@ -5,7 +5,11 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ParsedName;
 import io.swarmdns.zone.select.Steering;
+import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneBuilder;
+import io.swarmdns.zone.store.ZoneFinder;
+import io.swarmdns.zone.store.ZoneStore;
+import io.swarmdns.zone.store.ZoneValidator;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -29,7 +33,11 @@ final class AnswerFixture {
   private final ZoneVersion zone;
   private final MessageWriter writer = new MessageWriter();
   private final ZoneAnswer answer =
-      new ZoneAnswer(HASH, writer, new SteeredAnswer(new Steering(), writer));
+      new ZoneAnswer(
+          HASH,
+          writer,
+          new SteeredAnswer(new Steering(), writer),
+          new ZoneFinder(new ServedZones(new ZoneStore(HASH, ZoneValidator.NONE))));
   private final ParsedName name = new ParsedName(HASH);
   private final long buffer = Arena.global().allocate(65_535 + 2 * 64, 64).address();
 

@@ -1,0 +1,17 @@
+package io.swarmdns.zone.text;
+
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+
+/// The two halves of an IPv6 address, as the query path represents all addresses.
+public record AddressBits(long high, long low) {
+  private static final int BYTES = 16;
+
+  /// Converts an address. An IPv4 address is IPv4-mapped (RFC 4291 §2.5.5.2).
+  public static AddressBits of(InetAddress address) {
+    byte[] bytes = address.getAddress();
+    var mapped =
+        ByteBuffer.allocate(BYTES).putShort(10, (short) 0xffff).put(BYTES - bytes.length, bytes);
+    return new AddressBits(mapped.getLong(), mapped.getLong());
+  }
+}
