@@ -12,6 +12,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.ApiKeys;
 import io.swarmdns.admin.rpc.HistoryAccess;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.Caller;
@@ -92,7 +93,7 @@ class InvitationsTest {
     assertThrows(StatusRuntimeException.class, () -> keys.signIn(link));
     var caller = Context.current().withValue(Caller.KEY, new Caller.KeyHolder(session.getName()));
     assertEquals(
-        new HistoryAccess(session.getCreatedMillis()),
+        new HistoryAccess(session.getCreatedMillis(), ZoneScope.of(session.getZonesList(), false)),
         caller.call(() -> HistoryAccess.ofCaller(node.state.settings())));
   }
 

@@ -164,9 +164,7 @@ class ZoneMetadataTest {
   }
 
   private void assertDeniedToEditor(MetadataChange change) {
-    var editor =
-        new Actor(
-            "editor", Level.EDITOR, new ZoneScope(false, List.of(DomainName.parse("a."))), "");
+    var editor = new Actor("editor", Level.EDITOR, ZoneScope.of(List.of("a."), false), "");
     var failure =
         assertThrows(
             StatusRuntimeException.class,

@@ -4,12 +4,12 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.connect.AdminIdentityFile;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.AdminInfo;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.CreateAdminReply;
@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -79,7 +80,8 @@ public final class AdminCommand extends CommandGroup {
             .with("NAME", "name", AdminInfo::getName)
             .with("LEVEL", "level", admin -> Cells.enumText(admin.getLevel()))
             .with("CREATED", "created", admin -> Cells.time(admin.getCreatedMillis()))
-            .with("ZONES", "zones", admin -> List.copyOf(admin.getZonesList()));
+            .with("ZONES", "zones", admin -> List.copyOf(admin.getZonesList()))
+            .withDetail("INCLUDE PRIVATE", "include_private", AdminInfo::getIncludePrivate);
     var request = ListAdminsRequest.getDefaultInstance();
     var reply = session.cluster().call(admin -> admin.listAdmins(request));
     session.list(columns, "admins", "no administrators", reply.getAdminsList());
@@ -174,6 +176,14 @@ public final class AdminCommand extends CommandGroup {
                 + " below it; may be repeated. Default: all zones.")
     private List<String> zones = new ArrayList<>();
 
+    @Mixin private ViewOption view = new ViewOption();
+
+    @Option(
+        names = "--include-private",
+        description =
+            "Also allow the private zones below the given zones, and not only those that --zone names exactly.")
+    private boolean includePrivate;
+
     @Option(
         names = "--out",
         paramLabel = "FILE",
@@ -182,8 +192,9 @@ public final class AdminCommand extends CommandGroup {
 
     @Override
     protected void checkArguments() {
-      if (!zones.isEmpty() && accessLevel != AccessLevel.editor) {
-        throw CommandFailure.usage("--zone can be used only with --level editor");
+      if (!view.zones(zones).isEmpty() && accessLevel != AccessLevel.editor) {
+        throw CommandFailure.usage(
+            (zones.isEmpty() ? "--view" : "--zone") + " can be used only with --level editor");
       }
       if (out == null && !name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}")) {
         throw CommandFailure.usage(
@@ -206,7 +217,8 @@ public final class AdminCommand extends CommandGroup {
           CreateAdminRequest.newBuilder()
               .setName(name)
               .setLevel(accessLevel.level)
-              .addAllZones(zones.stream().map(ZoneOrigins::absolute).toList())
+              .addAllZones(view.zones(zones))
+              .setIncludePrivate(includePrivate)
               .setSigningRequest(ByteString.copyFrom(Pkcs10Request.of(keys)))
               .build();
       CreateAdminReply reply = session.cluster().callOnce(admin -> admin.createAdmin(request));

@@ -4,6 +4,7 @@ import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.DurationConverter;
 import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
@@ -24,6 +25,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -67,9 +69,13 @@ public final class ApiKeyCommand extends CommandGroup {
   private static String scope(ApiKey key) {
     var names = new ArrayList<>(key.getNamesList());
     key.getTreesList().forEach(tree -> names.add(tree + " and below"));
+    boolean isInDefaultView =
+        key.getZonesList().stream().map(ZoneOrigins::view).allMatch(String::isEmpty);
     var places = names.isEmpty() ? key.getZonesList() : names;
     return (key.getTypesCount() == 0 ? "" : String.join(", ", key.getTypesList()) + " of ")
-        + (places.isEmpty() ? "every zone" : String.join(", ", places));
+        + (places.isEmpty() ? "every zone" : String.join(", ", places))
+        + (names.isEmpty() || isInDefaultView ? "" : " in " + String.join(", ", key.getZonesList()))
+        + (key.getIncludePrivate() ? ", including private zones" : "");
   }
 
   @Command(
@@ -138,6 +144,14 @@ public final class ApiKeyCommand extends CommandGroup {
                 + " it; may be repeated. Default: all zones.")
     private List<String> zones = new ArrayList<>();
 
+    @Mixin private ViewOption view = new ViewOption();
+
+    @Option(
+        names = "--include-private",
+        description =
+            "Also allow the private zones within the key's restrictions, and not only those that --zone names exactly.")
+    private boolean includePrivate;
+
     @Option(
         names = "--name",
         paramLabel = "NAME",
@@ -199,12 +213,13 @@ public final class ApiKeyCommand extends CommandGroup {
 
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
-      var origins = zones.stream().map(ZoneOrigins::absolute).toList();
+      var origins = zones.stream().map(view::zone).toList();
       var key =
           ApiKey.newBuilder()
               .setName(name)
               .setLevel(AdminPolicy.Level.valueOf(accessLevel.name().toUpperCase(Locale.ROOT)))
-              .addAllZones(origins)
+              .addAllZones(view.zones(zones))
+              .setIncludePrivate(includePrivate)
               .addAllTypes(types)
               .setExpiresMillis(valid == null ? 0 : Instant.now().plus(valid).toEpochMilli());
       names.forEach(each -> key.addNames(NameArguments.within(each, origins)));

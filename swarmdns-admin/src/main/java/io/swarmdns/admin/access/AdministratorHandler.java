@@ -61,6 +61,12 @@ public record AdministratorHandler(AdminContext context) {
       throw Arguments.invalid(
           "only administrators with the level editor can be restricted to zones");
     }
+    if (request.getIncludePrivate() && request.getZonesCount() == 0) {
+      throw Arguments.invalid(
+          "--include-private requires --zone or --view; an administrator without a zone list already has access to all private zones");
+    }
+    Arguments.requireSupportedScope(
+        context.clusterSettings(), request.getZonesList(), request.getIncludePrivate());
     if (request.getZonesCount() > ZONES_MAX) {
       throw Arguments.invalid(
           "too many zones for one administrator: "
@@ -71,6 +77,7 @@ public record AdministratorHandler(AdminContext context) {
     var policy =
         AdminPolicy.newBuilder()
             .setLevel(level)
+            .setIncludePrivate(request.getIncludePrivate())
             .setEnrolment(ByteString.fromHex(enrolment))
             .setKey(key(request.getSigningRequest()))
             .setCreatedMillis(context.clock().millis());
@@ -137,6 +144,7 @@ public record AdministratorHandler(AdminContext context) {
               .setName(setting.getKey().getName())
               .setLevel(setting.getAdmin().getLevel())
               .addAllZones(setting.getAdmin().getZonesList())
+              .setIncludePrivate(setting.getAdmin().getIncludePrivate())
               .setCreatedMillis(setting.getAdmin().getCreatedMillis()));
     }
     return reply.build();

@@ -3,11 +3,13 @@ package io.swarmdns.admin.access;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.HistoryAccess;
+import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.cluster.audit.AuditReader;
 import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.AuditReply;
 import io.swarmdns.proto.AuditRequest;
 import io.swarmdns.proto.AuditedZone;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.TreeSet;
@@ -30,7 +32,8 @@ public record AuditHandler(AdminContext context, AuditReader reader) {
   public AuditReply get(AuditRequest request) throws IOException {
     int limit = Arguments.pageSize(request.getLimit(), LIMIT_DEFAULT, LIMIT_MAX);
     var newest = new TreeSet<>(AuditReader.ORDER.reversed());
-    newest.addAll(reader.newest(limit + 1, filter(request).and(visible())));
+    newest.addAll(
+        reader.newest(limit + 1, filter(request).and(visible()).and(withoutHiddenZones())));
     boolean more = false;
     for (var reply : context.remoteGroups().callPeers(admin -> admin.getAudit(request))) {
       newest.addAll(reply.getEntriesList());
@@ -40,6 +43,17 @@ public record AuditHandler(AdminContext context, AuditReader reader) {
         .addAllEntries(newest.stream().limit(limit).toList())
         .setMore(more || newest.size() > limit)
         .build();
+  }
+
+  /// Excludes the entries that are only about hidden zones, so that they do not count towards the
+  /// limit. The hidden parts of other entries are removed from every reply.
+  private Predicate<AuditEntry> withoutHiddenZones() {
+    var visibility = ZoneVisibility.ofCaller(context);
+    return entry ->
+        visibility.scope().all()
+            || entry.getZonesList().stream()
+                .anyMatch(zone -> visibility.test(ZoneId.parse(zone.getOrigin())))
+            || !entry.getSettingsList().stream().allMatch(visibility::mentionsHiddenZone);
   }
 
   /// Excludes the entries about zones that were deleted before the caller's zone-scoped credential

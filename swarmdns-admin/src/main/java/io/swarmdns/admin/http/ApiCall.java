@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// An HTTP request that has passed authentication, together with the services needed to handle it.
@@ -114,10 +115,21 @@ public final class ApiCall implements AutoCloseable {
     return ZoneRequest.newBuilder().setOrigin(zone().toString()).build();
   }
 
+  /// Returns whether the API key may access the zone, which need not exist.
+  public boolean coversZone(ZoneId id) {
+    return scope.coversZone(id, settings()::isPrivate);
+  }
+
+  /// Returns the views that the API key's zones are in, in alphabetical order. The default view
+  /// comes first, and is the only one for a key without a zone list.
+  public Stream<String> views() {
+    return scope.zones().zones().stream().map(ZoneId::view).distinct().sorted();
+  }
+
   /// Rejects the request if the API key does not cover the zone. The error does not reveal whether
   /// the zone exists.
   public void requireZone(ZoneId id) {
-    if (!scope.coversZone(id)) {
+    if (!coversZone(id)) {
       throw new ApiException(403, "this API key has no access to zone " + id);
     }
   }

@@ -30,9 +30,7 @@ public record ApiZonePager(ApiCall call) {
     do {
       page = call.admin().listZones(request.build());
       for (var zone : page.getZonesList()) {
-        if ((call.scope().isUnrestricted()
-                || call.scope().coversZone(ZoneId.parse(zone.getOrigin())))
-            && !visitor.visit(zone)) {
+        if (call.coversZone(ZoneId.parse(zone.getOrigin())) && !visitor.visit(zone)) {
           return;
         }
         request.setAfter(zone.getOrigin()).setPageSize(PAGE_SIZE);

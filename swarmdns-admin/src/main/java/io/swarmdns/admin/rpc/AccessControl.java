@@ -12,9 +12,7 @@ import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.zone.name.DomainName;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.function.Supplier;
 
 /// Authorizes admin calls by looking up the caller's level and zones in the replicated settings. A
@@ -28,9 +26,19 @@ record AccessControl(Supplier<Settings> settings) {
   Actor require(Permission permission) {
     if (permission == Permission.STATUS && Caller.currentNode().isPresent()) {
       var node = Caller.currentNode().orElseThrow().name();
-      return new Actor("node " + node, Level.READER, new ZoneScope(false, List.of()), "");
+      return new Actor("node " + node, Level.READER, ZoneScope.NONE, "");
     }
     return actor().require(permission.level());
+  }
+
+  /// Returns the scope of the current caller. Another node has no restriction, and a caller with an
+  /// unknown or revoked credential has no zones.
+  ZoneScope callerScope() {
+    try {
+      return Caller.currentNode().isPresent() ? ZoneScope.ALL : actor().scope();
+    } catch (StatusRuntimeException _) {
+      return ZoneScope.NONE;
+    }
   }
 
   private Actor actor() {
@@ -60,8 +68,8 @@ record AccessControl(Supplier<Settings> settings) {
             .get(Kind.API_KEY, name)
             .orElseThrow(() -> Arguments.denied("API key " + name + " is unknown or was revoked"))
             .getApiKey();
-    var zones = scope(key.getZonesList());
-    var scope = new ApiKeyScope(key).coversWholeZones() ? zones : zones.restricted();
+    var limits = new ApiKeyScope(key);
+    var scope = limits.isUnrestricted() ? ZoneScope.ALL : new ZoneScope(false, limits.zones());
     return new Actor(ApiKeys.author(key), key.getLevel(), scope, forwardedBy());
   }
 
@@ -84,7 +92,7 @@ record AccessControl(Supplier<Settings> settings) {
           new Actor(
               author(subject.name(), policy),
               policy.getLevel(),
-              scope(policy.getZonesList()),
+              ZoneScope.of(policy.getZonesList(), policy.getIncludePrivate()),
               forwardedBy());
       case LEVEL_UNSPECIFIED, UNRECOGNIZED ->
           throw Arguments.denied(
@@ -103,10 +111,5 @@ record AccessControl(Supplier<Settings> settings) {
   private static String author(String name, AdminPolicy policy) {
     int predecessors = policy.getPredecessors();
     return predecessors == 0 ? name : name + "#" + (predecessors + 1);
-  }
-
-  /// @param zones zone names that were validated before they were stored; empty for all zones
-  private static ZoneScope scope(List<String> zones) {
-    return new ZoneScope(zones.isEmpty(), zones.stream().map(DomainName::parse).toList());
   }
 }

@@ -35,6 +35,9 @@ public record Actor(String author, Level level, ZoneScope scope, String forwarde
     return level.name().toLowerCase(Locale.ROOT);
   }
 
+  /// Does not consider privacy, because [ZoneVisibilityInterceptor] rejects a request that names a
+  /// private zone outside the scope.
+  ///
   /// @throws io.grpc.StatusRuntimeException PERMISSION_DENIED if the actor may not change the zone
   public void requireZone(ZoneId zone) {
     if (!scope.allows(zone)) {
@@ -51,14 +54,13 @@ public record Actor(String author, Level level, ZoneScope scope, String forwarde
 
   /// Builds the request that submits a changeset to the leader on behalf of this actor.
   public SubmitRequest.Builder submission(Changeset changeset, Wait wait) {
-    var request =
-        SubmitRequest.newBuilder()
-            .setChangeset(changeset)
-            .setAuthor(author)
-            .setNode(forwardedBy)
-            .setAllZonesAllowed(scope.all())
-            .setLive(wait == Wait.LIVE);
-    scope.zones().forEach(zone -> request.addZonesAllowed(zone.toString()));
-    return request;
+    return SubmitRequest.newBuilder()
+        .setChangeset(changeset)
+        .setAuthor(author)
+        .setNode(forwardedBy)
+        .setAllZonesAllowed(scope.all())
+        .addAllZonesAllowed(scope.zoneTexts())
+        .setIncludePrivate(scope.selection().includesPrivate())
+        .setLive(wait == Wait.LIVE);
   }
 }

@@ -17,7 +17,6 @@ import io.swarmdns.proto.PageLink;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
-import io.swarmdns.zone.name.DomainName;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -108,6 +107,7 @@ public record ApiKeys(SettingsWriter settings, SecureRandom random, InstantSourc
                           "specify the API key's level: READER, EDITOR or OWNER");
                 })
             .addAllZones(scope.getZonesList())
+            .setIncludePrivate(wanted.getIncludePrivate())
             .addAllNames(scope.getNamesList())
             .addAllTrees(scope.getTreesList())
             .addAllTypes(scope.getTypesList());
@@ -115,6 +115,10 @@ public record ApiKeys(SettingsWriter settings, SecureRandom random, InstantSourc
       throw Arguments.invalid(
           "an API key with the level owner cannot be restricted to"
               + " zones, names or types; use the level editor or reader");
+    }
+    if (key.getIncludePrivate() && new ApiKeyScope(key.build()).isUnrestricted()) {
+      throw Arguments.invalid(
+          "--include-private requires a restriction to zones, names or types; an unrestricted key already covers all private zones");
     }
     return key;
   }
@@ -163,7 +167,8 @@ public record ApiKeys(SettingsWriter settings, SecureRandom random, InstantSourc
     return ApiKey.newBuilder()
         .setCreatedBy(actor.author())
         .setLevel(actor.level())
-        .addAllZones(actor.scope().zones().stream().map(DomainName::toString).toList())
+        .addAllZones(actor.scope().zoneTexts())
+        .setIncludePrivate(actor.scope().selection().includesPrivate())
         .setEnrolment(
             Caller.current() instanceof Caller.Certified(var subject) ? subject.enrolment() : "");
   }
@@ -183,6 +188,7 @@ public record ApiKeys(SettingsWriter settings, SecureRandom random, InstantSourc
         isInvitation ? key.getInvitedBy() : key.getCreatedBy(),
         now -> {
           SettingsWriter.requireLevel(now, FeatureLevel.HTTP);
+          Arguments.requireSupportedScope(now, key.getZonesList(), key.getIncludePrivate());
           if (now.get(Kind.API_KEY, key.getName()).isPresent()) {
             throw Arguments.alreadyExists(
                 "API key "

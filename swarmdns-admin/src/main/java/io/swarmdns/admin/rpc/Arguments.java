@@ -4,7 +4,9 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditRequest;
+import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.identity.NodeName;
 import io.swarmdns.proto.ImportHeader;
@@ -15,6 +17,7 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.OwnerText;
 import io.swarmdns.zone.text.RecordTypes;
 import io.swarmdns.zone.text.TextRefused;
+import java.util.List;
 
 /// Parses and validates the arguments of admin calls, and creates their error statuses. An invalid
 /// argument ends the call with INVALID_ARGUMENT.
@@ -109,6 +112,14 @@ public final class Arguments {
       return NodeName.check(text);
     } catch (IllegalArgumentException e) {
       throw invalid(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /// Rejects the scope of a new credential while some node would not understand it.
+  public static void requireSupportedScope(
+      Settings now, List<String> zones, boolean includesPrivate) {
+    if (includesPrivate || zones.stream().anyMatch(text -> !zone(text).isInDefaultView())) {
+      SettingsWriter.requireLevel(now, FeatureLevel.DNSSEC_SAFETY);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.swarmdns.admin.rpc;
 
+import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.state.GroupView;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.Refusals;
@@ -19,15 +20,16 @@ import java.util.Optional;
 
 /// Limits the zone history that a caller can read. A zone's history continues across a deletion,
 /// but the name may then belong to another customer. A zone-scoped credential therefore cannot read
-/// the history up to a deletion that preceded the credential's creation.
+/// the history up to a deletion that preceded the credential's creation. Nor can it read the
+/// history up to the time when the zone was last private, unless it covers the private zone.
 ///
 /// @param createdMillis when the zone-scoped credential was created
-public record HistoryAccess(long createdMillis) {
+public record HistoryAccess(long createdMillis, ZoneScope scope) {
   /// The access of a caller that is not limited to some zones.
-  public static final HistoryAccess ALL = new HistoryAccess(Long.MIN_VALUE);
+  public static final HistoryAccess ALL = new HistoryAccess(Long.MIN_VALUE, ZoneScope.ALL);
 
   /// The access of a caller whose credential was revoked during the call.
-  private static final HistoryAccess REVOKED = new HistoryAccess(Long.MAX_VALUE);
+  private static final HistoryAccess REVOKED = new HistoryAccess(Long.MAX_VALUE, ZoneScope.NONE);
 
   /// Returns the access of the current call's caller.
   public static HistoryAccess ofCaller(Settings cluster) {
@@ -42,7 +44,11 @@ public record HistoryAccess(long createdMillis) {
   }
 
   private static HistoryAccess of(AdminPolicy admin) {
-    return admin.getZonesCount() == 0 ? ALL : new HistoryAccess(admin.getCreatedMillis());
+    return admin.getZonesCount() == 0
+        ? ALL
+        : new HistoryAccess(
+            admin.getCreatedMillis(),
+            ZoneScope.of(admin.getZonesList(), admin.getIncludePrivate()));
   }
 
   /// A browser session has the access of the administrator who signed in.
@@ -50,8 +56,11 @@ public record HistoryAccess(long createdMillis) {
     if (key.getZonesCount() == 0) {
       return ALL;
     }
+    var own =
+        new HistoryAccess(
+            key.getCreatedMillis(), ZoneScope.of(key.getZonesList(), key.getIncludePrivate()));
     if (!key.getInvitedBy().isEmpty()) {
-      return new HistoryAccess(key.getCreatedMillis()); // The enrolment is the inviter's.
+      return own; // The enrolment is the inviter's.
     }
     return cluster.all(Kind.ADMIN).stream()
         .map(Setting::getAdmin)
@@ -59,7 +68,7 @@ public record HistoryAccess(long createdMillis) {
             HexFormat.of().formatHex(admin.getEnrolment().toByteArray()).equals(key.getEnrolment()))
         .findFirst()
         .map(HistoryAccess::of)
-        .orElse(new HistoryAccess(key.getCreatedMillis()));
+        .orElse(own);
   }
 
   /// Whether the record is a deletion that the caller cannot see, like all older records.
@@ -67,13 +76,17 @@ public record HistoryAccess(long createdMillis) {
     return record.getDeleted() && record.getTimeMillis() <= createdMillis;
   }
 
+  private boolean hides(ZoneId zone, HistoryRecord record) {
+    return hides(record) || (record.getWasPrivate() && !scope.allowsPrivate(zone));
+  }
+
   /// Whether the caller must not use the zone version that has the given serial.
   public boolean hides(GroupView state, ZoneId zone, int serial) {
     return !equals(ALL)
         && state.history(zone).orElse(List.of()).stream()
-            .filter(record -> hides(record) || record.getAfter().getSerial() == serial)
+            .filter(record -> hides(zone, record) || record.getAfter().getSerial() == serial)
             .findFirst()
-            .filter(this::hides)
+            .filter(record -> hides(zone, record))
             .isPresent();
   }
 
@@ -81,10 +94,18 @@ public record HistoryAccess(long createdMillis) {
   public Optional<List<HistoryRecord>> history(GroupView state, ZoneId zone) {
     return equals(ALL)
         ? state.history(zone)
-        : state
-            .history(zone)
-            .map(all -> all.stream().takeWhile(record -> !hides(record)).toList())
-            .filter(visible -> !visible.isEmpty());
+        : state.history(zone).map(all -> visible(zone, all)).filter(visible -> !visible.isEmpty());
+  }
+
+  private List<HistoryRecord> visible(ZoneId zone, List<HistoryRecord> all) {
+    var visible = all.stream().takeWhile(record -> !hides(zone, record)).toList();
+    // The record that made the zone public has no content, and starts the public history.
+    boolean isPublication =
+        all.stream()
+            .skip(visible.size())
+            .limit(1)
+            .anyMatch(record -> !record.getDeleted() && !record.hasChanges());
+    return isPublication ? all.subList(0, visible.size() + 1) : visible;
   }
 
   /// Returns a rejection if the changeset rolls back to, or undoes, a hidden version.

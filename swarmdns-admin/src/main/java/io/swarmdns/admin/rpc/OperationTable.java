@@ -169,7 +169,8 @@ public final class OperationTable {
         service.build(),
         new ForwardedCallInterceptor(this),
         roles,
-        new ZoneRouting(context, this, isLocal));
+        new ZoneRouting(context, this, isLocal),
+        new ZoneVisibilityInterceptor(context));
   }
 
   /// Ignores the remaining requests of a call that has ended.

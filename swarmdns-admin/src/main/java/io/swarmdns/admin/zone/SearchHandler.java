@@ -4,6 +4,7 @@ import io.grpc.Context;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
+import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.SearchReply;
@@ -11,6 +12,7 @@ import io.swarmdns.proto.SearchRequest;
 import io.swarmdns.proto.SearchRequest.Place;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.Locale;
+import java.util.function.Predicate;
 
 /// Searches all zones for a wildcard pattern by scanning their records. Each instance handles a
 /// single call. Blocks.
@@ -37,25 +39,23 @@ public final class SearchHandler {
     pattern = normalize(request.getPattern());
     limit = Arguments.pageSize(request.getLimit(), LIMIT_DEFAULT, LIMIT_MAX);
     scope =
-        new ZoneScope(
-            request.getZonesCount() == 0,
-            request.getZonesList().stream()
-                .map(Arguments::zone)
-                .map(ZoneId::requireDefaultView)
-                .toList());
+        ZoneScope.of(
+            request.getZonesList().stream().map(zone -> Arguments.zone(zone).toString()).toList(),
+            true);
   }
 
   /// Searches all placement groups, or only one group if another node forwarded the call.
   public SearchReply run(AdminContext context, GroupHandlerRegistry groupHandlers)
       throws InterruptedException {
-    search(groupHandlers.current());
+    var isSearched = ZoneVisibility.ofCaller(context).and(scope::allows);
+    search(groupHandlers.current(), isSearched);
     if (ForwardedCallInterceptor.group().isPresent()) {
       return reply.build();
     }
     for (int group : context.clusterSettings().groups().keySet()) {
       var handlers = groupHandlers.find(group);
       if (handlers.isPresent()) {
-        search(handlers.get());
+        search(handlers.get(), isSearched);
       } else if (wantsMore()) {
         context
             .remoteGroups()
@@ -67,10 +67,12 @@ public final class SearchHandler {
     return reply.build();
   }
 
-  private void search(GroupHandlers handlers) throws InterruptedException {
+  private void search(GroupHandlers handlers, Predicate<ZoneId> isSearched)
+      throws InterruptedException {
     for (var zones = handlers.index().all(); zones.hasNext() && wantsMore(); ) {
       var id = zones.next();
-      try (var zone = scope.allows(id) ? handlers.group().store().lease(id).orElse(null) : null) {
+      try (var zone =
+          isSearched.test(id) ? handlers.group().store().lease(id).orElse(null) : null) {
         // Comments are notes, which most zones do not have.
         if (zone != null
             && (request.getPlace() != Place.COMMENT || !zone.get().notes().byOwner().isEmpty())) {

@@ -3,6 +3,7 @@ package io.swarmdns.admin.zone;
 import com.google.protobuf.ByteString;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.ListZonesReply;
 import io.swarmdns.proto.ListZonesRequest;
@@ -18,6 +19,7 @@ import io.swarmdns.zone.store.ZoneVersion;
 import java.util.Iterator;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Lists the zones of one placement group, and returns summary information about each zone.
 public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneIndex index) {
@@ -29,12 +31,17 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
     return Arguments.pageSize(request.getPageSize(), PAGE_DEFAULT, PAGE_MAX);
   }
 
-  /// Returns the substring that listed zone names must contain, in lower case.
-  static String filterText(ListZonesRequest request) {
+  /// Returns the test for the zones that the request selects and the caller may see.
+  static Predicate<ZoneId> filter(AdminContext context, ListZonesRequest request) {
     if (request.getContains().length() > DomainName.LENGTH_MAX * 4) {
       throw Arguments.invalid("the filter text is longer than any possible zone name");
     }
-    return request.getContains().toLowerCase(Locale.ROOT);
+    var contains = request.getContains().toLowerCase(Locale.ROOT);
+    var visibility = ZoneVisibility.ofCaller(context);
+    return zone ->
+        (contains.isEmpty() || zone.toString().contains(contains))
+            && (!request.hasView() || zone.view().equals(request.getView()))
+            && visibility.test(zone);
   }
 
   ListZonesReply list(ListZonesRequest request) {
@@ -42,7 +49,7 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
       group.catchUp();
     }
     int size = pageSize(request);
-    var contains = filterText(request);
+    var isListed = filter(context, request);
     Iterator<ZoneId> zones =
         request.getAfter().isEmpty()
             ? index.all()
@@ -50,7 +57,7 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
     var reply = ListZonesReply.newBuilder();
     while (zones.hasNext()) {
       var id = zones.next();
-      if ((!contains.isEmpty() && !id.toString().contains(contains))
+      if (!isListed.test(id)
           || context.locator().groupOf(id).orElse(group.number()) != group.number()) {
         continue;
       }
@@ -116,6 +123,7 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
             .setSerial(version.serial())
             .setRecords(version.recordCount())
             .setIsSigned(version.isSigned())
+            .setPrivate(version.isPrivate() || settings.isPrivate(zone))
             .setGroup(group.number());
     if (withDigest) {
       info.setDigest(ByteString.copyFrom(version.digest().bytes()));
@@ -149,6 +157,7 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
                 .setOrigin(zone.toString())
                 .setGroup(source.getGroup())
                 .setAwaited(true)
+                .setPrivate(settings.isPrivate(zone))
                 .addAllPrimaries(source.getAddressesList())
                 .setFailure(
                     settings.primaryContact(zone).map(PrimaryContact::getFailure).orElse(""))

@@ -7,6 +7,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
 import io.swarmdns.admin.rpc.HistoryAccess;
+import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.DeletedZone;
 import io.swarmdns.proto.ListDeletedZonesReply;
@@ -102,7 +103,11 @@ public record ZoneListHandler(AdminContext context, GroupHandlerRegistry groupHa
         names,
         request,
         request.getPageSize(),
-        id -> Optional.of(zone.setOrigin(id.toString()).build()));
+        id ->
+            Optional.of(
+                zone.setOrigin(id.toString())
+                    .setPrivate(context.clusterSettings().isPrivate(id))
+                    .build()));
   }
 
   /// Lists the secondary zones that have not been transferred yet.
@@ -123,17 +128,17 @@ public record ZoneListHandler(AdminContext context, GroupHandlerRegistry groupHa
         .isPresent();
   }
 
-  private static ListZonesReply page(
+  private ListZonesReply page(
       Stream<ZoneId> names,
       ListZonesRequest request,
       int size,
       Function<ZoneId, Optional<ZoneInfo>> info) {
-    var contains = ZoneInfoHandler.filterText(request);
+
     var after = request.getAfter().isEmpty() ? null : Arguments.zone(request.getAfter());
     var zones =
         names
             .filter(zone -> after == null || zone.compareTo(after) > 0)
-            .filter(zone -> zone.toString().contains(contains))
+            .filter(ZoneInfoHandler.filter(context, request))
             .sorted()
             .flatMap(zone -> info.apply(zone).stream())
             .limit(size + 1L)
@@ -198,7 +203,9 @@ public record ZoneListHandler(AdminContext context, GroupHandlerRegistry groupHa
   private List<DeletedZone> listDeleted(GroupHandlers handlers, ListDeletedZonesRequest request) {
     var contains = request.getContains().toLowerCase(Locale.ROOT);
     var access = HistoryAccess.ofCaller(context.clusterSettings());
+    var visibility = ZoneVisibility.ofCaller(context);
     return handlers.group().state().deletedZones().stream()
+        .filter(deleted -> visibility.test(deleted.zone()))
         .filter(deleted -> !access.hides(deleted.deletion()))
         .filter(deleted -> deleted.zone().toString().contains(contains))
         .filter(deleted -> context.locator().groupOf(deleted.zone()).isEmpty())

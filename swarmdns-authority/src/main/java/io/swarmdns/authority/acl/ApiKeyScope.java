@@ -7,17 +7,18 @@ import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// The zones and records that an HTTP API key may access. Immutable.
 public final class ApiKeyScope {
 
   private final boolean listsZones;
-  private final Set<ZoneId> zones;
+  private final ZoneSelection zones;
   private final RecordRange records;
 
   public ApiKeyScope(ApiKey key) {
     listsZones = key.getZonesCount() > 0;
-    zones = AclRule.parseZones(key.getZonesList());
+    zones = ZoneSelection.parse(key.getZonesList(), key.getIncludePrivate());
     records = RecordRange.of(asGrant(key));
   }
 
@@ -41,11 +42,18 @@ public final class ApiKeyScope {
     return records.isAll();
   }
 
+  /// Returns the zones of a key that is not unrestricted. A key that lists only names or types
+  /// covers the default view.
+  public ZoneSelection zones() {
+    return zones;
+  }
+
   /// Whether the zone can contain a record that the API key may access.
-  public boolean coversZone(ZoneId zone) {
-    return zone.origin().upwards().map(zone::withOrigin).anyMatch(zones::contains)
-        && (records.names().isEmpty()
-            || records.names().stream().anyMatch(names -> overlaps(names, zone.origin())));
+  public boolean coversZone(ZoneId zone, Predicate<ZoneId> isPrivate) {
+    return isUnrestricted()
+        || ((isPrivate.test(zone) ? zones.coversPrivate(zone) : zones.coversPublic(zone))
+            && (records.names().isEmpty()
+                || records.names().stream().anyMatch(names -> overlaps(names, zone.origin()))));
   }
 
   private static boolean overlaps(NameRange names, DomainName zone) {

@@ -1,23 +1,41 @@
 package io.swarmdns.authority.edit;
 
+import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/// The zones that an author is allowed to edit: the listed zones and all zones below them.
+/// The zones that an author is allowed to edit.
 ///
 /// @param all whether the author is allowed to edit every record of every zone
-public record ZoneScope(boolean all, List<DomainName> zones) {
+/// @param selection the author's zones, unless `all` is set
+public record ZoneScope(boolean all, ZoneSelection selection) {
+
   /// The scope that permits edits of every zone.
-  public static final ZoneScope ALL = new ZoneScope(true, List.of());
+  public static final ZoneScope ALL = new ZoneScope(true, new ZoneSelection(Set.of(), false));
+
+  public static final ZoneScope NONE = new ZoneScope(false, ALL.selection);
 
   /// The maximum number of zones in a request's scope. Further zones are ignored.
   private static final int ZONES_ALLOWED_MAX = 1_000;
 
-  public ZoneScope {
-    zones = List.copyOf(zones);
+  /// Creates a scope of the default view that does not include private zones.
+  public ZoneScope(boolean all, List<DomainName> zones) {
+    this(all, new ZoneSelection(zones.stream().map(ZoneId::of).collect(Collectors.toSet()), false));
+  }
+
+  /// Returns the scope of a credential.
+  ///
+  /// @param zones zone IDs that were validated before they were stored; empty for all zones
+  public static ZoneScope of(List<String> zones, boolean includesPrivate) {
+    return zones.isEmpty()
+        ? ALL
+        : new ZoneScope(false, ZoneSelection.parse(zones, includesPrivate));
   }
 
   /// Returns the zones that the request's author is allowed to edit.
@@ -25,25 +43,33 @@ public record ZoneScope(boolean all, List<DomainName> zones) {
     if (request.getAllZonesAllowed()) {
       return ALL;
     }
-    var zones = new ArrayList<DomainName>();
+    var zones = new HashSet<ZoneId>();
     for (var zone : request.getZonesAllowedList().stream().limit(ZONES_ALLOWED_MAX).toList()) {
       try {
-        zones.add(DomainName.parse(zone));
+        zones.add(ZoneId.parse(zone));
       } catch (IllegalArgumentException e) {
         // An invalid zone name grants no access.
       }
     }
-    return new ZoneScope(false, zones);
+    return new ZoneScope(false, new ZoneSelection(zones, request.getIncludePrivate()));
   }
 
-  /// Returns the scope of an author who may edit only some names or types in these zones. The
-  /// limits for restricted authors apply even if the scope includes every zone.
-  public ZoneScope restricted() {
-    return all ? new ZoneScope(false, List.of(DomainName.ROOT)) : this;
+  /// Returns the text of the listed zones, which is empty for [#ALL].
+  public List<String> zoneTexts() {
+    return selection.zones().stream().sorted().map(ZoneId::toString).toList();
   }
 
-  /// A list of zones covers only the default view.
+  /// Whether the scope covers the zone, provided that the zone is public.
   public boolean allows(ZoneId zone) {
-    return all || (zone.isInDefaultView() && zones.stream().anyMatch(zone.origin()::isAtOrBelow));
+    return all || selection.coversPublic(zone);
+  }
+
+  /// Whether the scope covers the zone even if the zone is private.
+  public boolean allowsPrivate(ZoneId zone) {
+    return all || selection.coversPrivate(zone);
+  }
+
+  public boolean allows(ZoneId zone, Predicate<ZoneId> isPrivate) {
+    return allowsPrivate(zone) || (allows(zone) && !isPrivate.test(zone));
   }
 }

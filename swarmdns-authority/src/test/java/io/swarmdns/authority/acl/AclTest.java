@@ -105,19 +105,16 @@ class AclTest {
       grants.clear();
       grant(transfer().addAllZones(zones));
       var acl = new Acl(Settings.of(grants));
-      var key = new ApiKeyScope(ApiKey.newBuilder().addAllZones(zones).build());
+      var key = new ApiKeyScope(ApiKey.newBuilder().addAllZones(zones).addTypes("TXT").build());
       var secondary = NotifyOptions.of(Secondary.newBuilder().addAllZones(zones).build());
       for (var zone : List.of(inDefault, inOffice)) {
         boolean expected = zone.equals(inDefault);
         var context = " for " + zones + ", zone " + zone;
         assertEquals(
             expected, acl.decide(Verb.TRANSFER, zone, requester).allowed(), "grant" + context);
-        assertEquals(expected, key.coversZone(zone), "API key" + context);
+        assertEquals(expected, key.coversZone(zone, _ -> false), "API key" + context);
         assertEquals(expected, secondary.covers(zone), "secondary server" + context);
-        assertEquals(
-            expected,
-            new ZoneScope(false, List.of(DomainName.ROOT)).allows(zone),
-            "scope" + context);
+        assertEquals(expected, ZoneScope.of(List.of("."), false).allows(zone), "scope" + context);
       }
     }
   }

@@ -18,6 +18,7 @@ import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ public final class ChangeRoutes {
             "Undoes the change that produced the given serial, or the latest change",
             ChangeRoutes::undo),
         Route.of(
-            "PUT zones/{zone}/import?dry_run&expected_serial&must_be_new&comment&merge",
+            "PUT zones/{zone}/import?dry_run&expected_serial&must_be_new&comment&merge&private",
             ZONES,
             "Creates or replaces a zone from the zone file in the request body;"
                 + " with 'merge', replaces only the RRsets in the file",
@@ -69,7 +70,13 @@ public final class ChangeRoutes {
     if (changeset.getZonesList().stream().anyMatch(zone -> zone.hasRemove() && !zone.getRemove())) {
       throw ApiException.invalid("'remove' must be true or absent");
     }
-    changeset.getZonesList().forEach(zone -> call.requireZone(ApiNames.zone(zone.getOrigin())));
+    for (var edit : changeset.getZonesList()) {
+      var zone = ApiNames.zone(edit.getOrigin());
+      call.requireZone(zone);
+      if (edit.hasOverlay()) {
+        call.requireZone(ZoneId.of(zone.origin())); // The overlay reveals the records of its base.
+      }
+    }
     changeset
         .getPreconditionsList()
         .forEach(condition -> call.requireZone(ApiNames.zone(condition.getOrigin())));
@@ -115,6 +122,7 @@ public final class ChangeRoutes {
             .setOrigin(call.zone().toString())
             .setFileName("text")
             .setComment(call.parameter("comment"))
+            .setPrivate(call.flag("private", false))
             .setMustBeNew(call.flag("must_be_new", false));
     if (!call.parameter("expected_serial").isEmpty()) {
       header.setExpectedSerial((int) call.number("expected_serial", 0));
@@ -134,9 +142,9 @@ public final class ChangeRoutes {
   }
 
   private static void merge(ApiCall call) throws IOException {
-    if (call.flag("must_be_new", false)) {
+    if (call.flag("must_be_new", false) || call.flag("private", false)) {
       throw ApiException.invalid(
-          "'merge' changes an existing zone, so it cannot be used with 'must_be_new'");
+          "'merge' changes an existing zone, so it cannot be used with 'must_be_new' or 'private'");
     }
     var file = new ByteArrayOutputStream();
     for (byte[] piece = call.exchange().read(); piece.length > 0; piece = call.exchange().read()) {

@@ -21,6 +21,7 @@ import io.swarmdns.system.RateLimitedLogger;
 import io.swarmdns.transport.http.WebExchange;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.AddressText;
 import io.swarmdns.zone.text.Prefix;
 import io.swarmdns.zone.text.RecordTypes;
@@ -30,6 +31,7 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -125,10 +127,7 @@ public record DynDnsRoutes(ApiKeyAuthenticator authenticator) {
                     each -> each instanceof Inet4Address ? RrType.A : RrType.AAAA));
     try {
       call.catchUp(); // Stale data could cause a false "nohost", and routers never retry it.
-      var zone =
-          new ZoneLocator(call::settings, call.cluster().store())
-              .zoneOf(owner)
-              .filter(call.scope()::coversZone);
+      var zone = zoneOf(call, owner);
       if (zone.isEmpty()
           || call.key().getLevel() == AdminPolicy.Level.READER
           || !byType.keySet().stream().allMatch(type -> call.scope().covers(owner, type))) {
@@ -153,6 +152,19 @@ public record DynDnsRoutes(ApiKeyAuthenticator authenticator) {
           String.valueOf(e.getMessage()));
       return e instanceof ApiException refused && refused.status() == 422 ? "dnserr" : "911";
     }
+  }
+
+  /// Returns the host's zone in the first of the API key's views in which the key covers that zone.
+  private static Optional<ZoneId> zoneOf(ApiCall call, DomainName host) {
+    var locator = new ZoneLocator(call::settings, call.cluster().store());
+    return call.views()
+        .flatMap(view ->
+            host.upwards()
+                .map(origin -> new ZoneId(origin, view))
+                .filter(zone -> locator.groupOf(zone).isPresent())
+                .limit(1))
+        .filter(call::coversZone)
+        .findFirst();
   }
 
   /// Builds the new address RRset, with the TTL of the existing RRset or else a short default TTL.

@@ -136,7 +136,7 @@ public final class ServerSentEvents {
       throws IOException, InterruptedException {
     for (long end = System.nanoTime() + PERIOD_NANOS; end - System.nanoTime() > 0; ) {
       var zone = waiting.poll(end - System.nanoTime(), TimeUnit.NANOSECONDS);
-      if (zone != null && call.scope().coversZone(ZoneId.parse(zone.getOrigin()))) {
+      if (zone != null && call.coversZone(ZoneId.parse(zone.getOrigin()))) {
         body.write(event("zone", zone));
         if (waiting.isEmpty()) {
           body.flush();

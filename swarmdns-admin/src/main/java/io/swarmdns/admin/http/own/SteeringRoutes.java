@@ -139,9 +139,7 @@ public final class SteeringRoutes {
   }
 
   private static boolean isVisible(ApiCall call, String owner) {
-    return owner.isEmpty()
-        ? call.scope().isUnrestricted()
-        : call.scope().coversZone(ZoneId.parse(owner));
+    return owner.isEmpty() ? call.scope().isUnrestricted() : call.coversZone(ZoneId.parse(owner));
   }
 
   private static PoolInfo putPool(ApiCall call) throws IOException, InterruptedException {
@@ -179,7 +177,12 @@ public final class SteeringRoutes {
       throw ApiException.invalid("parameter 'name' is required; give the queried name");
     }
     var name = ApiNames.of(call.parameter("name"));
-    call.requireZone(ZoneId.of(name));
+    call.requireZone(
+        call.views()
+            .map(view -> new ZoneId(name, view))
+            .filter(call::coversZone)
+            .findFirst()
+            .orElse(ZoneId.of(name)));
     var explanation =
         call.admin()
             .explainSteering(

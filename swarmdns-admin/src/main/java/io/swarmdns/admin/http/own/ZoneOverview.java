@@ -30,7 +30,7 @@ final class ZoneOverview {
 
   static Route route() {
     return Route.of(
-            "GET overview?contains&only&after&sort&offset&without_dnssec",
+            "GET overview?contains&only&after&sort&offset&without_dnssec&view",
             ZONES,
             "Lists up to 100 zones, optionally only the changed, unsigned, secondary or troubled"
                 + " ones, and sorted by name, records or changed (descending with a leading -)",
@@ -52,11 +52,16 @@ final class ZoneOverview {
     var sort = call.parameter("sort");
     var order = order(sort);
     var found = new ArrayList<ZoneInfo>();
+    var request =
+        ListZonesRequest.newBuilder()
+            .setContains(isUnicode ? IDNA_PREFIX : text)
+            .setWithoutDnssec(call.flag("without_dnssec", false));
+    if (call.exchange().parameters().containsKey("view")) {
+      request.setView(call.parameter("view"));
+    }
     new ApiZonePager(call)
         .forEach(
-            ListZonesRequest.newBuilder()
-                .setContains(isUnicode ? IDNA_PREFIX : text)
-                .setWithoutDnssec(call.flag("without_dnssec", false)),
+            request,
             zone -> {
               if (wanted.test(zone)) {
                 found.add(zone);

@@ -55,7 +55,7 @@ final class ListZonesAction {
   }
 
   private void add(ZoneId id) throws IOException {
-    if (!listed.contains(id.toString()) && call.scope().coversZone(id)) {
+    if (!listed.contains(id.toString()) && call.coversZone(id)) {
       var zone = new GetZoneAction(call, id).find();
       if (zone.isPresent()) {
         add(zone.get());
