@@ -67,13 +67,6 @@ final class ApiDiscoveryIT {
   }
 
   @Test
-  void viewsAreRejectedWithTheReason() throws Exception {
-    for (var line : List.of("GET views", "PUT networks/192.0.2.0/24 {'view':'inside'}")) {
-      assertTrue(owner.expect(422, line).contains("views and networks are not supported"));
-    }
-  }
-
-  @Test
   void aConfiguredOriginMayReadResponsesButNeedsAKey() throws Exception {
     var preflight = send(anonymous, PANEL, "OPTIONS zones");
     assertEquals(200, preflight.statusCode());

@@ -12,6 +12,7 @@ import io.swarmdns.zone.input.NameInput;
 import io.swarmdns.zone.input.RdataInput;
 import io.swarmdns.zone.input.TtlInput;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.RdataText;
 import io.swarmdns.zone.text.RecordTexts;
 import io.swarmdns.zone.text.RecordTypes;
@@ -49,12 +50,13 @@ public final class InputRoutes {
     if (given.isEmpty() || !FIELDS.containsAll(given)) {
       throw ApiException.invalid("the request must have one or more of the fields " + FIELDS);
     }
-    String zone = absoluteName(typed.text("zone", "."));
+    String id = zoneId(typed.text("zone", "."));
+    String zone = ZoneId.parse(id).origin().toString();
     var warnings = new ArrayList<String>();
     var names = new NameInput(zone, new Assumption(Reading.ABSOLUTE, warnings));
     String owner = canonical(names.owner(typed.text("owner", "").strip()), zone);
-    var reply = Json.object("zone", zone, "owner", owner, "warnings", warnings);
-    reply.put("names", typed.texts("names").stream().map(InputRoutes::absoluteName).toList());
+    var reply = Json.object("zone", id, "owner", owner, "warnings", warnings);
+    reply.put("names", typed.texts("names").stream().map(InputRoutes::zoneId).toList());
     reply.put(
         "name_servers",
         typed.texts("name_servers").stream()
@@ -76,11 +78,15 @@ public final class InputRoutes {
     return reply;
   }
 
-  private static String absoluteName(String typed) {
+  /// Converts an absolute name, which may be followed by `..VIEW`.
+  private static String zoneId(String typed) {
     if (typed.isBlank()) {
       throw ApiException.invalid("the name is empty; enter a name such as example.org");
     }
-    return ApiNames.of(NameInput.zoneName(typed.strip())).toString();
+    String text = typed.strip();
+    int end = ZoneId.originEnd(text);
+    var origin = ApiNames.of(NameInput.zoneName(text.substring(0, end)));
+    return ApiNames.zone(origin + text.substring(end)).toString();
   }
 
   /// @param name in zone file syntax; empty for the zone apex

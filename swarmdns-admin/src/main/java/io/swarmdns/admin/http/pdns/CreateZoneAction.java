@@ -58,10 +58,12 @@ record CreateZoneAction(ApiCall call, ZoneId zone, JsonFields fields) {
       throw ApiException.invalid("Nameservers MUST NOT be given for Consumer zones");
     }
     boolean awaitsTransfer = primaries.follows() && !text.hasData();
+    var records = awaitsTransfer ? "" : text.build(primaries);
+    ViewRoutes.createViewOf(call, zone);
     if (awaitsTransfer) {
       primaries.followAsNew();
     } else {
-      importNew(call, zone, text.build(primaries));
+      importNew(call, header(zone).setPrivate(fields.flag("private", false)), records);
     }
     var reading = new GetZoneAction(call, zone);
     try {
@@ -79,14 +81,21 @@ record CreateZoneAction(ApiCall call, ZoneId zone, JsonFields fields) {
   }
 
   /// Creates a zone that has only placeholder records.
-  static void createEmpty(ApiCall call, ZoneId zone) throws IOException, InterruptedException {
-    importNew(call, zone, NewZoneText.PLACEHOLDER_SOA + NewZoneText.PLACEHOLDER_NS);
+  static void createEmpty(ApiCall call, ZoneInfo zone) throws IOException, InterruptedException {
+    importNew(
+        call,
+        header(call.zone()).setPrivate(zone.getPrivate()),
+        NewZoneText.PLACEHOLDER_SOA + NewZoneText.PLACEHOLDER_NS);
   }
 
-  private static void importNew(ApiCall call, ZoneId zone, String text)
+  private static ImportHeader.Builder header(ZoneId zone) {
+    return ImportHeader.newBuilder().setOrigin(zone.toString()).setMustBeNew(true);
+  }
+
+  private static void importNew(ApiCall call, ImportHeader.Builder header, String text)
       throws IOException, InterruptedException {
     var bytes = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
-    var header = ImportHeader.newBuilder().setOrigin(zone.toString()).setMustBeNew(true);
+
     call.edits().importZone(header.setFileName("zone"), () -> bytes.readNBytes(1 << 16));
   }
 

@@ -30,17 +30,6 @@ public record PowerDnsRoutes(String version, Supplier<String> metrics, Optional<
   /// version with the change types EXTEND and PRUNE.
   private static final String POWERDNS_VERSION = "4.9.12";
 
-  /// The routes of PowerDNS 5 for split-horizon DNS.
-  private static final List<String> VIEW_ROUTES =
-      List.of(
-          "GET views",
-          "GET views/{view}",
-          "POST views/{view}",
-          "DELETE views/{view}/{id}",
-          "GET networks",
-          "GET networks/{ip}/{prefixlen}",
-          "PUT networks/{ip}/{prefixlen}");
-
   /// Creates the routes of a node without a geolocation database.
   public PowerDnsRoutes(String version, Supplier<String> metrics) {
     this(version, metrics, Optional.empty());
@@ -49,9 +38,6 @@ public record PowerDnsRoutes(String version, Supplier<String> metrics, Optional<
   public List<Route> all() {
     var routes = new ArrayList<>(supported());
     routes.add(Swagger.route(supported(), version));
-    for (var line : VIEW_ROUTES) {
-      routes.add(Route.of(line, ALL, "Not supported", PowerDnsRoutes::rejectViews));
-    }
     return routes;
   }
 
@@ -102,6 +88,7 @@ public record PowerDnsRoutes(String version, Supplier<String> metrics, Optional<
             CryptokeyRoutes.routes(),
             TsigKeyRoutes.routes(),
             AutoPrimaryRoutes.routes(),
+            ViewRoutes.routes(),
             SearchRoutes.routes())
         .flatMap(List::stream)
         .toList();
@@ -139,14 +126,14 @@ public record PowerDnsRoutes(String version, Supplier<String> metrics, Optional<
   /// backend in `launch` has a `-dnssec` setting, and octoDNS uses dynamic records only with
   /// `enable-lua-records` and `geoip-database-files`.
   private Map<String, Object> settings(ApiCall call) {
-    var steering = call.settings().featureLevel() >= FeatureLevel.DNSSEC_SAFETY ? "yes" : "no";
+    var upgraded = call.settings().featureLevel() >= FeatureLevel.DNSSEC_SAFETY ? "yes" : "no";
     return Json.object(
         "api", "yes",
         "autosecondary", "yes",
         "default-ttl", Integer.toString(CreateZoneAction.TTL_SECONDS),
         "dnsupdate", "yes",
-        "enable-lua-records", steering,
-        "expand-alias", steering,
+        "enable-lua-records", upgraded,
+        "expand-alias", upgraded,
         "geoip-database-files", geoDatabase.map(file -> "mmdb:" + file.getFileName()).orElse(""),
         "launch", "swarmdns",
         "primary", "yes",
@@ -154,7 +141,7 @@ public record PowerDnsRoutes(String version, Supplier<String> metrics, Optional<
         "server-id", call.cluster().name(),
         "swarmdns-dnssec", "yes",
         "version-string", "SwarmDNS " + version,
-        "views", "no",
+        "views", upgraded,
         "webserver", "yes");
   }
 
@@ -175,13 +162,8 @@ public record PowerDnsRoutes(String version, Supplier<String> metrics, Optional<
         .toList();
   }
 
-  private static void rejectViews(ApiCall call) {
-    throw ApiException.invalid(
-        "views and networks are not supported: SwarmDNS serves the same zones to all clients");
-  }
-
   private static void flush(ApiCall call) throws IOException {
-    var _ = ApiNames.canonical(call.parameter("domain"));
+    var _ = ApiNames.canonicalZone(call.parameter("domain"));
     call.reply(Json.object("count", 0, "result", "Flushed cache."));
   }
 }

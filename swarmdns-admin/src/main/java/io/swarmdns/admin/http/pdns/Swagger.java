@@ -22,28 +22,29 @@ final class Swagger {
   private static final String SETTING = SERVER + "/config/{config_setting_name}";
   private static final String AUTOPRIMARIES = SERVER + "/autoprimaries";
 
+  private static final String VIEW = SERVER + "/views/{view}";
+  private static final String NETWORK = SERVER + "/networks/{ip}/{prefixlen}";
+
   /// @param request the model of the request body; empty if there is no body
   /// @param reply the model of the response, in brackets for an array; empty if there is no model
   private record Operation(String method, String path, String id, String request, String reply) {}
 
   /// The operations, grouped by tag.
   private static final Map<String, List<Operation>> OPERATIONS =
-      Map.of(
-          "servers",
-          List.of(
+      Map.ofEntries(
+          tag(
+              "servers",
               get("/servers", "listServers", "[Server]"),
               get(SERVER, "listServer", "Server"),
               put(SERVER + "/cache/flush", "cacheFlushByName", "", "CacheFlushResult")),
-          "config",
-          List.of(
+          tag(
+              "config",
               get(SERVER + "/config", "getConfig", "[ConfigSetting]"),
               get(SETTING, "getConfigSetting", "ConfigSetting")),
-          "stats",
-          List.of(get(SERVER + "/statistics", "getStats", "[StatisticItem]")),
-          "search",
-          List.of(get(SERVER + "/search-data", "searchData", "[SearchResult]")),
-          "zones",
-          List.of(
+          tag("stats", get(SERVER + "/statistics", "getStats", "[StatisticItem]")),
+          tag("search", get(SERVER + "/search-data", "searchData", "[SearchResult]")),
+          tag(
+              "zones",
               get(SERVER + "/zones", "listZones", "[Zone]"),
               post(SERVER + "/zones", "createZone", "Zone", "Zone"),
               get(ZONE, "listZone", "Zone"),
@@ -54,32 +55,43 @@ final class Swagger {
               put(ZONE + "/notify", "notifyZone", "", ""),
               put(ZONE + "/axfr-retrieve", "axfrRetrieveZone", "", ""),
               put(ZONE + "/rectify", "rectifyZone", "", "")),
-          "zonemetadata",
-          List.of(
+          tag(
+              "zonemetadata",
               get(ZONE + "/metadata", "listMetadata", "[Metadata]"),
               post(ZONE + "/metadata", "createMetadata", "Metadata", "Metadata"),
               get(METADATA, "getMetadata", "Metadata"),
               put(METADATA, "modifyMetadata", "Metadata", "Metadata"),
               delete(METADATA, "deleteMetadata")),
-          "zonecryptokey",
-          List.of(
+          tag(
+              "zonecryptokey",
               get(ZONE + "/cryptokeys", "listCryptokeys", "[Cryptokey]"),
               post(ZONE + "/cryptokeys", "createCryptokey", "Cryptokey", "Cryptokey"),
               get(CRYPTOKEY, "getCryptokey", "Cryptokey"),
               put(CRYPTOKEY, "modifyCryptokey", "Cryptokey", ""),
               delete(CRYPTOKEY, "deleteCryptokey")),
-          "tsigkey",
-          List.of(
+          tag(
+              "tsigkey",
               get(SERVER + "/tsigkeys", "listTSIGKeys", "[TSIGKey]"),
               post(SERVER + "/tsigkeys", "createTSIGKey", "TSIGKey", "TSIGKey"),
               get(TSIG_KEY, "getTSIGKey", "TSIGKey"),
               put(TSIG_KEY, "putTSIGKey", "TSIGKey", "TSIGKey"),
               delete(TSIG_KEY, "deleteTSIGKey")),
-          "autoprimary",
-          List.of(
+          tag(
+              "autoprimary",
               get(AUTOPRIMARIES, "getAutoprimaries", "[Autoprimary]"),
               post(AUTOPRIMARIES, "createAutoprimary", "Autoprimary", ""),
-              delete(AUTOPRIMARIES + "/{ip}/{nameserver}", "deleteAutoprimary")));
+              delete(AUTOPRIMARIES + "/{ip}/{nameserver}", "deleteAutoprimary")),
+          tag(
+              "views",
+              get(SERVER + "/views", "listViews", "Views"),
+              get(VIEW, "listView", "View"),
+              post(VIEW, "addToView", "ViewZone", ""),
+              delete(VIEW + "/{id}", "deleteFromView")),
+          tag(
+              "networks",
+              get(SERVER + "/networks", "listNetworks", "Networks"),
+              get(NETWORK, "getNetwork", "Network"),
+              put(NETWORK, "setNetwork", "Network", "")));
 
   /// One model per paragraph: its name, followed by its fields. A field is a string unless it has a
   /// type after a colon.
@@ -91,6 +103,7 @@ final class Swagger {
       edited_serial:integer last_check:integer masters:[string] dnssec:boolean nsec3param
       nsec3narrow:boolean presigned:boolean soa_edit soa_edit_api api_rectify:boolean zone catalog
       account nameservers:[string] master_tsig_key_ids:[string] slave_tsig_key_ids:[string]
+      private:boolean overlay:boolean
 
       RRSet name type ttl:integer changetype records:[Record] comments:[Comment]
 
@@ -108,6 +121,16 @@ final class Swagger {
       TSIGKey type id name algorithm key
 
       Autoprimary ip nameserver account
+
+      Views views:[string]
+
+      View zones:[string]
+
+      ViewZone name
+
+      Networks networks:[Network]
+
+      Network network view
 
       ConfigSetting type name value
 
@@ -225,6 +248,10 @@ final class Swagger {
     return Character.isUpperCase(type.charAt(0))
         ? Json.object("$ref", "#/definitions/" + type)
         : Json.object("type", type);
+  }
+
+  private static Map.Entry<String, List<Operation>> tag(String name, Operation... operations) {
+    return Map.entry(name, List.of(operations));
   }
 
   private static Operation get(String path, String id, String reply) {

@@ -31,19 +31,40 @@ record ZoneJson(Settings settings, ZoneInfo zone) {
   NavigableMap<String, Object> summary() {
 
     long serial = Integer.toUnsignedLong(zone.getSerial());
-    return Json.object(
-        "account", metadata().value(ZoneMetadataView.ACCOUNT, ""),
-        "catalog", CatalogFields.catalog(settings, zone.getOrigin()),
-        "dnssec", new DnssecFields(settings, zone).isSigned(),
-        "edited_serial", serial,
-        "id", ApiNames.id(zone.getOrigin()),
-        "kind", kind(),
-        "last_check", zone.getConfirmedMillis() / 1_000,
-        "masters", masters(),
-        "name", zone.getOrigin(),
-        "notified_serial", serial,
-        "serial", serial,
-        "url", Route.SERVER + "/zones/" + ApiNames.id(zone.getOrigin()));
+    var fields =
+        Json.object(
+            "account",
+            metadata().value(ZoneMetadataView.ACCOUNT, ""),
+            "catalog",
+            CatalogFields.catalog(settings, zone.getOrigin()),
+            "dnssec",
+            new DnssecFields(settings, zone).isSigned(),
+            "edited_serial",
+            serial,
+            "id",
+            ApiNames.id(zone.getOrigin()),
+            "kind",
+            kind(),
+            "last_check",
+            zone.getConfirmedMillis() / 1_000,
+            "masters",
+            masters(),
+            "name",
+            zone.getOrigin(),
+            "notified_serial",
+            serial,
+            "serial",
+            serial,
+            "url",
+            Route.SERVER + "/zones/" + ApiNames.id(zone.getOrigin()));
+    // PowerDNS lacks these fields, so an ordinary zone omits them.
+    if (zone.getPrivate()) {
+      fields.put("private", true);
+    }
+    if (zone.getOverlay()) {
+      fields.put("overlay", true);
+    }
+    return fields;
   }
 
   /// Returns all fields except `rrsets`.

@@ -87,7 +87,11 @@ record ZonePrimaries(ApiCall call, JsonFields fields, ZoneJson now) {
     call.edits().awaitSettings();
     if (now.zone().getAwaited()) {
       // Before its first transfer, a secondary zone exists only as a setting.
-      CreateZoneAction.createEmpty(call, call.zone());
+      CreateZoneAction.createEmpty(
+          call,
+          now.zone().toBuilder()
+              .setPrivate(now.zone().getPrivate() || fields.flag("private", false))
+              .build());
       store(now.metadata().message().getEntriesList());
     }
   }
@@ -110,7 +114,7 @@ record ZonePrimaries(ApiCall call, JsonFields fields, ZoneJson now) {
   }
 
   void followAsNew() {
-    follow(request().setMustBeNew(true));
+    follow(request().setMustBeNew(true).setPrivate(fields.flag("private", false)));
   }
 
   private FollowPrimariesRequest.Builder request() {

@@ -10,6 +10,7 @@ import io.swarmdns.proto.MetadataChange;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneMetadata;
+import io.swarmdns.proto.ZonePrivacyRequest;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Locale;
@@ -40,6 +41,12 @@ record ZoneProperties(ApiCall call, ZoneId id, JsonFields fields) {
     if (fields.flag("nsec3narrow", false)) {
       throw ApiException.invalid(
           "'nsec3narrow' is not supported, because SwarmDNS signs zones in advance");
+    }
+    if (fields.flag("overlay", zone.getOverlay()) != zone.getOverlay()) {
+      throw ApiException.invalid("'overlay' is read-only; create an overlay with a changeset");
+    }
+    if (fields.flag("private", false)) {
+      DnssecFields.requireUpgraded(call, "making a zone private");
     }
     var _ = metadata();
     var allowed =
@@ -100,6 +107,30 @@ record ZoneProperties(ApiCall call, ZoneId id, JsonFields fields) {
   /// Builds a metadata entry. A default value is not stored.
   private static ZoneMetadata.Entry entry(String kind, String value, String defaultValue) {
     return ZoneMetadataView.entry(kind, value.equals(defaultValue) ? List.of() : List.of(value));
+  }
+
+  /// Makes a public zone private if requested. Call this before other changes, so that they are
+  /// never public.
+  void makePrivate(ZoneInfo zone) {
+    if (!zone.getPrivate() && fields.flag("private", false)) {
+      changePrivacy();
+    }
+  }
+
+  /// Makes a private zone public if requested. Call this after all other changes have succeeded.
+  void makePublic(ZoneInfo zone) {
+    if (zone.getPrivate() && !fields.flag("private", true)) {
+      changePrivacy();
+    }
+  }
+
+  private void changePrivacy() {
+    call.admin()
+        .setZonePrivacy(
+            ZonePrivacyRequest.newBuilder()
+                .setOrigin(id.toString())
+                .setPrivate(fields.flag("private", true))
+                .build());
   }
 
   void changeSigning(ZoneInfo zone) throws InterruptedException {

@@ -77,6 +77,7 @@ final class ZoneRoutes {
     primaries.check();
     var patches = new ZoneReplacement(call, fields).patches(primaries.kind());
     var catalog = new CatalogFields(call, call.zone(), fields);
+    properties.makePrivate(zone);
     catalog.stopProducing();
     primaries.release();
     // Clients empty a secondary zone to have it transferred. The records stay until the transfer
@@ -91,6 +92,7 @@ final class ZoneRoutes {
     properties.changeMetadata(primaries);
     properties.changeSigning(zone);
     catalog.startProducing();
+    properties.makePublic(zone);
     call.replyEmpty();
   }
 
