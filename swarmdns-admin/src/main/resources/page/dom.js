@@ -1,6 +1,6 @@
 // Builds DOM elements from nodes and strings, never from HTML, so that zone data cannot inject markup.
 
-import { unicodeName } from "./words.js";
+import { bare, splitZone, unicodeName } from "./words.js";
 
 function fill(element, classes, parts) {
   element.classList.add(...classes.filter(Boolean));
@@ -151,6 +151,13 @@ const labels = (name) => name.split(/(?<=\.)/).map((label, index) => [index > 0 
 export function domainName(name) {
   const unicode = unicodeName(name);
   return unicode === name ? labels(name) : [h("bdi", labels(unicode)), " ", h("small.ascii", name)];
+}
+
+/** Shows a zone's origin, followed by its view and by marks for a private zone and an overlay. */
+export function zoneName(zone) {
+  const { origin, view } = splitZone(zone.origin);
+  const marks = [view && `view ${view}`, zone.private && "private", zone.overlay && "overlay"];
+  return [domainName(bare(origin)), marks.map((mark) => mark && [" ", h("span.mark", mark)])];
 }
 
 export const dot = (state = "") => h(`i.dot.${state}`);

@@ -99,7 +99,12 @@ function newTsigKey(again) {
 
 function newGrant(again) {
   const fields = [
-    choice("Operation", "verb", { TRANSFER: "Zone transfer", UPDATE: "Dynamic update", NOTIFY: "NOTIFY" }),
+    choice("Operation", "verb", {
+      TRANSFER: "Zone transfer",
+      UPDATE: "Dynamic update",
+      NOTIFY: "NOTIFY",
+      QUERY: "Query of a private zone",
+    }),
     field("Zones", "zones", { placeholder: "all zones" }),
     field("TSIG keys", "keys", { help: "Requests must be signed with one of these keys." }),
     field("Source networks", "networks", { help: "Requests must come from one of these networks." }),
@@ -205,7 +210,7 @@ export async function keys({ again }) {
       ),
     tsigPanel,
     section(
-      "Grants for zone transfers, updates and NOTIFY",
+      "Grants for queries, zone transfers, updates and NOTIFY",
       button("New grant", () => newGrant(again)),
       ["Client", "Operation", "Scope"],
       grants.map(({ number, grant }) => [

@@ -14,8 +14,17 @@ import { zones } from "./zones.js";
 
 const steering = async (context) => (await import("./steering.js")).steering(context);
 
-const VIEWS = new Map(Object.entries({ zones, zone, steering, swarm, keys, backups }));
-const TABS = { zones: "Zones", steering: "Steering", swarm: "Cluster", keys: "Access", backups: "Backups" };
+const views = async () => (await import("./views.js")).views();
+
+const VIEWS = new Map(Object.entries({ zones, zone, views, steering, swarm, keys, backups }));
+const TABS = {
+  zones: "Zones",
+  views: "Views",
+  steering: "Steering",
+  swarm: "Cluster",
+  keys: "Access",
+  backups: "Backups",
+};
 const main = document.querySelector("main");
 const find = document.querySelector(".find input");
 const unreachable = h("span.badge");

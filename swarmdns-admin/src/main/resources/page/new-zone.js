@@ -1,8 +1,8 @@
 // The dialog for creating a zone.
 
 import { convert, get, query, seesAll, send, zonePath } from "./api.js";
-import { dialog, field, h, news, patiently, put } from "./dom.js";
-import { bare, items, unicodeName } from "./words.js";
+import { choice, dialog, field, h, news, patiently, put } from "./dom.js";
+import { bare, items, splitZone, unicodeName } from "./words.js";
 
 /** Suggests the cluster's default name servers, or else those of the given zone. */
 async function suggestion(model) {
@@ -12,6 +12,9 @@ async function suggestion(model) {
   const servers = apex.find(({ type }) => type === "NS")?.records ?? [];
   return { servers, origin: servers.length > 0 ? `Copied from ${unicodeName(bare(model))}.` : "" };
 }
+
+export const privacyField = () =>
+  choice("Answer queries from", "private", { "": "Everyone", true: "Only clients with a query grant (private zone)" });
 
 const addressRRsets = (name, text) =>
   [...Map.groupBy(items(text), (address) => (address.includes(":") ? "AAAA" : "A"))].map(([type, addresses]) => ({
@@ -32,7 +35,7 @@ export async function newZone(model, created) {
   const read = async () => {
     const { name, servers: typed } = Object.fromEntries(new FormData(addresses.closest("form")));
     const input = await convert({ zone: name, name_servers: items(typed) });
-    const inside = input.name_servers.filter((server) => `.${server}`.endsWith(`.${input.zone}`));
+    const inside = input.name_servers.filter((server) => `.${server}`.endsWith(`.${splitZone(input.zone).origin}`));
     put(reading, bare(input.zone) !== bare(name.trim().toLowerCase()) && `Read as ${bare(input.zone)}`);
     for (const each of [...addresses.children]) if (!inside.includes(each.querySelector("input").name)) each.remove();
     for (const server of inside.filter((each) => !addresses.closest("form").elements[each]))
@@ -52,6 +55,7 @@ export async function newZone(model, created) {
       oninput,
     }),
     addresses,
+    privacyField(),
   ];
   dialog("New zone", fields, "Create", async (values) => {
     const { zone, name_servers, inside, warnings } = await read();
@@ -59,7 +63,13 @@ export async function newZone(model, created) {
     const missing = inside.find((server) => items(values[server] ?? "").length === 0);
     if (missing) throw new Error(`${bare(missing)} is inside the new zone, so enter its IP addresses.`);
     const rrsets = inside.flatMap((server) => addressRRsets(server, values[server]));
-    await send("POST", "zones", { name: zone, kind: "Native", nameservers: name_servers, rrsets });
+    await send("POST", "zones", {
+      name: zone,
+      kind: "Native",
+      nameservers: name_servers,
+      rrsets,
+      private: Boolean(values.private),
+    });
     created(zone);
     if (warnings.length > 0) dialog("Zone created with warnings", news(warnings));
   });

@@ -67,18 +67,23 @@ export function modeFields() {
 }
 
 /** Previews and then commits an import. A file is uploaded as raw bytes, because the node detects its encoding. */
-export async function importText(origin, { file, text, mode }, done) {
+export async function importText(origin, { file, text, mode, private: isPrivate }, done) {
   if (!file.name && !text.trim()) throw new Error("Choose a zone file, or paste its contents.");
   const body = file.name ? file : new Blob([text, "\n"]);
   const path = `${zonePath(origin)}/import`;
   const merge = mode === "merge";
-  const plans = await send("PUT", path + query({ merge, dry_run: true }), body);
+  const options = { merge, private: Boolean(isPrivate) };
+  const plans = await send("PUT", path + query({ ...options, dry_run: true }), body);
   const { zone_is_new, from_serial } = plans[0].summary;
   const unchanged = zone_is_new ? { must_be_new: true } : { expected_serial: from_serial };
   const verb = (zone_is_new && "Create") || (merge ? "Merge into" : "Replace");
   review(`${verb} ${unicodeName(bare(origin))}`, plans, async () =>
     done(
-      await send("PUT", path + query({ ...unchanged, merge, comment: `from ${file.name || "a pasted text"}` }), body),
+      await send(
+        "PUT",
+        path + query({ ...unchanged, ...options, comment: `from ${file.name || "a pasted text"}` }),
+        body,
+      ),
     ),
   );
 }

@@ -13,6 +13,12 @@ export const count = (value, one, many = `${one}s`) => `${number(value)} ${Numbe
 
 export const bare = (name) => name.replace(/(.)\.$/, "$1");
 
+/** Splits the ID of a zone. In a view, the ID is the origin followed by a dot and the view: example.org..office */
+export function splitZone(id) {
+  const [, origin = id, view = ""] = id.match(/^(.*(?<!\\)\.)\.([\w-]+)$/) ?? [];
+  return { origin, view };
+}
+
 /** Decodes Punycode (RFC 3492 §6.2), for which browsers have no function. The result for invalid input is arbitrary. */
 function decodePunycode(text) {
   const delimiter = text.lastIndexOf("-");
@@ -58,7 +64,9 @@ export const items = (text) => text.split(/[\s,;]+/).filter(Boolean);
 
 export const sentence = (text) => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
 
-export function relative(owner, origin) {
+/** @param zone the ID or the origin of a zone */
+export function relative(owner, zone) {
+  const { origin } = splitZone(zone);
   if (owner === origin) return "@";
   return owner.endsWith(`.${origin}`) ? owner.slice(0, -origin.length - 1) : owner;
 }
@@ -86,10 +94,13 @@ export function ttl(seconds) {
 }
 
 /** Describes the zones, names and record types that an API key or a grant covers. */
-export function scope({ zones, names, trees, types, key_name, key_tree }) {
+export function scope({ zones, names, trees, types, key_name, key_tree, include_private }) {
   const records = [...names.map(bare), ...trees.map((tree) => `${bare(tree)} and below`)];
   if (key_name || key_tree) records.push(`the TSIG key's name${key_tree ? " and below" : ""}`);
-  const places = (records.length > 0 ? records : zones.map(bare)).join(", ") || "all zones";
+  const named = zones.map((zone) => bare(zone).replace(/^\.\.(?=.)/, "all zones in view "));
+  const inView = records.length > 0 && zones.some((zone) => splitZone(zone).view) ? ` in ${named.join(", ")}` : "";
+  const listed = (records.length > 0 ? records : named).join(", ") || "all zones";
+  const places = `${listed}${inView}${include_private ? ", including private zones" : ""}`;
   return types.length > 0 ? `${types.join(", ")} records of ${places}` : places;
 }
 

@@ -1,18 +1,18 @@
 // The view of one zone: its records, the user's uncommitted changes, and the side panels.
 
 import { events, mayEdit, request, zonePath } from "./api.js";
-import { button, dialog, domainName, h, heading, news, put, update } from "./dom.js";
+import { button, dialog, h, heading, news, put, update, zoneName } from "./dom.js";
 import { RecordList } from "./record-list.js";
 import { Records } from "./records.js";
 import { importText, modeFields, textFields } from "./review.js";
-import { bare } from "./words.js";
+import { bare, splitZone } from "./words.js";
 import { secondaries, settings, signing, story } from "./zone-panels.js";
 import { source, trouble } from "./zones.js";
 
 async function download(origin) {
   const response = await request("GET", `${zonePath(origin)}/export`, undefined, "text/plain");
   const href = URL.createObjectURL(await response.blob());
-  h("a", { href, download: `${origin}zone` }).click();
+  h("a", { href, download: `${bare(origin)}.zone` }).click();
   URL.revokeObjectURL(href);
 }
 
@@ -22,6 +22,7 @@ class ZoneView {
   #list;
   #storyLength = 6;
   #loads = 0;
+  #heading = heading();
   #actions = h("div.push");
   #facts = h("div.facts");
   #trouble = h("div");
@@ -76,6 +77,7 @@ class ZoneView {
     const isEditable = mayEdit() && !source(zone);
     this.#records.show(content, isEditable);
     this.#list.show(content);
+    update(this.#heading, zoneName(zone));
     update(this.#settings, settings(zone, this.#reload));
     update(this.#actions, this.#buttons(zone, isEditable));
     update(this.#bulk, isEditable && button("Change all shown", () => this.#records.changeAll(), "bare"));
@@ -85,6 +87,7 @@ class ZoneView {
         !zone.awaited && RecordList.size(content),
         !zone.awaited && `serial ${zone.serial}`,
         source(zone) && `read-only, loaded from ${source(zone)}`,
+        zone.overlay && `inherits unchanged records from ${bare(splitZone(zone.origin).origin)}`,
       ].map((fact) => fact && h("span", fact)),
     );
     put(this.#trouble, trouble(zone) && news([trouble(zone)]));
@@ -121,7 +124,7 @@ class ZoneView {
     jump.classList.add("jump");
     const table = h("table.records", h("thead", this.#list.head), this.#records.body);
     return [
-      h("div.head.zone-head", heading(domainName(bare(this.#origin))), this.#actions, this.#facts),
+      h("div.head.zone-head", this.#heading, this.#actions, this.#facts),
       this.#trouble,
       h(
         "div.two",
@@ -133,7 +136,8 @@ class ZoneView {
 }
 
 export async function zone({ parameters, signal }) {
-  const view = new ZoneView(parameters.name.toLowerCase().replace(/\.?$/, "."), parameters.filter, signal);
+  const name = parameters.name.toLowerCase();
+  const view = new ZoneView(splitZone(name).view ? name : name.replace(/\.?$/, "."), parameters.filter, signal);
   await view.load();
   return view.content();
 }

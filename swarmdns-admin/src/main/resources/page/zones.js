@@ -2,10 +2,10 @@
 
 import { convert, events, get, isOwner, mayEdit, query, seesAll, send } from "./api.js";
 import { isBlocked, obstacle } from "./banner.js";
-import { button, dialog, domainName, dot, field, h, heading, panel, put, table } from "./dom.js";
-import { newZone } from "./new-zone.js";
+import { button, dialog, dot, field, h, heading, panel, put, table, zoneName } from "./dom.js";
+import { newZone, privacyField } from "./new-zone.js";
 import { importText, textFields } from "./review.js";
-import { bare, count, items, number, when } from "./words.js";
+import { count, items, number, splitZone, when } from "./words.js";
 
 const PAGE_SIZE = 100;
 
@@ -45,7 +45,7 @@ function status(zone) {
 function row(zone) {
   const isLoaded = !zone.unreachable && !zone.awaited;
   return [
-    h("a", { href: address(zone.origin) }, domainName(bare(zone.origin))),
+    h("a", { href: address(zone.origin) }, zoneName(zone)),
     status(zone),
     isLoaded && number(zone.records),
     isLoaded && (zone.is_signed ? "Signed" : h("span.soft", "Unsigned")),
@@ -58,6 +58,7 @@ function bringIn() {
   const fields = [
     field("Name", "name", { required: true, placeholder: "example.org" }),
     textFields(),
+    privacyField(),
     isOwner() && [
       field("Or transfer the zone from these primary servers (IP addresses)", "primaries"),
       field("TSIG key for the transfer (optional)", "key"),
@@ -70,6 +71,7 @@ function bringIn() {
     await send("POST", "zones?rrsets=false", {
       name,
       kind: "Slave",
+      private: Boolean(values.private),
       masters: items(values.primaries),
       slave_tsig_key_ids: items(values.key),
     });
@@ -80,7 +82,11 @@ function bringIn() {
 async function found(text) {
   const hits = await get(`search-data${query({ q: `*${text}*`, object_type: "record", max: 50 })}`);
   const rows = hits.map((hit) => [
-    h("a", { href: address(hit.zone, text) }, domainName(bare(hit.name))),
+    h(
+      "a",
+      { href: address(hit.zone, text) },
+      zoneName({ origin: hit.zone.replace(splitZone(hit.zone).origin, () => hit.name) }),
+    ),
     hit.type,
     hit.content,
   ]);
@@ -98,7 +104,7 @@ async function deleted(contains) {
   const rows = (await get(`deleted-zones${query({ contains })}`)).zones
     .slice(0, 100)
     .map((zone) => [
-      domainName(bare(zone.origin)),
+      zoneName(zone),
       `${zone.deleted_by}, ${when(zone.deleted_millis)}`,
       zone.recoverable ? mayEdit() && button("Undelete", () => undelete(zone), "bare") : "only in backups",
     ]);
@@ -164,17 +170,17 @@ function recordSearch(text, cluster) {
 export async function zones({ parameters, signal }) {
   const cluster = seesAll() && (await get("swarm"));
   const isSmall = !(cluster.zones > SCANNED_MAX);
-  const { q = "", only = "", sort = isSmall ? "name" : "" } = parameters;
+  const { q = "", only = "", view, sort = isSmall ? "name" : "" } = parameters;
   const offset = Number(parameters.offset ?? 0);
-  const go = (changed) => location.assign(`#/zones${query({ q, only, sort, ...changed })}`);
+  const go = (changed) => location.assign(`#/zones${query({ q, only, view, sort, ...changed })}`);
   // The node cannot decode labels with ß or ς, which IDNA2003 lacks, so the browser encodes those.
   const contains = (/[ßς]/.test(q) && URL.parse(`http://${q}`)?.hostname) || q.normalize();
   const [page, troubled] = await Promise.all([
-    only !== "deleted" && get(`overview${query({ contains, only, sort, offset, without_dnssec: true })}`),
+    only !== "deleted" && get(`overview${query({ contains, only, view, sort, offset, without_dnssec: true })}`),
     isSmall && get("overview?only=troubled"),
   ]);
   const list = h("div", page ? [] : await deleted(q && (await convert({ search: q })).search));
-  const none = q || only || offset ? h("p.soft", "No matching zones.") : welcome();
+  const none = q || only || offset || view ? h("p.soft", "No matching zones.") : welcome();
   const draw = () => page && put(list, page.zones.length > 0 ? listed(page, { sort, offset }, go) : none);
   draw();
   events.addEventListener("availability", draw, { signal });
@@ -189,14 +195,14 @@ export async function zones({ parameters, signal }) {
     ),
   );
   const model = page.zones
-    ?.filter((zone) => !source(zone) && !trouble(zone))
+    ?.filter((zone) => !source(zone) && !trouble(zone) && !zone.private && !splitZone(zone.origin).view)
     .toSorted((a, b) => b.changed_millis - a.changed_millis)[0];
   const create = () => newZone(model?.origin, open);
   return [
     h(
       "div.head",
-      heading("Zones"),
-      cluster && h("span.soft.wide", count(cluster.zones, "zone")),
+      heading(view ? `Zones in view ${view}` : "Zones"),
+      cluster && !view && h("span.soft.wide", count(cluster.zones, "zone")),
       mayEdit() && h("div.push", button("Import zone", bringIn), button("New zone", create, "main")),
     ),
     h("div.chips", chips),
