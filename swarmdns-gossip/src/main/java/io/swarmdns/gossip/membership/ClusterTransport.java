@@ -9,8 +9,12 @@ import io.swarmdns.proto.MembershipRecord;
 import io.swarmdns.proto.MembershipTable;
 import io.swarmdns.proto.Rumor;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -33,6 +37,10 @@ final class ClusterTransport implements Transport {
 
   // Each subscriber has its own bounded queue. A slow subscriber misses messages.
   private final Sinks.Many<Message> inbound = Sinks.many().multicast().directBestEffort();
+
+  /// The members that were declared dead, by name.
+  private final Map<String, LostMember> lost = new ConcurrentHashMap<>();
+
   private volatile boolean stopped;
 
   ClusterTransport(
@@ -121,8 +129,36 @@ final class ClusterTransport implements Transport {
 
   @Override
   public Mono<Void> send(String to, Message message) {
-    return Mono.defer(() -> send(to, FrameCodec.encode(message)));
+    return Mono.defer(() -> {
+      GossipFrame frame = FrameCodec.encode(message);
+      return frame.getQualifier().equals(Qualifiers.SYNC)
+          ? syncWithLostMember(frame).then(send(to, frame))
+          : send(to, frame);
+    });
   }
+
+  /// Copies a periodic SYNC to one lost member. Scalecube contacts only members and its initial
+  /// seeds, so two nodes that have declared each other dead would otherwise stay apart while the
+  /// seeds are down.
+  private Mono<Void> syncWithLostMember(GossipFrame sync) {
+    var peers = List.copyOf(lost.values());
+    return peers.isEmpty()
+        ? Mono.empty()
+        : send(peers.get(ThreadLocalRandom.current().nextInt(peers.size())).at().toString(), sync)
+            .onErrorComplete();
+  }
+
+  /// Starts to contact a member that was declared dead, until [#abandon] is called for it.
+  void search(MemberIdentity member, MemberAddress at) {
+    lost.put(member.name(), new LostMember(member.enrolment(), at));
+  }
+
+  /// Stops contacting the lost members whose name and enrolment ID match.
+  void abandon(BiPredicate<String, String> matches) {
+    lost.entrySet().removeIf(each -> matches.test(each.getKey(), each.getValue().enrolment()));
+  }
+
+  private record LostMember(String enrolment, MemberAddress at) {}
 
   @Override
   public Mono<Message> requestResponse(String to, Message request) {

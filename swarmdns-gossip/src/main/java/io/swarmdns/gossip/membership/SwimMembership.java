@@ -210,7 +210,9 @@ public final class SwimMembership implements Membership {
       case ADDED, UPDATED -> put(id, at.get(), event.newMetadata());
       case LEAVING -> remove(id, Departure.LEAVING);
       case REMOVED -> {
-        remove(id, Departure.DEAD);
+        if (remove(id, Departure.DEAD)) {
+          transport.search(id, at.get());
+        }
         filter.forget(id);
         if (table.get(id.name()) == null) {
           transport.forget(at.get());
@@ -240,6 +242,7 @@ public final class SwimMembership implements Membership {
     }
     if (table.put(member)) {
       if (!same) {
+        transport.abandon((name, _) -> name.equals(id.name()));
         LOG.info("member {} at {} is alive", id.name(), at.at());
       }
       saveMembers();
@@ -251,7 +254,8 @@ public final class SwimMembership implements Membership {
     }
   }
 
-  private void remove(MemberIdentity id, Departure why) {
+  /// Returns whether the process was a member.
+  private boolean remove(MemberIdentity id, Departure why) {
     Member gone = table.remove(id.name(), id.boot(), why);
     if (gone != null) {
       LOG.info(
@@ -260,6 +264,7 @@ public final class SwimMembership implements Membership {
           gone.address(),
           why == Departure.LEAVING ? "is leaving" : "was declared dead");
     }
+    return gone != null;
   }
 
   /// Saves the current members' addresses to the member file. The file is not rewritten when a
@@ -280,6 +285,7 @@ public final class SwimMembership implements Membership {
   /// Removes revoked members and closes the connections to them. Call this method whenever the
   /// revocations change.
   public void removeRevoked() {
+    transport.abandon((_, enrolment) -> trust.isRevoked(enrolment));
     List<Member> revoked =
         table.removeIf(member -> trust.isRevoked(member.enrolment()), Departure.DEAD);
     for (Member member : revoked) {

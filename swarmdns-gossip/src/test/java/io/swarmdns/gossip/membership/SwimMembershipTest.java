@@ -9,6 +9,7 @@ import io.swarmdns.gossip.identity.TestCluster;
 import io.swarmdns.proto.Phase;
 import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -119,6 +120,24 @@ class SwimMembershipTest {
       String third = other.name().equals("a") ? "c" : "a";
       Poll.until("b has rejoined", () -> other.sees("b", third) || other.sees(third, "b"));
     }
+    Poll.until("b sees a and c", () -> again.sees("a", "c"));
+  }
+
+  @Test
+  void aDeadMemberThatKnowsNobodyIsFoundAgain() throws IOException {
+    List<TestNode> three = three();
+    TestNode b = three.get(1);
+    int port = b.server.port();
+    b.kill();
+    for (TestNode other : List.of(three.get(0), three.get(2))) {
+      Poll.until("b is declared dead", () -> other.events.contains("left b DEAD"));
+    }
+
+    TestNode again =
+        TestNode.start(
+            cluster, b.identity, Files.createDirectory(directory.resolve("empty")), port);
+    nodes.add(again);
+
     Poll.until("b sees a and c", () -> again.sees("a", "c"));
   }
 
