@@ -59,6 +59,7 @@ public final class ZoneCommand extends CommandGroup {
         ZoneDeletionCommands.Delete.class,
         ZoneDeletionCommands.Undelete.class,
         ZoneMoveCommand.class,
+        ZonePtrCommand.class,
         method("notifySecondaries"),
         ZoneCompareCommand.class,
         ZoneReleaseCommand.class,
@@ -354,6 +355,10 @@ public final class ZoneCommand extends CommandGroup {
     /// The columns of the detail view. Zone lists omit the values that require a scan of the zone.
     static final Columns<ZoneInfo> DETAILS =
         COLUMNS
+            .withDetail(
+                "PTR RECORDS FROM",
+                "ptr_sources",
+                zone -> Cells.orNull(String.join(",", zone.getPtrSourcesList())))
             .withDetail("DIGEST", "digest", zone -> digest(zone))
             .withDetail(
                 "PRESIGNED UNTIL",

@@ -7,6 +7,7 @@ import io.swarmdns.proto.RRsetComment;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.sign.SigningPlan;
+import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.NoteKind;
@@ -89,6 +90,9 @@ final class AnnotatedRRsets {
           all.put(reader.type(i), reader.data(i));
         }
       }
+    }
+    if (all.remove(AutomaticPtrs.MARK) != null) {
+      all.remove(RrType.PTR);
     }
     var derived = new ArrayList<String>();
     for (int type : SourceRecord.DERIVED_TYPES) {

@@ -1,6 +1,7 @@
 package io.swarmdns.admin.zone;
 
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.text.RecordTypes;
 import io.swarmdns.zone.text.ZoneTextWriter;
@@ -30,7 +31,11 @@ public final class DiffLines {
     }
     text.append(sign);
     try {
-      if (NoteKind.COMMENTS.has(type)) {
+      if (type == AutomaticPtrs.SOURCES) {
+        text.append("; automatic PTR records for %s\n".formatted(AutomaticPtrs.source(record)));
+      } else if (type == AutomaticPtrs.MARK) {
+        text.append("; %s PTR is automatic\n".formatted(owner));
+      } else if (NoteKind.COMMENTS.has(type)) {
         var said = AnnotatedRRsets.comment(record).getContent().replaceAll("[\\p{C}\\p{Z}]", " ");
         text.append(
             "; %s %s: %s\n".formatted(owner, RecordTypes.name(NoteKind.recordType(type)), said));

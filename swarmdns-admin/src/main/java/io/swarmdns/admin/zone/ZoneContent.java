@@ -2,6 +2,7 @@ package io.swarmdns.admin.zone;
 
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.MovedApex;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeRRsets;
@@ -44,6 +45,9 @@ public record ZoneContent(
       int mark = NoteKind.RESTRICTED.on(source.type());
       rrsets.put(mark, Optional.ofNullable(version.notes().at(source.owner()).get(mark)));
       instead.put(source.owner(), rrsets);
+    }
+    for (var owner : AutomaticPtrs.owners(version)) {
+      instead.computeIfAbsent(owner, _ -> new HashMap<>()).put(RrType.PTR, Optional.empty());
     }
     for (var change : changes) {
       int type = change.type();

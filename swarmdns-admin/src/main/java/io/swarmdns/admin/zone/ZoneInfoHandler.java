@@ -13,6 +13,7 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.sign.ValidityPeriod;
+import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.RRset;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -78,6 +79,8 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
         group.store().lease(id).orElseThrow(() -> ZoneNotFound.failure(context.locator(), id))) {
       return info(zone.get(), true).toBuilder()
           .setPresignedUntilMillis(presignedUntilMillis(zone.get()))
+          .addAllPtrSources(
+              AutomaticPtrs.sources(zone.get()).stream().map(ZoneId::toString).toList())
           .build();
     }
   }

@@ -18,6 +18,7 @@ import io.swarmdns.zone.canonical.BadZoneStream;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.Derivation;
 import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.Precondition;
@@ -186,10 +187,12 @@ public final class ChangesetParser {
   private static EditRequest derived(SubmitRequest request) throws ChangesetRefused {
     var id = zoneId(request.getChangeset().getZones(0).getOrigin());
     try {
-      var derivations = Derivation.decode(ZoneMessages.changes(request.getDerivedList()));
-      var zone =
-          new ZoneEditRequest.Incremental(
-              id, derivations.stream().map(Derivation::operation).toList());
+      var changes = ZoneMessages.changes(request.getDerivedList());
+      var operations =
+          changes.getLast().type() == AutomaticPtrs.MARK
+              ? RequestTranslator.operations(changes)
+              : Derivation.decode(changes).stream().map(Derivation::operation).toList();
+      var zone = new ZoneEditRequest.Incremental(id, operations);
       return request(request, ZoneScope.of(request), List.of(), List.of(zone));
     } catch (IllegalArgumentException e) {
       throw malformed(id.toString(), "invalid derived data: " + e.getMessage());

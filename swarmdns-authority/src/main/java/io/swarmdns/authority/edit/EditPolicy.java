@@ -31,6 +31,7 @@ record EditPolicy(GroupView state) {
         checkFileSource(source, edit);
       }
       checkSteering(edit);
+      PtrSourceChecks.check(state, edit);
       checkPrimarySource(source, edit);
       if (state.beingSigned().contains(zone)) {
         throw new ChangesetRefused(

@@ -10,6 +10,7 @@ import io.swarmdns.proto.RRsetText;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.Precondition;
@@ -113,6 +114,13 @@ record OperationParser(ZoneId zone) {
           new EditOperation.DeleteRRset(
               name(operation.getRemoveRrset().getOwner()), type(operation.getRemoveRrset()));
       case REMOVE_NAME -> new EditOperation.DeleteName(name(operation.getRemoveName()));
+      case PTR_SOURCES -> {
+        var sources = new ArrayList<ZoneId>();
+        for (var text : operation.getPtrSources().getZonesList()) {
+          sources.add(zoneId(text));
+        }
+        yield AutomaticPtrs.setSources(zone.origin(), sources);
+      }
       case PATCH, OPERATION_NOT_SET ->
           throw malformed(zone.toString(), "an operation in the request is empty");
     };

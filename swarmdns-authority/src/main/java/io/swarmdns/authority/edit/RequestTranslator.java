@@ -157,7 +157,7 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
 
   /// Converts RRset changes to edit operations. RRSIG operations come last, because an operation on
   /// an RRset removes that RRset's signatures.
-  private static List<EditOperation> operations(Collection<RRsetChange> changes) {
+  static List<EditOperation> operations(Collection<RRsetChange> changes) {
     var operations = new ArrayList<EditOperation>(changes.size());
     for (boolean signatures : new boolean[] {false, true}) {
       for (var change : changes) {

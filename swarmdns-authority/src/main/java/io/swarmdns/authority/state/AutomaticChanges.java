@@ -9,6 +9,7 @@ import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
 import io.swarmdns.zone.steer.SteeringPlan;
+import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.Derivation;
 import io.swarmdns.zone.store.Derivations;
 import io.swarmdns.zone.store.DerivedData;
@@ -29,7 +30,10 @@ public final class AutomaticChanges {
   /// Whether the cluster raises the zone's serial on its own, to sign or to update derived data.
   public static boolean occurIn(GroupView state, ZoneId id) {
     var zone = state.store.current().get(id);
-    return state.isSignedHere(id) || zone != null && SourceRecord.anyIn(zone.current());
+    return state.isSignedHere(id)
+        || zone != null
+            && (!AutomaticPtrs.sources(zone.current()).isEmpty()
+                || SourceRecord.anyIn(zone.current()));
   }
 
   /// Copies the derived data of the current zone into the content that is about to replace it, and
@@ -43,6 +47,9 @@ public final class AutomaticChanges {
       var next = DerivedData.carryOver(text, current, reach, state.store.hasher());
       if (next.isSigned() && !state.isSignedHere(next.id())) {
         return next; // The cluster could not sign the derived records.
+      }
+      if (current.isPresent()) {
+        next = AutomaticPtrs.carryOver(next, current.get(), state.store.hasher());
       }
       return Derivations.apply(next, derive(state, next, current), state.store.hasher());
     }
@@ -77,7 +84,9 @@ public final class AutomaticChanges {
     if (record.getAutomatic()) {
       return changes.stream().filter(change -> change.getType() == RrType.SOA).toList();
     }
-    return changes.stream().anyMatch(change -> RrType.isPseudo(change.getType()))
+    return changes.stream()
+            .anyMatch(change ->
+                RrType.isPseudo(change.getType()) || change.getType() == AutomaticPtrs.MARK)
         ? ZoneMessages.message(DerivedData.authored(ZoneMessages.changes(changes))).getChangesList()
         : changes;
   }

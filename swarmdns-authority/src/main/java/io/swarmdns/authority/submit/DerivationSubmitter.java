@@ -6,6 +6,7 @@ import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Derivation;
+import io.swarmdns.zone.store.RRsetChange;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -23,6 +24,16 @@ public record DerivationSubmitter(GroupContext group, RandomGenerator random) {
   public EditOutcome submit(
       ZoneId zone, String author, String comment, List<Derivation> derivations)
       throws InterruptedException {
+    return submitEncoded(
+        zone, author, comment, derivations.stream().map(Derivation::encode).toList());
+  }
+
+  /// Like [#submit], for derived data that is already encoded.
+  ///
+  /// @param derivations for each name, the RRsets and notes to set or remove
+  public EditOutcome submitEncoded(
+      ZoneId zone, String author, String comment, List<List<RRsetChange>> derivations)
+      throws InterruptedException {
     EditOutcome outcome =
         new EditOutcome.Committed(group.state().position().index(), List.of(), false);
     for (int from = 0;
@@ -37,10 +48,9 @@ public record DerivationSubmitter(GroupContext group, RandomGenerator random) {
   }
 
   private EditOutcome submitOnce(
-      ZoneId zone, String author, String comment, List<Derivation> derivations)
+      ZoneId zone, String author, String comment, List<List<RRsetChange>> derivations)
       throws InterruptedException {
-    var data =
-        ZoneMessages.message(derivations.stream().flatMap(it -> it.encode().stream()).toList());
+    var data = ZoneMessages.message(derivations.stream().flatMap(List::stream).toList());
     if (data.getSerializedSize() > REQUEST_BYTES_MAX) {
       return EditOutcome.rejected(Refused.Kind.TOO_LARGE, "the derived data is too large");
     }

@@ -23,6 +23,8 @@ import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.authority.notify.SecondaryState;
+import io.swarmdns.authority.ptr.ForwardZoneService;
+import io.swarmdns.authority.ptr.PtrJob;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.steer.SteeringJob;
 import io.swarmdns.authority.submit.ZoneLocator;
@@ -97,6 +99,7 @@ final class AuthorityServices {
     return List.of(
         new ForwardedRequestService(this::settings, this::handler),
         new AliasTargetService(served, this::settings),
+        new ForwardZoneService(served, this::settings),
         new TransferProxyService(
             this::settings,
             new DnsClient(
@@ -136,6 +139,7 @@ final class AuthorityServices {
         new AliasJob(new AliasLookups(jobs, served, context.peers()::holderChannels, resolver));
     aliasJob.start();
     aliases = Optional.of(aliasJob);
+    new PtrJob(jobs, context.peers()::holderChannels).start();
     var steeredNames = new SteeringJob(jobs, health);
     steeredNames.start();
     steering = Optional.of(steeredNames);

@@ -3,6 +3,7 @@ package io.swarmdns.zone.canonical;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.OwnerLookup;
@@ -22,7 +23,8 @@ public final class AuthoredDiff {
   private final OwnerLookup lookup;
   private final Predicate<RRsetChange> visitor;
 
-  /// The names that have a source record in either version, and those not yet compared.
+  /// The names that have a source record or an automatic PTR RRset in either version, and those not
+  /// yet compared.
   private final Set<DomainName> sources = new HashSet<>();
 
   private final TreeSet<DomainName> pending;
@@ -36,6 +38,8 @@ public final class AuthoredDiff {
     lookup = new OwnerLookup(hasher);
     SourceRecord.in(before).forEach(source -> sources.add(source.owner()));
     SourceRecord.in(after).forEach(source -> sources.add(source.owner()));
+    sources.addAll(AutomaticPtrs.owners(before));
+    sources.addAll(AutomaticPtrs.owners(after));
     pending = new TreeSet<>(sources);
   }
 

@@ -103,10 +103,26 @@ public final class ReverseNames {
   ///
   /// @throws InvalidInputException if the zone does not cover the address
   static String owner(InetAddress address, String zone) {
+    return ownerIn(address, zone)
+        .orElseThrow(() ->
+            new InvalidInputException(
+                "the address is outside the zone %s: its reverse name is %s"
+                    .formatted(zone, of(address))));
+  }
+
+  /// Returns the name that the reverse names of a zone's addresses are below: the zone itself, or
+  /// the parent of a classless zone.
+  public static String enclosing(String zone) {
+    var classless = CLASSLESS.matcher(zone.toLowerCase(Locale.ROOT));
+    return classless.matches() ? classless.group(4).substring(1) : zone;
+  }
+
+  /// Like [#owner], but returns empty if the zone does not cover the address.
+  public static Optional<String> ownerIn(InetAddress address, String zone) {
     String name = of(address);
     String origin = zone.toLowerCase(Locale.ROOT);
     if (("." + name).endsWith("." + origin)) {
-      return name;
+      return Optional.of(name);
     }
     var classless = CLASSLESS.matcher(origin);
     String host = name.substring(0, name.indexOf('.'));
@@ -120,10 +136,9 @@ public final class ReverseNames {
         last = Math.max(last, first + (1 << (32 - second)) - 1);
       }
       if (Integer.parseInt(host) >= first && Integer.parseInt(host) <= last) {
-        return host + "." + origin;
+        return Optional.of(host + "." + origin);
       }
     }
-    throw new InvalidInputException(
-        "the address is outside the zone %s: its reverse name is %s".formatted(zone, name));
+    return Optional.empty();
   }
 }

@@ -24,6 +24,11 @@ public final class Derivations {
         }
       }
     }
+    return applyDraft(zone, draft, hasher);
+  }
+
+  /// Returns the zone with the draft's changes, in exchange for the caller's reference to `zone`.
+  static ZoneVersion applyDraft(ZoneVersion zone, ZoneDraft draft, NameHash hasher) {
     var changes = draft.changes();
     if (changes.isEmpty()) {
       return zone;

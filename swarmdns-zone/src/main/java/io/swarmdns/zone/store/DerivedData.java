@@ -6,6 +6,7 @@ import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Separates the data that people write (authored data) from the data that the cluster derives from
 /// a [SourceRecord]. Derived records need no mark: they are the records that a source record
-/// covers.
+/// covers. Marked PTR records are also derived ([AutomaticPtrs]).
 public final class DerivedData {
   private DerivedData() {}
 
@@ -31,6 +32,9 @@ public final class DerivedData {
       ZoneVersion zone, DomainName owner, OwnerLookup lookup) {
     var rrsets = rrsets(zone, owner, lookup);
     SourceRecord.at(zone, owner).ifPresent(source -> rrsets.keySet().removeIf(source::covers));
+    if (AutomaticPtrs.isAt(zone, owner)) {
+      rrsets.remove(RrType.PTR);
+    }
     rrsets.keySet().removeIf(type -> NoteKind.isNote(type) && !RrType.isPseudo(type));
     return rrsets;
   }
@@ -41,17 +45,23 @@ public final class DerivedData {
   public static List<RRsetChange> authored(List<RRsetChange> changes) {
     var before = new HashMap<DomainName, SourceRecord>();
     var after = new HashMap<DomainName, SourceRecord>();
+    var unmarked = new HashSet<DomainName>();
     for (var change : changes) {
-      if (RrType.isPseudo(change.type())) {
+      if (change.type() == AutomaticPtrs.MARK) {
+        unmarked.add(change.owner());
+      } else if (RrType.isPseudo(change.type())) {
         addSource(before, change, change.before());
         addSource(after, change, change.after());
       }
     }
     var authored = new ArrayList<RRsetChange>();
     for (var change : changes) {
-      var from = isCovered(before, change) ? null : change.before();
+      boolean wasAutomatic = change.type() == RrType.PTR && unmarked.contains(change.owner());
+      var from = wasAutomatic || isCovered(before, change) ? null : change.before();
       var to = isCovered(after, change) ? null : change.after();
-      if (!NoteKind.isDerived(change.type()) && !Objects.equals(from, to)) {
+      boolean isDerivedNote =
+          NoteKind.isDerived(change.type()) || change.type() == AutomaticPtrs.MARK;
+      if (!isDerivedNote && !Objects.equals(from, to)) {
         authored.add(new RRsetChange(change.owner(), change.type(), from, to, change.byUpdate()));
       }
     }
@@ -100,13 +110,7 @@ public final class DerivedData {
         }
       }
     }
-    var changes = draft.changes();
-    if (changes.isEmpty()) {
-      return text;
-    }
-    var version = ZoneEditor.apply(text, changes, new Workbench(hasher));
-    text.release();
-    return version;
+    return Derivations.applyDraft(text, draft, hasher);
   }
 
   private static boolean isSameRecord(SourceRecord a, SourceRecord b) {

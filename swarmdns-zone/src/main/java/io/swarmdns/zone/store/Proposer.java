@@ -248,7 +248,8 @@ final class Proposer {
     }
     var draft = draft(base);
     var steering = new SteeringEdit(base, draft, edit);
-    steering.apply(resolve);
+    var ptrs = new AutomaticPtrEdit(base, edit, steering.operations());
+    steering.apply(each -> ptrs.apply(each, resolve));
     if (edit instanceof ZoneChange.Authored || edit instanceof ZoneChange.Dynamic) {
       Placeholders.removeIfSuperseded(draft);
     }

@@ -69,7 +69,7 @@ record SteeringEdit(ZoneVersion base, ZoneDraft draft, ZoneChange edit) {
         || draft.after(owner).keySet().stream().anyMatch(NoteKind::isSteering);
   }
 
-  private List<EditOperation> operations() {
+  List<EditOperation> operations() {
     return switch (edit) {
       case ZoneChange.Update update -> update.operations();
       case ZoneChange.Authored authored -> authored.operations();

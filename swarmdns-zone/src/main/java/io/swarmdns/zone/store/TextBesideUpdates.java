@@ -50,7 +50,8 @@ public record TextBesideUpdates(ZoneVersion version, List<RRsetChange> left) {
     var notes = current;
     for (var name : current.byOwner().entrySet()) {
       for (int type : name.getValue().keySet()) {
-        notes = NoteKind.isSteering(type) ? notes.with(name.getKey(), type, null) : notes;
+        boolean isDropped = NoteKind.isSteering(type) || type == AutomaticPtrs.MARK;
+        notes = isDropped ? notes.with(name.getKey(), type, null) : notes;
       }
     }
     for (var name : text.byOwner().entrySet()) {

@@ -1,0 +1,109 @@
+package io.swarmdns.authority.ptr;
+
+import static io.swarmdns.zone.store.AutomaticPtrs.MARK;
+
+import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.zone.input.ReverseNames;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.AutomaticPtrs;
+import io.swarmdns.zone.store.DerivedData;
+import io.swarmdns.zone.store.NodeRRsets;
+import io.swarmdns.zone.store.OwnerLookup;
+import io.swarmdns.zone.store.OwnerNode;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// Computes the changes that make a reverse zone's automatic PTR records match its forward zones.
+/// The caller holds a lease on the zone. Not thread-safe.
+final class PtrUpdate {
+  /// An address of a web server can have thousands of names, which would not fit into a response.
+  static final int NAMES_MAX = 10;
+
+  private final ZoneVersion zone;
+  private final OwnerLookup lookup;
+  private final Map<DomainName, Wanted> wanted = new TreeMap<>();
+
+  /// The names of one address.
+  private static final class Wanted {
+    final TreeSet<DomainName> names = new TreeSet<>();
+    int ttlSeconds = Integer.MAX_VALUE;
+    RRsetData mark = AutomaticPtrs.PUBLIC_NAMES;
+
+    RRsetData rrset() {
+      return RRsetData.of(
+          RrType.PTR, ttlSeconds, names.stream().limit(NAMES_MAX).map(DomainName::wire).toList());
+    }
+  }
+
+  PtrUpdate(ZoneVersion zone, NameHash hasher) {
+    this.zone = zone;
+    lookup = new OwnerLookup(hasher);
+  }
+
+  void add(ForwardZone source) {
+    String origin = zone.origin().toString();
+    for (var host : source.below(DomainName.parse(ReverseNames.enclosing(origin)))) {
+      var owner = ReverseNames.ownerIn(ForwardZone.address(host), origin).map(DomainName::parse);
+      if (owner.isPresent() && hasRoom(owner.get())) {
+        var ptr = wanted.computeIfAbsent(owner.get(), _ -> new Wanted());
+        ptr.names.add(ZoneMessages.name(host.getOwner()));
+        ptr.ttlSeconds = Math.min(ptr.ttlSeconds, host.getTtlSeconds());
+        ptr.mark = source.isPrivate() ? AutomaticPtrs.PRIVATE_NAMES : ptr.mark;
+      }
+    }
+  }
+
+  /// Returns whether the name is neither delegated, nor redirected, nor defined by hand.
+  private boolean hasRoom(DomainName owner) {
+    return owner
+            .upwards()
+            .takeWhile(name -> name.isAtOrBelow(zone.origin()))
+            .mapToLong(name -> lookup.find(zone, name))
+            .noneMatch(node -> node != 0 && OwnerNode.has(node, OwnerNode.CUT | OwnerNode.DNAME))
+        && AutomaticPtrs.hasRoom(DerivedData.authored(zone, owner, lookup).keySet());
+  }
+
+  /// Returns, for each name that must change, its new PTR RRset followed by the RRset's mark.
+  List<List<RRsetChange>> changes() {
+    var changes = new ArrayList<List<RRsetChange>>();
+    for (var owner : AutomaticPtrs.owners(zone)) {
+      if (!wanted.containsKey(owner)) {
+        changes.add(change(owner, null, null));
+      }
+    }
+    var rrsets = new NodeRRsets(zone.origin());
+    wanted.forEach((owner, ptr) -> {
+      var rrset = ptr.rrset();
+      if (!ptr.mark.equals(zone.notes().at(owner).get(MARK))
+          || !Objects.equals(rrset, present(owner, rrsets))) {
+        changes.add(change(owner, rrset, ptr.mark));
+      }
+    });
+    return changes;
+  }
+
+  private @Nullable RRsetData present(DomainName owner, NodeRRsets rrsets) {
+    long node = lookup.find(zone, owner);
+    if (node == 0) {
+      return null;
+    }
+    rrsets.read(node);
+    return rrsets.ofType(RrType.PTR);
+  }
+
+  private static List<RRsetChange> change(
+      DomainName owner, @Nullable RRsetData rrset, @Nullable RRsetData mark) {
+    return List.of(
+        new RRsetChange(owner, RrType.PTR, null, rrset), new RRsetChange(owner, MARK, null, mark));
+  }
+}
