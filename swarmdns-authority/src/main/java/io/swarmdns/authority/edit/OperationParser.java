@@ -13,6 +13,8 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.InView;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.Precondition;
 import io.swarmdns.zone.text.OwnerText;
 import io.swarmdns.zone.text.RdataRules;
@@ -120,6 +122,12 @@ record OperationParser(ZoneId zone) {
           sources.add(zoneId(text));
         }
         yield AutomaticPtrs.setSources(zone.origin(), sources);
+      }
+      case RESET -> {
+        var key = operation.getReset();
+        yield new EditOperation.DeleteRRset(
+            name(key.getOwner()),
+            key.getType().isEmpty() ? OverlayRules.ALL_OVERRIDES : NoteKind.OVERRIDE.on(type(key)));
       }
       case PATCH, OPERATION_NOT_SET ->
           throw malformed(zone.toString(), "an operation in the request is empty");
