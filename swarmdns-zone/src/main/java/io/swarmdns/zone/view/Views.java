@@ -86,6 +86,11 @@ public final class Views {
         .findFirst();
   }
 
+  /// Returns the closest enclosing zone of a name, among the view's zones that pass the test.
+  public Optional<ZoneId> closest(String view, DomainName name, Predicate<ZoneId> isEligible) {
+    return name.upwards().flatMap(origin -> resolve(view, origin, isEligible).stream()).findFirst();
+  }
+
   /// Returns the names of the views that are never selected, because earlier views match all their
   /// requests. A view that matches no request at all is not listed.
   public List<String> shadowed() {
