@@ -2,6 +2,7 @@ package io.swarmdns.admin.zone;
 
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.proto.Refused;
@@ -54,7 +55,8 @@ public final class ZoneNotFound {
     if (!zone.isInDefaultView() && locator.settings().get().get(Kind.VIEW, zone.view()).isEmpty()) {
       return Optional.of("view " + zone.view() + " does not exist; see swarmctl view list");
     }
-    var zones = namesWithinBudget(locator);
+    var zones =
+        namesWithinBudget(locator).stream().filter(ZoneVisibility.ofCaller(locator)).toList();
     // Never suggest the public zone instead of a zone in a view.
     if (!zone.isInDefaultView() && zones.contains(ZoneId.of(zone.origin()))) {
       return Optional.of(
