@@ -132,6 +132,7 @@ public record BatchItemHandler(
             "",
             tracker);
     var outcome = handlers.imports().run(job);
+    handlers.edits().validationWarning(outcome, job.zone()).ifPresent(tracker::addWarning);
     return BufferedResponses.collect(responses -> {
       if (!tracker.warning().isEmpty() || !tracker.warnings().isEmpty()) {
         responses.send(EditReplies.of(tracker.message()));

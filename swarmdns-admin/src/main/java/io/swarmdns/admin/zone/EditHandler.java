@@ -20,10 +20,11 @@ import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.Wait;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.zone.name.ZoneId;
+import java.util.ArrayList;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Submits edits for the zones of one placement group to the group's leader, and reports the
@@ -42,7 +43,8 @@ public record EditHandler(
       return;
     }
     var submission = actor.submission(request.getChangeset(), request.getWait()).build();
-    if (names.needsReservation(submission) || missingDelegations(request).findAny().isPresent()) {
+    if (names.needsReservation(submission)
+        || createdZones(request).anyMatch(this::mayFailValidation)) {
       calls.run(responses, () -> submit(submission, request, responses));
       return;
     }
@@ -77,26 +79,42 @@ public record EditHandler(
             HistoryAccess.ofCaller(context.clusterSettings()).rejection(group.state(), changeset));
   }
 
-  /// Returns a warning for each zone to be created that its signed parent does not delegate.
-  private Stream<String> missingDelegations(EditRequest request) {
+  private boolean mayFailValidation(ZoneId zone) {
+    return !zone.isInDefaultView() || context.parents().missingDelegation(zone).isPresent();
+  }
+
+  private static Stream<ZoneId> createdZones(EditRequest request) {
     return request.getChangeset().getZonesList().stream()
         .filter(ZoneEdit::hasCreate)
-        .flatMap(zone -> ZoneLocator.parseOrigin(zone.getOrigin()).stream())
-        .flatMap(zone -> context.parents().missingDelegation(zone).stream());
+        .flatMap(zone -> ZoneLocator.parseOrigin(zone.getOrigin()).stream());
   }
 
   private void submit(
       SubmitRequest submission, EditRequest request, ResponseStream<EditProgress> responses)
       throws InterruptedException {
 
-    var warning =
-        Stream.concat(names.warnings(submission).stream(), missingDelegations(request))
-            .collect(Collectors.joining("; "));
+    var warnings = new ArrayList<>(names.warnings(submission));
     var outcome = names.submit(submission);
+    for (var zone : createdZones(request).toList()) {
+      validationWarning(outcome, zone).ifPresent(warnings::add);
+    }
+    var warning = String.join("; ", warnings);
     if (outcome instanceof EditOutcome.Committed && !warning.isEmpty()) {
       responses.send(EditReplies.of(ImportProgress.newBuilder().setWarning(warning).build()));
     }
     sendOutcome(outcome, request, responses);
+  }
+
+  /// Returns a warning if validating resolvers reject a zone that was just created or imported.
+  /// Blocks.
+  Optional<String> validationWarning(EditOutcome outcome, ZoneId zone) throws InterruptedException {
+    if (!(outcome instanceof EditOutcome.Committed committed)) {
+      return Optional.empty();
+    }
+    if (!zone.isInDefaultView() || context.served().isPrivate(zone)) {
+      context.settings(group).awaitApplied(committed.index()); // The check reads the zone's keys.
+    }
+    return new ValidationWarnings(context).of(zone);
   }
 
   /// Runs on the editor's thread. A rejection is passed to a worker, because searching for a

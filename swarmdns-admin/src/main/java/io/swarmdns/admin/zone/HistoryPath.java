@@ -1,6 +1,7 @@
 package io.swarmdns.admin.zone;
 
 import io.swarmdns.authority.state.AutomaticChanges;
+import io.swarmdns.authority.state.ZoneHistory;
 import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.RRsetChange;
@@ -29,10 +30,11 @@ sealed interface HistoryPath {
     return between(zone, steps.stream().filter(step -> !changesNothing(step)).toList(), from, to);
   }
 
-  /// Returns true for entries that leave the records unchanged: zone deletions, and moves between
-  /// placement groups.
+  /// Returns true for entries that leave the records unchanged: zone deletions, changes of privacy,
+  /// and moves between placement groups.
   private static boolean changesNothing(HistoryRecord step) {
-    return step.hasBefore() && step.getBefore().equals(step.getAfter());
+    return ZoneHistory.keepsRecords(step)
+        || step.hasBefore() && step.getBefore().equals(step.getAfter());
   }
 
   private static HistoryPath between(

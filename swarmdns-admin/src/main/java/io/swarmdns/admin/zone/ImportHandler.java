@@ -93,7 +93,7 @@ public final class ImportHandler {
                     "",
                     tracker);
             var outcome = handlers.imports().run(job);
-            context.parents().missingDelegation(zone).ifPresent(tracker::addWarning);
+            handlers.edits().validationWarning(outcome, zone).ifPresent(tracker::addWarning);
             boolean warns = !tracker.warning().isEmpty() || !tracker.warnings().isEmpty();
             if (outcome instanceof EditOutcome.Committed && warns) {
               // Send the warnings, because the last progress message may have been sent before

@@ -63,6 +63,7 @@ public record UndeleteHandler(
             .setMadeMillis(changeset.getMadeMillis())
             .setMustBeNew(true)
             .setRestoreKeys(true)
+            .setPrivate(changeset.getZones(0).getPrivate())
             .setComment(changeset.getComment().isEmpty() ? COMMENT : changeset.getComment())
             .build();
     var job =

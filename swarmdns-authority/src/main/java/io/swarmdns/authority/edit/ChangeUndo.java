@@ -2,6 +2,7 @@ package io.swarmdns.authority.edit;
 
 import io.swarmdns.authority.state.AutomaticChanges;
 import io.swarmdns.authority.state.GroupView;
+import io.swarmdns.authority.state.ZoneHistory;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.Refused;
@@ -37,7 +38,7 @@ record ChangeUndo(GroupView state, ZoneId zone) {
       changes.stream()
           .filter(change -> NoteKind.RESTRICTED.has(change.type()))
           .forEach(change -> marksThen.put(key(change), change));
-      if (step.getAfter().getSerial() == serial) {
+      if (step.getAfter().getSerial() == serial && !ZoneHistory.keepsRecords(step)) {
         if (step.getAutomatic()) {
           throw new ChangesetRefused(
               Refused.Kind.INVALID,

@@ -92,6 +92,12 @@ public final class ChangesetParser {
     if (!request.getUpdate().isEmpty()) {
       return update(request);
     }
+    if (request.hasPrivate()) {
+      var zone =
+          new ZoneEditRequest.Privacy(
+              zoneId(changeset.getZones(0).getOrigin()), request.getPrivate());
+      return request(request, ZoneScope.of(request), List.of(), List.of(zone));
+    }
     if (request.getDerivedCount() > 0) {
       return derived(request);
     }
@@ -276,13 +282,14 @@ public final class ChangesetParser {
 
   private ZoneEditRequest zone(ZoneEdit edit) throws ChangesetRefused {
     var zone = zoneId(edit.getOrigin());
+    if (edit.getPrivate() && !edit.hasCreate() && !edit.hasReplace() && !edit.hasOverlay()) {
+      throw malformed(edit.getOrigin(), "the field 'private' applies only to a new zone");
+    }
     return switch (edit.getEditCase()) {
       case OPERATIONS ->
           new ZoneEditRequest.Incremental(
               zone, new OperationParser(zone).operations(edit.getOperations().getOperationsList()));
-      case CREATE ->
-          new ZoneEditRequest.FullZone(
-              version(edit.getCreate().getTextBytes(), zone), true, ByteString.EMPTY);
+      case CREATE -> creation(edit, zone);
       case REPLACE ->
           new ZoneEditRequest.FullZone(
               version(edit.getReplace().getTextBytes(), zone), false, ByteString.EMPTY);
@@ -294,6 +301,18 @@ public final class ChangesetParser {
       case UNDELETE, OVERLAY, EDIT_NOT_SET ->
           throw malformed(edit.getOrigin(), "the request specifies no change for the zone");
     };
+  }
+
+  private ZoneEditRequest creation(ZoneEdit edit, ZoneId zone) throws ChangesetRefused {
+    var version = version(edit.getCreate().getTextBytes(), zone);
+    if (version.isPrivate() && !edit.getPrivate()) {
+      version.release(); // Only the request's field makes the other nodes aware of a private zone.
+      throw new ChangesetRefused(
+          Refused.Kind.INVALID,
+          zone,
+          "the text is that of a private zone; create the zone as private");
+    }
+    return new ZoneEditRequest.FullZone(version, true, ByteString.EMPTY);
   }
 
   private ZoneVersion version(ByteString text, ZoneId zone) throws ChangesetRefused {

@@ -9,6 +9,7 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.SourceRecord;
+import io.swarmdns.zone.store.ZoneVersion;
 
 /// Decides whether a zone accepts an edit from a given source. Edits are restricted in three cases:
 /// the zone's data comes from a zone file or a primary server, the whole zone is being signed, or
@@ -20,19 +21,22 @@ record EditPolicy(GroupView state) {
   void check(EditRequest request, ZoneEditRequest edit) throws ChangesetRefused {
     var zone = edit.zone();
     var source = request.source();
-    if (!request.scope().allows(zone)) {
+    if (!request.scope().all()
+        && !request.scope().allows(zone, _ -> new PrivacyRules(state).concernsPrivateZone(edit))) {
       throw new ChangesetRefused(
           Kind.NOT_ALLOWED, zone, request.author() + " is not permitted to change zone " + zone);
     }
     // The signer maintains DNSSEC records regardless of where the zone's data comes from.
     if (!(source instanceof EditSource.Signer)) {
-      // Derived data is not part of the zone file that a zone may follow.
-      if (!(source instanceof EditSource.Automatic)) {
-        checkFileSource(source, edit);
-      }
       checkSteering(edit);
       PtrSourceChecks.check(state, edit);
-      checkPrimarySource(source, edit);
+      if (!(edit instanceof ZoneEditRequest.Privacy)) {
+        // Derived data is not part of the zone file that a zone may follow.
+        if (!(source instanceof EditSource.Automatic)) {
+          checkFileSource(source, edit);
+        }
+        checkPrimarySource(source, edit);
+      }
       if (state.beingSigned().contains(zone)) {
         throw new ChangesetRefused(
             Kind.OVERLOADED,
@@ -47,7 +51,37 @@ record EditPolicy(GroupView state) {
                 + " every node: upgrade all nodes first");
       }
     }
+    if (edit instanceof ZoneEditRequest.FullZone whole && !state.has(zone)) {
+      checkCreation(whole.version());
+    }
+    if (edit instanceof ZoneEditRequest.Removal && source instanceof EditSource.User) {
+      checkUnreferenced(zone);
+    }
     checkPlacement(edit, source instanceof EditSource.Move(var id) ? id : ByteString.EMPTY);
+  }
+
+  private void checkCreation(ZoneVersion zone) throws ChangesetRefused {
+    var cluster = state.clusterSettings();
+    var refused =
+        ZoneCreationChecks.viewRejection(cluster, zone.id())
+            .or(() ->
+                ZoneCreationChecks.levelRejection(cluster, zone.id())
+                    .filter(_ -> zone.isPrivate()));
+    if (refused.isPresent()) {
+      throw new ChangesetRefused(refused.get());
+    }
+  }
+
+  private void checkUnreferenced(ZoneId zone) throws ChangesetRefused {
+    for (var view : state.clusterSettings().views()) {
+      if (view.getReferencesList().contains(zone.toString())) {
+        throw new ChangesetRefused(
+            Kind.INVALID,
+            zone,
+            "view %s refers to the zone; first run: swarmctl view set %1$s --remove-reference %2$s"
+                .formatted(view.getName(), zone));
+      }
+    }
   }
 
   private void checkSteering(ZoneEditRequest edit) throws ChangesetRefused {

@@ -87,7 +87,10 @@ final class EditPreparer {
   private Result encode(EditRequest request, Proposal proposal) {
     Result result = null;
     try {
-      var refused = new AliasChecks(state, request, proposal).rejection();
+      var refused =
+          new PrivacyRules(state)
+              .rejection(request, proposal)
+              .or(new AliasChecks(state, request, proposal)::rejection);
       if (refused.isPresent()) {
         return new Invalid(new EditOutcome.Rejected(refused.get()));
       }

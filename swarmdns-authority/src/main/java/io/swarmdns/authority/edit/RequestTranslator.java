@@ -73,6 +73,8 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
       }
       case ZoneEditRequest.Signing(var _, var names, boolean full) ->
           new ZoneChange.Sign(origin, names, full);
+      case ZoneEditRequest.Privacy(var _, boolean isPrivate) ->
+          new ZoneChange.Privacy(origin, isPrivate);
       case ZoneEditRequest.Removal _ -> new ZoneChange.Remove(origin);
       case ZoneEditRequest.Undo(var _, int serial) ->
           new ZoneChange.Update(

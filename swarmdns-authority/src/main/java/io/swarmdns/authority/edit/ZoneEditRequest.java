@@ -72,6 +72,9 @@ public sealed interface ZoneEditRequest {
     }
   }
 
+  /// Makes the zone private or public.
+  record Privacy(ZoneId zone, boolean isPrivate) implements ZoneEditRequest {}
+
   /// Deletes the zone.
   record Removal(ZoneId zone) implements ZoneEditRequest {}
 

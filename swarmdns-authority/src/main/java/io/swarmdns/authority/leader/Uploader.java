@@ -7,6 +7,7 @@ import io.swarmdns.authority.edit.ChangesetRefused;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.edit.Editor;
+import io.swarmdns.authority.edit.PrivacyRules;
 import io.swarmdns.authority.edit.ZoneEditRequest;
 import io.swarmdns.authority.state.AutomaticChanges;
 import io.swarmdns.authority.state.FeatureLevel;
@@ -238,8 +239,8 @@ public final class Uploader {
     return !request.getMove().isEmpty() || request.hasSigning();
   }
 
-  /// Returns a copy of the edit in which each complete zone has the derived data of the zone that
-  /// it replaces, and is signed if the cluster has signing enabled for that zone.
+  /// Returns a copy of the edit in which each complete zone has the privacy and the derived data of
+  /// the zone that it replaces, and is signed if the cluster has signing enabled for that zone.
   ///
   /// @throws IllegalStateException if this node has no access to the signing keys
   /// @throws ChangesetRefused if a new zone would not get the keys that its sender expects
@@ -257,7 +258,9 @@ public final class Uploader {
       }
     }
     var reach = edit.scope().all() ? Reach.ANY : Reach.PUBLIC_ONLY;
-    return edit.withVersions(text -> AutomaticChanges.carryOver(state, text, reach))
+    return new PrivacyRules(state)
+        .markWholeZones(request, edit)
+        .withVersions(text -> AutomaticChanges.carryOver(state, text, reach))
         .withVersions(state::signed);
   }
 
@@ -341,13 +344,14 @@ public final class Uploader {
     }
   }
 
-  /// Appends a zone to the log in parts. If the leader has added signatures or derived data, the
+  /// Appends a zone to the log in parts. If the leader may have added signatures or other data, the
   /// resulting version is appended instead of the received stream.
   private Optional<EditOutcome> sendParts(
       SubmitRequest header, SpoolFile stream, EditRequest edit) {
     var upload = header.getChangeset().getRequestId();
     var zone = version(edit);
-    boolean isCompleted = state.isSignedHere(zone.id()) || SourceRecord.anyIn(zone);
+    boolean isCompleted =
+        state.isSignedHere(zone.id()) || SourceRecord.anyIn(zone) || zone.isPrivate();
     if (!isCompleted || needsNoSigning(header)) {
       return sendParts(upload, stream.open());
     }

@@ -11,6 +11,8 @@ import io.swarmdns.zone.canonical.CanonicalZoneReader;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Commit;
 import io.swarmdns.zone.store.InView;
+import io.swarmdns.zone.store.PrivacyMark;
+import io.swarmdns.zone.store.VersionStamp;
 import io.swarmdns.zone.store.ZoneResult;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -23,6 +25,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /// Applies the changesets of committed log entries to the zone store, and records them in the
@@ -42,6 +46,9 @@ final class ChangesetApplier {
   /// The TTLs of the zone versions that the current log entry replaces or deletes as a whole.
   private final Map<ZoneId, ReplacedTtls.Longest> replacedVersions = new HashMap<>();
 
+  /// The private zone versions that the current log entry changes or deletes.
+  private final Set<VersionStamp> privateVersions = ConcurrentHashMap.newKeySet();
+
   private boolean keepsDeleted;
   private boolean recordsSummaries;
 
@@ -58,6 +65,7 @@ final class ChangesetApplier {
     this.zones = zones;
     this.uploads = uploads;
     store.addListener(this::retainRemoved);
+    store.addListener(this::notePrivate);
   }
 
   /// Sets the receiver of the history of zones that leave this group. Thread-safe.
@@ -118,6 +126,13 @@ final class ChangesetApplier {
     removed.values().forEach(versions -> versions.forEach(ZoneVersion::release));
     removed.clear();
     replacedVersions.clear();
+    privateVersions.clear();
+  }
+
+  private void notePrivate(ZoneId zone, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
+    if (keepsDeleted && before != null && before.isPrivate()) {
+      privateVersions.add(VersionStamp.of(before));
+    }
   }
 
   private void retainRemoved(
@@ -251,7 +266,7 @@ final class ChangesetApplier {
     return serial.setRemoved(true).build();
   }
 
-  private static HistoryRecord historyRecord(
+  private HistoryRecord historyRecord(
       FinishedChangeset changeset, io.swarmdns.proto.ZoneResult result, long timeMillis) {
     var record =
         HistoryRecord.newBuilder()
@@ -261,6 +276,7 @@ final class ChangesetApplier {
             .setRequestId(changeset.getRequestId());
     if (result.hasBefore()) {
       record.setBefore(result.getBefore());
+      record.setWasPrivate(privateVersions.contains(ZoneMessages.stamp(result.getBefore())));
     }
     if (!result.hasAfter()) {
       return record
@@ -270,7 +286,15 @@ final class ChangesetApplier {
           .build();
     }
     if (result.hasChanges()) {
-      record.setChanges(AutomaticChanges.withoutDerivedNotes(result.getChanges()));
+      // Rollbacks, diffs and IXFR must not see the mark, so only the comment describes such a
+      // change.
+      boolean isPrivacy =
+          result.getChanges().getChangesList().stream()
+              .allMatch(change -> change.getType() == PrivacyMark.TYPE);
+      record.setChanges(
+          isPrivacy
+              ? RRsetChanges.getDefaultInstance()
+              : AutomaticChanges.withoutDerivedNotes(result.getChanges()));
       record.setAutomatic(changeset.getAutomatic());
     }
     return record.setAfter(result.getAfter()).build();

@@ -56,7 +56,8 @@ final class HistoryMerger {
   private static boolean keepsSerial(HistoryRecord step) {
     return step.hasBefore()
         && step.getBefore().getSerial() == step.getAfter().getSerial()
-        && !step.getBefore().equals(step.getAfter());
+        && !step.getBefore().equals(step.getAfter())
+        && !ZoneHistory.keepsRecords(step);
   }
 
   /// Merges the next older history record. Returns false if the record does not list its changes,

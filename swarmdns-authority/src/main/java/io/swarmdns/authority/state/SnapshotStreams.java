@@ -52,6 +52,8 @@ public final class SnapshotStreams {
           Kind.AUTO_PRIMARY,
           Kind.POOL,
           Kind.STEERING_POLICY,
+          Kind.VIEW,
+          Kind.PRIVATE_ZONE,
           Kind.BACKUP_RECIPIENT);
 
   /// The kinds of settings that are always restored in their newest state, regardless of the
@@ -220,6 +222,10 @@ public final class SnapshotStreams {
     var all = new ArrayList<Setting>();
     RESTORED_KINDS.forEach(kind -> all.addAll(restored.all(kind)));
     DNSSEC_KINDS.forEach(kind -> all.addAll(newest.all(kind)));
+    // A zone that was made private after the restored point in time stays private.
+    newest.all(Kind.PRIVATE_ZONE).stream()
+        .filter(setting -> restored.get(Kind.PRIVATE_ZONE, setting.getKey().getName()).isEmpty())
+        .forEach(all::add);
     // The refresh status is not restored, so the first refresh transfers the whole zone. Only the
     // presence of a serial is kept, which marks a zone that is served with local serials.
     restored.all(Kind.PRIMARY_SOURCE).stream()

@@ -74,7 +74,9 @@ public final class ZoneHistory implements AutoCloseable {
         record.hasBefore()
             ? Optional.of(record.getBefore())
             : newest().map(HistoryRecord::getAfter);
-    before.ifPresent(state -> reusedSerials = reusedSerials.after(state, record.getAfter()));
+    before
+        .filter(_ -> !keepsRecords(record))
+        .ifPresent(state -> reusedSerials = reusedSerials.after(state, record.getAfter()));
     steps.addLast(record.toByteArray());
     carriedTtls = record.getReplacedTtlsList();
     count(record, 1);
@@ -91,6 +93,12 @@ public final class ZoneHistory implements AutoCloseable {
     if (automatic.exceeds(AUTOMATIC_COUNT_MAX, BYTES_MAX)) {
       abridge();
     }
+  }
+
+  /// Whether a record leaves the zone's DNS records unchanged, as a deletion, a move or a change of
+  /// privacy does.
+  public static boolean keepsRecords(HistoryRecord record) {
+    return record.hasChanges() && record.getChanges().getChangesCount() == 0;
   }
 
   private void count(HistoryRecord record, int sign) {

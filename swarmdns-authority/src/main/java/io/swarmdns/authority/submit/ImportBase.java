@@ -1,5 +1,6 @@
 package io.swarmdns.authority.submit;
 
+import io.swarmdns.authority.edit.ZoneCreationChecks;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Resigning;
 import io.swarmdns.proto.ImportHeader;
@@ -27,6 +28,8 @@ public final class ImportBase implements AutoCloseable {
   private final ZoneStore store;
   private final boolean isSignedHere;
   private final boolean restoresKeys;
+  private final boolean isRestore;
+  private final boolean requestsPrivate;
   private final GroupState state;
 
   private ImportBase(ZoneId zone, ImportHeader header, GroupContext group) {
@@ -36,7 +39,8 @@ public final class ImportBase implements AutoCloseable {
     lease = store.lease(zone);
     deletedSerial = state.deletedSerial(zone);
     var keys = state.deletedZoneKeys(zone);
-    boolean isRestore =
+    requestsPrivate = header.getPrivate();
+    isRestore =
         header.hasRestoreKeys()
             ? header.getRestoreKeys()
             : header.getFileName().equals("the backup");
@@ -56,6 +60,40 @@ public final class ImportBase implements AutoCloseable {
   /// Whether the import restores a deleted zone together with its DNSSEC keys.
   boolean restoresKeys() {
     return restoresKeys;
+  }
+
+  /// Whether the import creates a private zone. A restore never publishes a deleted private zone.
+  boolean createsPrivate(ZoneVersion content) {
+    return requestsPrivate || content.isPrivate() || isRestore && wasPrivate();
+  }
+
+  private boolean wasPrivate() {
+    return state.clusterSettings().isPrivate(zone);
+  }
+
+  private boolean isPublic() {
+    return version().filter(current -> !current.isPrivate()).isPresent() && !wasPrivate();
+  }
+
+  /// Returns a rejection if the import would write private records into a public zone.
+  Optional<Refused> privacyRejection(ZoneVersion content) {
+    return (requestsPrivate || content.isPrivate()) && isPublic() && !isRestore
+        ? refused(
+            Refused.Kind.INVALID,
+            "the imported zone is private, but the existing zone is public; first run: swarmctl zone set "
+                + zone
+                + " --private")
+        : Optional.empty();
+  }
+
+  /// Returns a warning if the import may publish records that were private.
+  String privacyWarning(ZoneVersion content) {
+    if ((requestsPrivate || content.isPrivate()) && isPublic()) {
+      return zone + " was private when the backup was made, but is public now and stays public";
+    }
+    boolean publishes =
+        isNew() && wasPrivate() && !createsPrivate(content) && state.followedAt(zone).isEmpty();
+    return publishes ? ZonePrivacy.publicationWarning(zone) : "";
   }
 
   /// Returns a warning if the import creates a zone without the keys of its signed predecessor.
@@ -134,8 +172,11 @@ public final class ImportBase implements AutoCloseable {
       return refused(
           Refused.Kind.ZONE_EXISTS, "the zone already exists, with serial " + serialText(serial()));
     }
+
     if (!header.hasExpectedSerial() || serialIs(header.getExpectedSerial())) {
-      return Optional.empty();
+      return isNew()
+          ? ZoneCreationChecks.viewRejection(state.clusterSettings(), zone)
+          : Optional.empty();
     }
     return isNew()
         ? refused(Refused.Kind.NO_SUCH_ZONE, "the zone does not exist")

@@ -68,13 +68,18 @@ public final class LoadedZoneText implements AutoCloseable {
       var refused = Refusals.of(Refused.Kind.INVALID, zone, SourceRecord.SIGNED_EXTERNALLY, "");
       return new LoadedZoneText(loaded.version(), Optional.of(refused), false);
     }
+    var publishes = loaded.version().flatMap(base::privacyRejection);
+    if (publishes.isPresent()) {
+      return new LoadedZoneText(loaded.version(), publishes, false);
+    }
+    var privacyWarning = loaded.version().map(base::privacyWarning).orElse("");
     var merged = loaded.version().map(base::mergeWithUpdates);
     if (merged.isPresent()) {
       var version = merged.get().version();
       stage.loaded(version.recordCount());
       stage.warnings(warnings(loaded.problems(), merged.get().left()));
       stage.warning(
-          Stream.of(warning(base, version), base.predecessorWarning())
+          Stream.of(warning(base, version), base.predecessorWarning(), privacyWarning)
               .filter(text -> !text.isEmpty())
               .collect(Collectors.joining("; ")));
     }

@@ -26,7 +26,11 @@ public final class OrphanCleaner {
   private final SettingsWriter groupSettings;
   private final ZoneMove moves;
   private final ZoneLifetimes lifetimes;
+  private final ZonePrivacy privacy;
   private final Orphans orphans = new Orphans();
+
+  /// The zones whose privacy was incomplete at the previous check.
+  private Set<ZoneId> incomplete = Set.of();
 
   /// Creates a cleaner for one placement group.
   ///
@@ -48,6 +52,7 @@ public final class OrphanCleaner {
     this.groupSettings = groupSettings;
     this.moves = moves;
     lifetimes = new ZoneLifetimes(rootGroup, clusterSettings);
+    privacy = new ZonePrivacy(group, clusterSettings);
   }
 
   /// Checks the group for inconsistencies, and repairs those that have outlasted the grace period.
@@ -58,9 +63,20 @@ public final class OrphanCleaner {
       LOG.info("cleaning up after an interrupted change of zone {}", orphan.zone());
       clear(orphan);
     }
+    repairPrivacy(leads ? privacy.incomplete() : Set.of());
     if (leads && group.number() == 0) {
       clusterSettings.tryChange(author, now -> new DeletedZoneSerials(now).pruning());
     }
+  }
+
+  /// Repairs a zone at the second check, because a zone is also incomplete while it is being made
+  /// public.
+  private void repairPrivacy(Set<ZoneId> now) throws InterruptedException {
+    for (var zone : now.stream().filter(incomplete::contains).toList()) {
+      var outcome = privacy.makePrivate(author, zone);
+      LOG.info("completing the record that zone {} is private: {}", zone, outcome.text());
+    }
+    incomplete = now;
   }
 
   private Set<Orphans.Orphan> findOrphans() {

@@ -12,6 +12,7 @@ import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.zone.name.ZoneId;
 import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -43,7 +44,14 @@ public record SettingsWriter(
     record Committed() implements Outcome {}
 
     /// The change was rejected or, if `kind` is `KIND_UNSPECIFIED`, its outcome is unknown.
-    record Failed(Refused.Kind kind, String reason) implements Outcome {}
+    record Failed(Refused.Kind kind, String reason) implements Outcome {
+      /// Returns the rejection for a request that needed an idempotent change. If the outcome is
+      /// unknown, the client can retry.
+      Refused retryable(ZoneId zone, String problem) {
+        var known = kind == Refused.Kind.KIND_UNSPECIFIED ? Refused.Kind.NO_LEADER : kind;
+        return Refusals.of(known, zone, problem + ": " + reason, "");
+      }
+    }
   }
 
   /// Commits a settings change, or throws a gRPC status exception with the reason for the failure.

@@ -8,6 +8,7 @@ import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.PrivacyMark;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -52,7 +53,7 @@ public record TransferSubmitter(
   public EditOutcome replace(
       String author, String comment, Optional<ZoneVersion> base, ZoneVersion next)
       throws InterruptedException {
-    if (base.map(ZoneVersion::digest).equals(Optional.of(next.digest()))) {
+    if (base.filter(before -> PrivacyMark.isSameApartFromMark(before, next)).isPresent()) {
       return new EditOutcome.Committed(group.state().position().index(), List.of(), false);
     }
     // Submit a difference only if the serial increases. After a change of primary server, the

@@ -136,7 +136,7 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
       throws InterruptedException {
     var zone = ZoneEdit.newBuilder().setOrigin(job.zone().toString());
     var absent = Precondition.newBuilder().setOrigin(job.zone().toString()).setZoneExists(false);
-    zone.setCreate(ZoneText.getDefaultInstance());
+    zone.setCreate(ZoneText.getDefaultInstance()).setPrivate(base.createsPrivate(loaded.version()));
     var submission = submission(job, absent, zone).setRestoresKeys(base.restoresKeys());
     if (base.restoresKeys()) {
       var refused = names.lifetimes().prepareRestore(submission.getAuthor(), job.zone());

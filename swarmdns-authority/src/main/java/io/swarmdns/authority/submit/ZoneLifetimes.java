@@ -165,13 +165,7 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
     if (!(settings.tryChange(author, decide) instanceof SettingsWriter.Outcome.Failed failed)) {
       return Optional.empty();
     }
-    // The change is idempotent, so a client can retry after an unknown outcome.
-    boolean isUnknown = failed.kind() == Refused.Kind.KIND_UNSPECIFIED;
     return Optional.of(
-        Refusals.of(
-            isUnknown ? Refused.Kind.NO_LEADER : failed.kind(),
-            zone,
-            "cannot update the settings of a deleted zone of this name: " + failed.reason(),
-            ""));
+        failed.retryable(zone, "cannot update the settings of a deleted zone of this name"));
   }
 }

@@ -82,7 +82,7 @@ public record ZoneNameRegistry(
     for (var zone : edit.getChangeset().getZonesList()) {
       if (zone.hasRemove()) {
         ZoneLocator.parseOrigin(zone.getOrigin()).ifPresent(removed::add);
-      } else if (zone.hasCreate() || zone.hasReplace()) {
+      } else if (zone.hasCreate() || zone.hasReplace() || zone.hasOverlay()) {
         ZoneLocator.parseOrigin(zone.getOrigin())
             .filter(id -> isNew(id, edit))
             .ifPresent(made::add);
@@ -104,7 +104,14 @@ public record ZoneNameRegistry(
   public boolean needsReservation(SubmitRequest edit) {
     var change = change(edit);
     return !change.isEmpty()
-        && (group.number() != 0 || change.all().stream().anyMatch(lifetimes()::hasSettings));
+        && (group.number() != 0
+            || change.all().stream().anyMatch(lifetimes()::hasSettings)
+            || change.created().stream().anyMatch(privacy()::isPrivate)
+            || !ZonePrivacy.privateZones(edit).isEmpty());
+  }
+
+  ZonePrivacy privacy() {
+    return new ZonePrivacy(group, settings);
   }
 
   ZoneLifetimes lifetimes() {
@@ -114,11 +121,15 @@ public record ZoneNameRegistry(
   /// Returns the warnings about the zones that an edit creates.
   public List<String> warnings(SubmitRequest edit) {
     var cluster = rootGroup.state().settings();
-    return change(edit).created().stream()
-        .filter(_ -> !edit.getRestoresKeys())
-        .map(zone -> new DeletedZoneKeys(cluster, zone).warning())
-        .filter(warning -> !warning.isEmpty())
-        .toList();
+    var created = change(edit).created();
+    var ofKeys =
+        created.stream()
+            .filter(_ -> !edit.getRestoresKeys())
+            .map(zone -> new DeletedZoneKeys(cluster, zone).warning())
+            .filter(warning -> !warning.isEmpty());
+    var ofPrivacy =
+        privacy().published(edit, created).stream().map(ZonePrivacy::publicationWarning);
+    return Stream.concat(ofKeys, ofPrivacy).toList();
   }
 
   /// Sends an edit to the group's leader, reserving and releasing zone names as needed. Blocks.
@@ -128,7 +139,7 @@ public record ZoneNameRegistry(
 
   /// Reserves the zone names that an edit needs and runs the edit. Afterwards, marks the new zones
   /// as created, and releases the names that are no longer needed. The settings of each name are
-  /// reconciled before and after the edit; see [ZoneLifetimes]. Blocks.
+  /// reconciled before and after the edit; see [ZoneLifetimes] and [ZonePrivacy]. Blocks.
   ///
   /// @param edit identifies the affected zones; their content can be sent separately
   EditOutcome withNames(SubmitRequest edit, Work work) throws InterruptedException {
@@ -144,8 +155,9 @@ public record ZoneNameRegistry(
       }
     }
     var warnings = warnings(edit);
-    var outcome =
-        group.number() == 0 || change.isEmpty() ? work.run() : withReservation(change, work);
+    Work reserved =
+        group.number() == 0 || change.isEmpty() ? work : () -> withReservation(change, work);
+    var outcome = privacy().create(edit, change.created(), reserved);
     if (outcome instanceof EditOutcome.Committed committed) {
       warnings.forEach(LOG::warn);
       for (var zone : change.all().stream().filter(lifetimes::hasSettings).toList()) {

@@ -50,7 +50,8 @@ public record InView<T>(ZoneId zone, T value) {
           ZoneChange.Update _,
           ZoneChange.Authored _,
           ZoneChange.Dynamic _,
-          ZoneChange.Sign _ ->
+          ZoneChange.Sign _,
+          ZoneChange.Privacy _ ->
           null;
     };
   }

@@ -43,6 +43,11 @@ public final class Proposal implements Proposed {
     return version(ZoneId.of(origin));
   }
 
+  /// Returns the existing zones that this proposal makes private or public.
+  public List<ZoneId> privacyChanges() {
+    return steps.stream().filter(ZoneStep::changesPrivacy).map(ZoneStep::zone).toList();
+  }
+
   List<ZoneStep> steps() {
     return steps;
   }

@@ -135,6 +135,10 @@ final class Proposer {
       case ZoneChange.Dynamic dynamic ->
           edit(zone, change, dynamic.operations(), IgnoredUpdates::applyUnlessIgnored, steps);
       case ZoneChange.Sign sign -> base == null ? noSuchZone(zone) : sign(base, sign, steps);
+      case ZoneChange.Privacy(var _, boolean isPrivate) ->
+          base == null
+              ? noSuchZone(zone)
+              : base.isPrivate() == isPrivate ? null : make(base, PrivacyMark.toggle(base), steps);
       case ZoneChange.Remove _ -> {
         if (base != null) {
           steps.add(ZoneStep.remove(base));

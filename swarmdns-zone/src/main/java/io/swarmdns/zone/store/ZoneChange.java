@@ -112,6 +112,9 @@ public sealed interface ZoneChange {
     }
   }
 
+  /// Sets or removes the [PrivacyMark]. The records and the serial stay the same.
+  record Privacy(DomainName origin, boolean isPrivate) implements ZoneChange {}
+
   /// Specifies whether an edit may turn a signed zone into an unsigned one.
   enum Unsigning {
     /// The zone must stay signed. An edit of a few records is not meant to disable DNSSEC.

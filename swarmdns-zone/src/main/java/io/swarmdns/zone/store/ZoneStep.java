@@ -10,6 +10,7 @@ final class ZoneStep {
   private final ZoneId zone;
   private final @Nullable VersionStamp predecessor;
   private final @Nullable List<RRsetChange> changes;
+  private final boolean changesPrivacy;
   private @Nullable ZoneVersion next;
 
   private ZoneStep(
@@ -20,6 +21,7 @@ final class ZoneStep {
     this.zone = zone;
     predecessor = base == null || base.knownDigest() == null ? null : VersionStamp.of(base);
     this.changes = changes;
+    changesPrivacy = base != null && next != null && base.isPrivate() != next.isPrivate();
     this.next = next;
   }
 
@@ -49,6 +51,10 @@ final class ZoneStep {
   /// Returns the zone's new version, or null if the step removes the zone.
   @Nullable ZoneVersion next() {
     return next;
+  }
+
+  boolean changesPrivacy() {
+    return changesPrivacy;
   }
 
   /// Returns the RRset changes of an edit, or null if the step replaces or removes the whole zone.

@@ -1,0 +1,50 @@
+package io.swarmdns.authority.edit;
+
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SubmitRequest;
+import io.swarmdns.zone.name.ZoneId;
+import java.util.Optional;
+
+/// Checks that a zone can be created as a private zone or in a view.
+public final class ZoneCreationChecks {
+  private ZoneCreationChecks() {}
+
+  /// Returns a rejection unless the zone's view exists.
+  public static Optional<Refused> viewRejection(Settings cluster, ZoneId zone) {
+    if (zone.isInDefaultView()) {
+      return Optional.empty();
+    }
+    if (cluster.get(Kind.VIEW, zone.view()).isPresent()) {
+      return levelRejection(cluster, zone);
+    }
+    return rejection(
+        zone,
+        "view %s does not exist; create it with: swarmctl view create %1$s --from NETWORK"
+            .formatted(zone.view()));
+  }
+
+  /// Returns a rejection if an older node could publish the records of a private zone or a view.
+  public static Optional<Refused> levelRejection(Settings cluster, ZoneId zone) {
+    return cluster.featureLevel() >= FeatureLevel.DNSSEC_SAFETY
+        ? Optional.empty()
+        : rejection(
+            zone,
+            "private zones and views are not supported by every node: upgrade all nodes first");
+  }
+
+  /// Returns a rejection unless the request's author may create the zone as a private zone.
+  public static Optional<Refused> privateScopeRejection(SubmitRequest request, ZoneId zone) {
+    var problem = request.getAuthor() + " is not permitted to create the private zone " + zone;
+    return ZoneScope.of(request).allowsPrivate(zone)
+        ? Optional.empty()
+        : Optional.of(ZoneMessages.refused(Refused.Kind.NOT_ALLOWED, Optional.of(zone), problem));
+  }
+
+  private static Optional<Refused> rejection(ZoneId zone, String problem) {
+    return Optional.of(ZoneMessages.refused(Refused.Kind.INVALID, Optional.of(zone), problem));
+  }
+}

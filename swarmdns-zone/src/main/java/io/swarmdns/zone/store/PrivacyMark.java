@@ -1,0 +1,46 @@
+package io.swarmdns.zone.store;
+
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.RrType;
+import java.util.List;
+
+/// The note at the apex that makes a zone private ([ZoneVersion#isPrivate]). The mark is not DNS
+/// data, so setting or removing it keeps the serial and needs no signature.
+public final class PrivacyMark {
+  /// The type number of the note.
+  public static final int TYPE = NoteKind.PRIVATE.on(RrType.SOA);
+
+  private static final RRsetData CONTENT = new RRsetData(0, List.of(new byte[] {1}));
+
+  private PrivacyMark() {}
+
+  /// Returns the change that makes a public zone private, or a private zone public.
+  static List<RRsetChange> toggle(ZoneVersion zone) {
+    var change = addition(zone.origin());
+    return List.of(zone.isPrivate() ? change.inverted() : change);
+  }
+
+  private static RRsetChange addition(DomainName origin) {
+    return new RRsetChange(origin, TYPE, null, CONTENT);
+  }
+
+  /// Returns a private version with the same content.
+  ///
+  /// @param zone a version that is not published; the caller's reference is exchanged for one to
+  ///   the result
+  public static ZoneVersion marked(ZoneVersion zone, NameHash hasher) {
+    if (zone.isPrivate()) {
+      return zone;
+    }
+    var version = ZoneEditor.apply(zone, toggle(zone), new Workbench(hasher));
+    zone.release();
+    return version;
+  }
+
+  /// Returns whether two versions have the same content, regardless of their privacy.
+  public static boolean isSameApartFromMark(ZoneVersion a, ZoneVersion b) {
+    var marks = a.isPrivate() == b.isPrivate() ? List.<RRsetChange>of() : toggle(a);
+    return DigestSum.after(a.digest(), marks).equals(b.digest());
+  }
+}
