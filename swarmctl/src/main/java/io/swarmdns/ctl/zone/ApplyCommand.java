@@ -12,6 +12,7 @@ import io.swarmdns.ctl.convert.ZoneFileConverter.ZoneFile;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.edit.PlacementOption;
+import io.swarmdns.ctl.edit.PrivateOption;
 import io.swarmdns.ctl.edit.RequestId;
 import io.swarmdns.ctl.edit.SubmissionResult;
 import io.swarmdns.ctl.edit.ZoneChangePlan;
@@ -69,6 +70,8 @@ import picocli.CommandLine.Parameters;
 public final class ApplyCommand extends SwarmCommand {
   @Mixin private EditOptions edit = new EditOptions();
   @Mixin private PlacementOption placement = new PlacementOption();
+  @Mixin private PrivateOption privacy = new PrivateOption();
+
   @Mixin private YesOption yes = new YesOption();
   @Mixin private IncludeOption includes = new IncludeOption();
   @Mixin private ChangeTypesOption changeTypes = new ChangeTypesOption();
@@ -144,6 +147,7 @@ public final class ApplyCommand extends SwarmCommand {
           "--view does not apply to %s, which names its own zones; apply that file without --view"
               .formatted(selection.steering().getFirst()));
     }
+    privacy.requireSupport(session);
     steering = SteeringFiles.plan(session, selection.steering(), changeTypes);
     try (var converter = includes.converter()) {
       var plans = new ArrayList<ZoneFilePlan>();
@@ -153,6 +157,7 @@ public final class ApplyCommand extends SwarmCommand {
         var header =
             placement
                 .applyTo(edit.header(file.zone(), file.name()))
+                .setPrivate(privacy.isGiven())
                 .addAllPlannedSteering(steering.plannedRecords(file.zone()))
                 .build();
         var refused = text.report(session, file.zone(), file.name());

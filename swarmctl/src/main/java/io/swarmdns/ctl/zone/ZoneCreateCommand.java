@@ -7,13 +7,16 @@ import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.edit.PlacementOption;
+import io.swarmdns.ctl.edit.PrivateOption;
 import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.GetZoneDefaultsRequest;
 import io.swarmdns.proto.ZoneDefaults;
 import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.proto.ZonePrivacyRequest;
 import io.swarmdns.proto.ZoneText;
 import io.swarmdns.zone.input.NameInput;
 import java.nio.file.Path;
@@ -41,6 +44,8 @@ import picocli.CommandLine.Option;
       "  swarmctl zone create example.org --ns ns1=192.0.2.1 --ns ns2=192.0.2.2,2001:db8::2",
       "  swarmctl zone create 192.0.2.0/24 --ns ns1.example.net",
       "  swarmctl zone create example.org --file example.org.zone",
+      "  swarmctl zone create corp.example --private",
+      "  swarmctl zone create example.org --view office --overlay",
       "  swarmctl zone create example.org --from 192.0.2.1 --key transfer.example.org"
     })
 final class ZoneCreateCommand extends SwarmCommand {
@@ -48,6 +53,8 @@ final class ZoneCreateCommand extends SwarmCommand {
   @Mixin private EditOptions edit = new EditOptions();
   @Mixin private PlacementOption placement = new PlacementOption();
   @Mixin private PrimaryOptions primaries = new PrimaryOptions();
+
+  @Mixin private PrivateOption privacy = new PrivateOption();
 
   @Option(
       names = "--ns",
@@ -72,6 +79,12 @@ final class ZoneCreateCommand extends SwarmCommand {
       description = "Zone file with the complete content of the zone.")
   private @Nullable Path file;
 
+  @Option(
+      names = "--overlay",
+      description =
+          "With --view: create an overlay, which has the records of the default view's zone except for the changes made in the view.")
+  private boolean overlay;
+
   private List<String> warnings = List.of();
 
   @Override
@@ -86,6 +99,9 @@ final class ZoneCreateCommand extends SwarmCommand {
           "--from cannot be used with --file, --ns or --contact: the"
               + " whole zone is transferred from the primary server");
     }
+    if (overlay) {
+      checkOverlay();
+    }
     if (primaries.areGiven()) {
       warnings =
           edit.checkUnsupported(
@@ -96,17 +112,34 @@ final class ZoneCreateCommand extends SwarmCommand {
     }
   }
 
+  private void checkOverlay() {
+    if (ZoneOrigins.view(zone.id()).isEmpty()) {
+      throw CommandFailure.usage("--overlay requires --view");
+    }
+    if (primaries.areGiven()
+        || file != null
+        || !nameServers.isEmpty()
+        || contact != null
+        || placement.applyTo(ZoneEdit.newBuilder()).hasGroup()) {
+      throw CommandFailure.usage(
+          "--overlay cannot be used with --from, --file, --ns, --contact or --group: an overlay starts with the records of its base zone, in the same placement group");
+    }
+  }
+
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     warnings.forEach(session::warn);
+    privacy.requireSupport(session);
     if (primaries.areGiven()) {
-      var request = placement.applyTo(primaries.request(zone.id()).setMustBeNew(true)).build();
-      return new ZoneRefreshWaiter(session)
-          .await(session.cluster().callOnce(admin -> admin.followPrimaries(request)));
+      return createSecondary(session);
+    }
+    if (overlay) {
+      return create(session, ZoneEdit.newBuilder().setOverlay(true));
     }
     if (file != null) {
       var text = ZoneFileUpload.of(file);
-      var header = edit.header(zone.id(), text.name()).setMustBeNew(true);
+      var header =
+          edit.header(zone.id(), text.name()).setMustBeNew(true).setPrivate(privacy.isGiven());
       return new EditRunner(session, edit, text.name())
           .run(new ZoneImportCall(placement.applyTo(header).build(), text));
     }
@@ -127,11 +160,35 @@ final class ZoneCreateCommand extends SwarmCommand {
             ? contact
             : defaults.getContact().isEmpty() ? "hostmaster" : defaults.getContact();
     var text = ZoneText.newBuilder().setText(new ZoneSkeleton(names).text(mailbox, servers));
-    var changeset =
-        edit.changeset(zone.id())
-            .addZones(placement.applyTo(ZoneEdit.newBuilder().setOrigin(zone.id()).setCreate(text)))
+    return create(session, placement.applyTo(ZoneEdit.newBuilder().setCreate(text)));
+  }
+
+  private ExitCode create(CommandSession session, ZoneEdit.Builder creation)
+      throws InterruptedException {
+    creation.setOrigin(zone.id()).setPrivate(privacy.isGiven());
+    return EditRunner.run(session, edit, edit.changeset(zone.id()).addZones(creation).build());
+  }
+
+  private ExitCode createSecondary(CommandSession session) throws InterruptedException {
+    var request =
+        placement
+            .applyTo(primaries.request(zone.id()))
+            .setMustBeNew(true)
+            .setPrivate(privacy.isGiven())
             .build();
-    return EditRunner.run(session, edit, changeset);
+    var code =
+        new ZoneRefreshWaiter(session)
+            .await(session.cluster().callOnce(admin -> admin.followPrimaries(request)));
+    if (code == ExitCode.DONE && (privacy.isGiven() || !ZoneOrigins.view(zone.id()).isEmpty())) {
+      // The DNSSEC warnings depend on the keys in the transferred zone.
+      var check = ZonePrivacyRequest.newBuilder().setOrigin(zone.id()).setCheckOnly(true).build();
+      session
+          .cluster()
+          .call(admin -> admin.setZonePrivacy(check))
+          .getWarningsList()
+          .forEach(session::warn);
+    }
+    return code;
   }
 
   private static ZoneDefaults defaults(CommandSession session) throws InterruptedException {

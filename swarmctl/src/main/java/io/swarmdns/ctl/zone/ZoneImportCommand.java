@@ -12,6 +12,7 @@ import io.swarmdns.ctl.edit.EditCall;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.edit.PlacementOption;
+import io.swarmdns.ctl.edit.PrivateOption;
 import io.swarmdns.ctl.edit.SubmissionResult;
 import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.outcome.CommandFailure;
@@ -49,6 +50,8 @@ final class ZoneImportCommand extends SwarmCommand {
   @Mixin private PlacementOption placement = new PlacementOption();
   @Mixin private IncludeOption includes = new IncludeOption();
 
+  @Mixin private PrivateOption privacy = new PrivateOption();
+
   @Mixin private ViewOption view = new ViewOption();
 
   @Parameters(
@@ -79,9 +82,12 @@ final class ZoneImportCommand extends SwarmCommand {
     if (mustBeNew && edit.ifSerial() != null) {
       throw CommandFailure.usage("--new and --if-serial cannot be used together");
     }
-    if (merge && (mustBeNew || placement.applyTo(ImportHeader.newBuilder()).hasGroup())) {
+    if (merge
+        && (mustBeNew
+            || privacy.isGiven()
+            || placement.applyTo(ImportHeader.newBuilder()).hasGroup())) {
       throw CommandFailure.usage(
-          "--merge changes an existing zone, so it cannot be used with --new or --group");
+          "--merge changes an existing zone, so it cannot be used with --new, --private or --group");
     }
   }
 
@@ -107,7 +113,11 @@ final class ZoneImportCommand extends SwarmCommand {
         return submit(session, file, rrsets, new ChangesetCall(changeset, edit.level()));
       }
       var text = converter.convert(file);
-      var header = edit.header(file.zone(), file.name()).setMustBeNew(mustBeNew);
+      privacy.requireSupport(session);
+      var header =
+          edit.header(file.zone(), file.name())
+              .setMustBeNew(mustBeNew)
+              .setPrivate(privacy.isGiven());
       var call = new ZoneImportCall(placement.applyTo(header).build(), text.content());
       var code = submit(session, file, text, call);
       if (code == ExitCode.REFUSED

@@ -1,0 +1,71 @@
+package io.swarmdns.ctl.zone;
+
+import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.command.ZoneArgument;
+import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.output.Printable;
+import io.swarmdns.proto.ZonePrivacyRequest;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "set",
+    description = "Makes a zone private or public.",
+    footer = {
+      "",
+      "A private zone answers only clients with a query grant. Other clients are answered as if"
+          + " the zone did not exist. Grants, secondary servers, catalogs and API keys cover a"
+          + " private zone only if they name it exactly or have --include-private. The serial does"
+          + " not change.",
+      "",
+      "Examples:",
+      "  swarmctl zone set corp.example --private",
+      "  swarmctl zone set corp.example --public"
+    })
+final class ZoneSetCommand extends SwarmCommand {
+  @Mixin private ZoneArgument zone = new ZoneArgument();
+
+  @Option(names = "--private", description = "Answer only clients with a query grant.")
+  private boolean isPrivate;
+
+  @Option(names = "--public", description = "Answer all clients.")
+  private boolean isPublic;
+
+  @Override
+  protected void checkArguments() {
+    if (isPrivate == isPublic) {
+      throw CommandFailure.usage("specify either --private or --public");
+    }
+  }
+
+  @Override
+  protected ExitCode run(CommandSession session) throws InterruptedException {
+    var id = zone.id();
+    var request = ZonePrivacyRequest.newBuilder().setOrigin(id).setPrivate(isPrivate).build();
+    var reply = session.cluster().call(admin -> admin.setZonePrivacy(request));
+    session.printJson(json ->
+        json.field("origin", id)
+            .field("private", isPrivate)
+            .field("changed", reply.getChanged())
+            .field("secondaries", reply.getSecondariesList())
+            .field("warnings", reply.getWarningsList()));
+    session.print(
+        Printable.of(id)
+            + (reply.getChanged() ? " is now " : " is already ")
+            + (isPrivate ? "private" : "public"));
+    if (isPrivate) {
+      session.print("to allow queries: swarmctl grant query " + id + " --from NETWORK");
+    }
+    if (reply.getSecondariesCount() > 0) {
+      session.warn(
+          "these secondary servers may hold a copy of the zone, and serve it until it expires;"
+              + " delete or restrict the zone there: "
+              + String.join(", ", reply.getSecondariesList()));
+    }
+    reply.getWarningsList().forEach(session::warn);
+    return ExitCode.DONE;
+  }
+}
