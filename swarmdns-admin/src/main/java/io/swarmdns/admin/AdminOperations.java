@@ -47,6 +47,7 @@ import io.swarmdns.admin.zone.CompareHandler;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.admin.zone.ImportHandler;
 import io.swarmdns.admin.zone.MetadataHandler;
+import io.swarmdns.admin.zone.PrivacyHandler;
 import io.swarmdns.admin.zone.ReadZoneHandler;
 import io.swarmdns.admin.zone.SearchHandler;
 import io.swarmdns.admin.zone.ZoneListHandler;
@@ -62,6 +63,7 @@ import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.SignatureRequest;
+import io.swarmdns.proto.ZonePrivacyRequest;
 import io.swarmdns.proto.ZoneRequest;
 
 /// The table of admin operations, with one row for each method of the `Admin` service in
@@ -139,6 +141,8 @@ record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRe
         .routeByGroup(ZoneRouting::groupOfEdit);
     rows.unary(AdminGrpc.getMoveZoneMethod(), EDIT, moves::move)
         .routeByZone(MoveZoneRequest::getOrigin);
+    rows.unary(AdminGrpc.getSetZonePrivacyMethod(), EDIT, new PrivacyHandler(context, groups)::set)
+        .routeByZone(ZonePrivacyRequest::getOrigin);
     rows.unary(AdminGrpc.getChangeMetadataMethod(), EDIT, new MetadataHandler(context)::change);
 
     var imports = new ImportHandler(context, groups, rows.calls());

@@ -50,6 +50,7 @@ public final class ZoneCommand extends CommandGroup {
         ZoneCreateCommand.class,
         ZoneDefaultsCommand.class,
         Show.class,
+        ZoneSetCommand.class,
         ZoneImportCommand.class,
         ZoneExportCommand.class,
         ZoneEditCommand.class,

@@ -8,10 +8,12 @@ import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.admin.zone.ZoneNotFound;
 import io.swarmdns.authority.client.ServerAddress;
+import io.swarmdns.authority.edit.ZoneCreationChecks;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneLifetimes;
+import io.swarmdns.authority.submit.ZonePrivacy;
 import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.proto.AutoPrimaryChange;
 import io.swarmdns.proto.Done;
@@ -51,6 +53,7 @@ public record PrimaryServerHandler(AdminContext context) {
     if (request.hasTrust()) {
       source.setTrust(trust(request.getTrust()));
     }
+    checkCreation(zone, request);
     if (request.getMustBeNew()) {
       var lifetimes = new ZoneLifetimes(context.rootGroup(), context.settings());
       var refused = lifetimes.prepareCreation(actor.author(), zone);
@@ -58,8 +61,38 @@ public record PrimaryServerHandler(AdminContext context) {
         throw SettingsWriter.failure(refused.get());
       }
     }
-    context.change(actor, now -> followChange(now, zone, source, request.getMustBeNew()));
+    context.change(
+        actor,
+        now ->
+            withPrivacy(
+                followChange(now, zone, source, request.getMustBeNew()), now, zone, request));
     return status(zone);
+  }
+
+  private void checkCreation(ZoneId zone, FollowPrimariesRequest request) {
+    if (request.getPrivate() && !request.getMustBeNew()) {
+      throw Arguments.invalid("the field 'private' applies only to a new zone");
+    }
+    if (request.getPrivate()) {
+      context.requireLevel(FeatureLevel.DNSSEC_SAFETY);
+    }
+    var refused = ZoneCreationChecks.viewRejection(context.clusterSettings(), zone);
+    if (refused.isPresent()) {
+      throw SettingsWriter.failure(refused.get());
+    }
+  }
+
+  /// Records the privacy of a new zone together with its primary servers, so that the first
+  /// transfer already creates a private zone.
+  private static SettingsChange.Builder withPrivacy(
+      SettingsChange.Builder change, Settings now, ZoneId zone, FollowPrimariesRequest request) {
+    var setting = ZonePrivacy.setting(zone);
+    if (request.getPrivate()) {
+      return change.addSet(setting);
+    }
+    boolean succeedsPrivate =
+        request.getMustBeNew() && now.isPrivate(zone) && now.primarySource(zone).isEmpty();
+    return succeedsPrivate ? change.addRemove(setting.getKey()) : change;
   }
 
   /// Adds or removes an autoprimary: a primary server that may create secondary zones by sending
