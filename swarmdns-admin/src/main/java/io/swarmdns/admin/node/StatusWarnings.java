@@ -15,8 +15,6 @@ import io.swarmdns.proto.NodeStatus.Vote;
 import io.swarmdns.proto.Phase;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SwarmStatus;
-import io.swarmdns.zone.name.DomainName;
-import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -82,11 +80,7 @@ final class StatusWarnings {
     warnings.addAll(new HsmReport(context).warnings());
     warnings.addAll(CatalogWarnings.problems(settings));
     warnings.addAll(new SigningReport(settings).problems(now));
-    context
-        .parents()
-        .missingDelegations(ZoneId.of(DomainName.ROOT))
-        .limit(COUNT_MAX)
-        .forEach(warnings::add);
+    context.parents().missingDelegations().limit(COUNT_MAX).forEach(warnings::add);
     return warnings.stream().limit(COUNT_MAX).toList();
   }
 

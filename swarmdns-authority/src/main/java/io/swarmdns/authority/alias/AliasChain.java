@@ -35,9 +35,17 @@ record AliasChain(
           + " does not yield";
 
   /// What the owner serves: either addresses or plans. If both are empty, the owner keeps its
-  /// current records.
-  record Result(List<byte[]> addresses, List<SteeringPlan> plans, Optional<String> failure) {
+  /// current records, unless they are withdrawn.
+  record Result(
+      List<byte[]> addresses,
+      List<SteeringPlan> plans,
+      Optional<String> failure,
+      boolean withdraws) {
     static final Result PENDING = new Result(List.of(), List.of(), Optional.empty());
+
+    Result(List<byte[]> addresses, List<SteeringPlan> plans, Optional<String> failure) {
+      this(addresses, plans, failure, false);
+    }
 
     static Result failed(String reason) {
       return new Result(List.of(), List.of(), Optional.of(reason));
@@ -55,6 +63,9 @@ record AliasChain(
         }
         case AliasStep.Failed(var reason) -> {
           return Result.failed(reason);
+        }
+        case AliasStep.Hidden hidden -> {
+          return new Result(List.of(), List.of(), Optional.of(hidden.reason()), true);
         }
         case AliasStep.Redirect next -> {
           name = next.target();
@@ -116,6 +127,10 @@ record AliasChain(
   private static Target target(ByteString rdata) {
     return new Target(
         RdataText.of(rdata.size() == 4 ? RrType.A : RrType.AAAA, rdata.toByteArray()));
+  }
+
+  static boolean isPublic(ByteString rdata) {
+    return isAllowed(target(rdata), Reach.PUBLIC_ONLY);
   }
 
   private static boolean isAllowed(Target target, Reach reach) {

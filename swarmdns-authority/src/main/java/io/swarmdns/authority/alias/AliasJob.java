@@ -4,17 +4,21 @@ import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
+import io.swarmdns.authority.state.SourcePlans;
 import io.swarmdns.authority.submit.DerivationSubmitter;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneNotes;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,8 +48,8 @@ public final class AliasJob {
   private final JobContext context;
   private final AliasLookups lookups;
   private final AliasTable table;
-  private final KeyedJob<DomainName> clusterLookup;
-  private final KeyedJob<DomainName> resolution;
+  private final KeyedJob<AliasTarget> clusterLookup;
+  private final KeyedJob<AliasTarget> resolution;
   private final KeyedJob<ZoneId> zoneUpdate;
   private final Set<DomainName> changedTargetZones = ConcurrentHashMap.newKeySet();
 
@@ -63,7 +67,7 @@ public final class AliasJob {
     clusterLookup = scheduler.addKeyedJob("ALIAS lookup", CONCURRENT_MAX, RETRY, this::lookUp);
     resolution = scheduler.addKeyedJob("ALIAS resolution", CONCURRENT_MAX, RETRY, this::resolve);
     zoneUpdate = scheduler.addKeyedJob("ALIAS update", CONCURRENT_MAX, RETRY, this::update);
-    table = new AliasTable(name -> clusterLookup.schedule(name, Duration.ZERO));
+    table = new AliasTable(target -> clusterLookup.schedule(target, Duration.ZERO));
   }
 
   public void start() {
@@ -71,15 +75,23 @@ public final class AliasJob {
     context.scheduler().addJob("ALIAS poll", POLL_INTERVAL, this::pollGroups).wake();
   }
 
-  /// Describes each ALIAS record whose addresses could not be updated, in canonical order.
+  /// Describes each ALIAS record whose addresses could not be updated, ordered by zone and owner.
   public List<String> failures() {
-    var all = new TreeMap<DomainName, String>();
-    failures.values().forEach(all::putAll);
-    return all.entrySet().stream().map(each -> each.getKey() + ": " + each.getValue()).toList();
+    var all = new ArrayList<String>();
+    new TreeMap<>(failures)
+        .forEach((zone, failed) ->
+            failed.forEach(
+                (owner, reason) -> all.add(SourcePlans.describe(zone, owner) + ": " + reason)));
+    return all;
   }
 
   private void onSetting(SettingKey key) {
-    if (key.getKind() == SettingKey.Kind.PLACED_ZONE && !ledGroups.isEmpty()) {
+    if (ledGroups.isEmpty()) {
+      return;
+    }
+    if (key.getKind() == Kind.VIEW) {
+      onTargetZoneChanged(DomainName.ROOT);
+    } else if (key.getKind() == Kind.PLACED_ZONE || key.getKind() == Kind.PRIVATE_ZONE) {
       var zone = ZoneId.parse(key.getName());
       zoneUpdate.schedule(zone, Duration.ZERO);
       onTargetZoneChanged(zone.origin());
@@ -143,28 +155,28 @@ public final class AliasJob {
 
   private void scheduleLookups(DomainName origin) {
     changedTargetZones.remove(origin);
-    table.namesAtOrBelow(origin).forEach(name -> clusterLookup.schedule(name, Duration.ZERO));
+    table.namesAtOrBelow(origin).forEach(target -> clusterLookup.schedule(target, Duration.ZERO));
   }
 
-  private Duration lookUp(DomainName name) {
-    if (!table.isNeeded(name)) {
+  private Duration lookUp(AliasTarget target) {
+    if (!table.isNeeded(target)) {
       return JobScheduler.NEVER;
     }
-    var result = lookups.inCluster(name);
+    var result = lookups.inCluster(target);
     if (result.step().isPresent()) {
-      scheduleUpdates(table.putInternal(name, result.step().get()));
-    } else if (table.markExternal(name)) {
-      resolution.schedule(name, Duration.ZERO);
+      scheduleUpdates(table.putInternal(target, result.step().get()));
+    } else if (table.markExternal(target)) {
+      resolution.schedule(target, Duration.ZERO);
     }
     return result.refresh();
   }
 
-  private Duration resolve(DomainName name) {
-    if (!table.isExternal(name)) {
+  private Duration resolve(AliasTarget target) {
+    if (!table.isExternal(target)) {
       return JobScheduler.NEVER;
     }
-    var result = lookups.atResolver(name);
-    scheduleUpdates(table.putExternal(name, result.step().orElseThrow()));
+    var result = lookups.atResolver(target);
+    scheduleUpdates(table.putExternal(target, result.step().orElseThrow()));
     return result.refresh();
   }
 
@@ -175,13 +187,18 @@ public final class AliasJob {
   private Duration update(ZoneId id) throws InterruptedException {
     var group = context.heldGroup(id).filter(held -> ledGroups.contains(held.number()));
     var update = new AliasUpdate();
+    var apex = new AliasTarget(id.origin(), id.view(), Optional.of(id).filter(lookups::isPrivate));
     try (var zone = group.flatMap(led -> led.store().lease(id)).orElse(null)) {
       if (zone != null) {
         var verdicts = group.orElseThrow().state().verdicts();
-        update.addAll(zone.get(), lookups.served().hasher(), name -> table.use(id, name), verdicts);
+        update.addAll(
+            zone.get(),
+            lookups.served().hasher(),
+            name -> table.use(id, apex.withName(name)),
+            verdicts);
       }
     }
-    table.retain(id, update.names());
+    table.retain(id, update.names().stream().map(apex::withName).collect(Collectors.toSet()));
     var failed = new TreeMap<>(update.failures());
     var delay = JobScheduler.NEVER;
     if (!update.derivations().isEmpty()) {
@@ -203,7 +220,10 @@ public final class AliasJob {
     var before = failed.isEmpty() ? failures.remove(zone) : failures.put(zone, failed);
     failed.forEach((owner, reason) -> {
       if (before == null || !before.containsKey(owner)) {
-        LOG.warn("resolving the ALIAS record of {} failed and will be retried: {}", owner, reason);
+        LOG.warn(
+            "resolving the ALIAS record of {} failed and will be retried: {}",
+            SourcePlans.describe(zone, owner),
+            reason);
       }
     });
   }

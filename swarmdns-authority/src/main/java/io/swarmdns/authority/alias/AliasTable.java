@@ -16,11 +16,10 @@ import org.jspecify.annotations.Nullable;
 /// The last lookup of each name that ALIAS records depend on, and the zones of those records. A
 /// name is dropped when no zone needs it. Thread-safe.
 final class AliasTable {
-  /// In canonical order, in which the names at or below a zone's apex are adjacent.
-  private final TreeMap<DomainName, Entry> entries = new TreeMap<>();
+  private final TreeMap<AliasTarget, Entry> entries = new TreeMap<>();
 
-  private final Map<ZoneId, Set<DomainName>> namesByZone = new HashMap<>();
-  private final Consumer<DomainName> onAdded;
+  private final Map<ZoneId, Set<AliasTarget>> targetsByZone = new HashMap<>();
+  private final Consumer<AliasTarget> onAdded;
 
   private static final class Entry {
     final Set<ZoneId> zones = new HashSet<>();
@@ -29,38 +28,38 @@ final class AliasTable {
   }
 
   /// @param onAdded starts the first lookup of a name; must not block
-  AliasTable(Consumer<DomainName> onAdded) {
+  AliasTable(Consumer<AliasTarget> onAdded) {
     this.onAdded = onAdded;
   }
 
   /// Records that a zone needs a name, and returns the name's last lookup if there has been one.
-  synchronized Optional<AliasStep> use(ZoneId zone, DomainName name) {
-    namesByZone.computeIfAbsent(zone, _ -> new HashSet<>()).add(name);
-    var entry = entries.computeIfAbsent(name, _ -> new Entry());
+  synchronized Optional<AliasStep> use(ZoneId zone, AliasTarget target) {
+    targetsByZone.computeIfAbsent(zone, _ -> new HashSet<>()).add(target);
+    var entry = entries.computeIfAbsent(target, _ -> new Entry());
     if (entry.zones.isEmpty()) {
-      onAdded.accept(name);
+      onAdded.accept(target);
     }
     entry.zones.add(zone);
     return Optional.ofNullable(entry.step);
   }
 
   /// Records that a zone needs only the given names.
-  synchronized void retain(ZoneId zone, Set<DomainName> names) {
-    for (var name : namesByZone.getOrDefault(zone, Set.of())) {
-      var entry = entries.get(name);
-      if (entry != null && !names.contains(name)) {
+  synchronized void retain(ZoneId zone, Set<AliasTarget> targets) {
+    for (var target : targetsByZone.getOrDefault(zone, Set.of())) {
+      var entry = entries.get(target);
+      if (entry != null && !targets.contains(target)) {
         entry.zones.remove(zone);
         if (entry.zones.isEmpty()) {
-          entries.remove(name);
+          entries.remove(target);
         }
       }
     }
-    namesByZone.compute(zone, (_, _) -> names.isEmpty() ? null : new HashSet<>(names));
+    targetsByZone.compute(zone, (_, _) -> targets.isEmpty() ? null : new HashSet<>(targets));
   }
 
   /// Records that a name is not in the cluster, and returns whether that is new.
-  synchronized boolean markExternal(DomainName name) {
-    var entry = entries.get(name);
+  synchronized boolean markExternal(AliasTarget target) {
+    var entry = entries.get(target);
     if (entry == null || entry.isExternal) {
       return false;
     }
@@ -68,28 +67,28 @@ final class AliasTable {
     return true;
   }
 
-  synchronized boolean isExternal(DomainName name) {
-    var entry = entries.get(name);
+  synchronized boolean isExternal(AliasTarget target) {
+    var entry = entries.get(target);
     return entry != null && entry.isExternal;
   }
 
   /// Stores a lookup in the cluster, and returns the zones to update.
-  synchronized List<ZoneId> putInternal(DomainName name, AliasStep step) {
-    var entry = entries.get(name);
+  synchronized List<ZoneId> putInternal(AliasTarget target, AliasStep step) {
+    var entry = entries.get(target);
     if (entry != null) {
       entry.isExternal = false;
     }
-    return put(name, step);
+    return put(target, step);
   }
 
   /// Stores a resolver's result, unless the name has meanwhile moved into the cluster. Returns the
   /// zones to update.
-  synchronized List<ZoneId> putExternal(DomainName name, AliasStep step) {
-    return isExternal(name) ? put(name, step) : List.of();
+  synchronized List<ZoneId> putExternal(AliasTarget target, AliasStep step) {
+    return isExternal(target) ? put(target, step) : List.of();
   }
 
-  private List<ZoneId> put(DomainName name, AliasStep step) {
-    var entry = entries.get(name);
+  private List<ZoneId> put(AliasTarget target, AliasStep step) {
+    var entry = entries.get(target);
     if (entry == null || step.equals(entry.step)) {
       return List.of();
     }
@@ -97,22 +96,22 @@ final class AliasTable {
     return List.copyOf(entry.zones);
   }
 
-  synchronized boolean isNeeded(DomainName name) {
-    return entries.containsKey(name);
+  synchronized boolean isNeeded(AliasTarget target) {
+    return entries.containsKey(target);
   }
 
   synchronized boolean hasNamesAtOrBelow(DomainName origin) {
-    var first = entries.ceilingKey(origin);
-    return first != null && first.isAtOrBelow(origin);
+    var first = entries.ceilingKey(AliasTarget.first(origin));
+    return first != null && first.name().isAtOrBelow(origin);
   }
 
-  synchronized List<DomainName> namesAtOrBelow(DomainName origin) {
-    return entries.tailMap(origin).keySet().stream()
-        .takeWhile(name -> name.isAtOrBelow(origin))
+  synchronized List<AliasTarget> namesAtOrBelow(DomainName origin) {
+    return entries.tailMap(AliasTarget.first(origin)).keySet().stream()
+        .takeWhile(target -> target.name().isAtOrBelow(origin))
         .toList();
   }
 
   synchronized List<ZoneId> zones() {
-    return List.copyOf(namesByZone.keySet());
+    return List.copyOf(targetsByZone.keySet());
   }
 }

@@ -67,6 +67,9 @@ public final class AliasTargetService extends AliasTargetsGrpc.AliasTargetsImplB
       if (zone == null || served.freshness() != Freshness.CURRENT) {
         throw GrpcError.of(Status.UNAVAILABLE, "this node has no current copy of zone " + id);
       }
+      if (zone.get().isPrivate()) { // The caller's settings are behind.
+        return encode(new AliasStep.Hidden(id));
+      }
       return new ZoneTargetLookup(zone.get(), served.hasher())
           .find(name)
           .map(AliasTargetService::encode)
@@ -109,6 +112,7 @@ public final class AliasTargetService extends AliasTargetsGrpc.AliasTargetsImplB
               .addAllPlans(
                   found.plans().stream().map(PlanCodec::encode).map(ByteString::copyFrom).toList());
       case AliasStep.Failed(var reason) -> reply.setFailure(reason);
+      case AliasStep.Hidden hidden -> reply.setPrivateZone(hidden.zone().toString());
     }
     return reply.build();
   }
@@ -128,6 +132,7 @@ public final class AliasTargetService extends AliasTargetsGrpc.AliasTargetsImplB
                       .map(plan -> PlanCodec.decode(plan.toByteArray()))
                       .toList()));
       case FAILURE -> Optional.of(new AliasStep.Failed(reply.getFailure()));
+      case PRIVATE_ZONE -> Optional.of(new AliasStep.Hidden(ZoneId.parse(reply.getPrivateZone())));
       case RESULT_NOT_SET -> Optional.empty();
     };
   }

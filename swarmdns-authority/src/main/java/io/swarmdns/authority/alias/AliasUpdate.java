@@ -48,7 +48,7 @@ record AliasUpdate(
           names.add(name);
           return steps.apply(name);
         };
-    for (var alias : SourceRecord.in(zone)) {
+    for (var alias : SourceRecord.ownIn(zone)) {
       if (alias.type() == RrType.ALIAS) {
         var owner = alias.owner();
         var result =
@@ -69,7 +69,7 @@ record AliasUpdate(
       LongFunction<Verdict> verdicts) {
     if (result.plans().isEmpty()) {
       return Optional.of(result.addresses())
-          .filter(addresses -> !addresses.isEmpty())
+          .filter(addresses -> !addresses.isEmpty() || result.withdraws())
           .map(addresses -> Derivation.addresses(alias, alias.ttlSeconds(), addresses));
     }
     // Once the plans are stored, the steering job maintains their health and default RRsets.

@@ -63,12 +63,14 @@ record DnssecBootstrapping(
     var apex = new NodeRRsets(zone.origin());
     apex.read(zone.apex());
     var servers = apex.ofType(RrType.NS);
-    // Signaling records are public, so only zones in the default view have them.
+    // Signaling records are public, so only public zones in the default view have them.
     if (servers == null || !zone.id().isInDefaultView()) {
       return;
     }
     var copies = new HashMap<Integer, RRsetData>();
-    for (int type : policy.getSignal() && awaitsFirstDs(setting) ? TYPES : List.<Integer>of()) {
+    boolean isPrivate = zone.isPrivate() || cluster.get().isPrivate(zone.id());
+    boolean signals = policy.getSignal() && awaitsFirstDs(setting) && !isPrivate;
+    for (int type : signals ? TYPES : List.<Integer>of()) {
       Optional.ofNullable(apex.ofType(type)).ifPresent(rrset -> copies.put(type, rrset));
     }
     for (byte[] server : servers.records()) {

@@ -5,8 +5,10 @@ import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.RRsetClient.Result;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.TransferFailed;
+import io.swarmdns.authority.state.ViewSettings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ZoneLocator;
+import io.swarmdns.proto.View;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NodeRRsets;
@@ -18,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -93,18 +96,49 @@ public record ParentZones(
 
   /// Returns a node to query if the parent is in a placement group that this node does not hold.
   private List<ServerAddress> nodeForRemoteParent(ZoneId zone) {
-    return enclosing(zone).filter(parent -> heldGroup.apply(parent).isEmpty()).isPresent()
+    return enclosing(zone)
+            .filter(parent -> heldGroup.apply(parent).isEmpty() && answersEveryone(parent, zone))
+            .isPresent()
         ? nodes.get().stream().limit(1).toList()
         : List.of();
   }
 
+  /// Whether no other zone can answer the DS query, whichever view and grants this node's address
+  /// has.
+  private boolean answersEveryone(ZoneId parent, ZoneId child) {
+    var settings = locator.settings().get();
+    var views = ViewSettings.views(settings);
+    var above = child.origin().parent().orElseThrow();
+    return !isInternal(parent)
+        && Stream.concat(
+                Stream.of(ZoneId.DEFAULT_VIEW), settings.views().stream().map(View::getName))
+            .flatMap(view -> views.closest(view, above, this::exists).stream())
+            .allMatch(parent::equals);
+  }
+
+  /// Returns the parent that the zone's clients see. Only a private zone can have a private parent.
   private Optional<ZoneId> enclosing(ZoneId zone) {
+    var settings = locator.settings().get();
+    Predicate<ZoneId> isVisible = id -> settings.isPrivate(zone) || !settings.isPrivate(id);
     return zone.origin()
-        .upwards()
-        .skip(1)
-        .map(zone::withOrigin)
-        .filter(above -> locator.groupOf(above).isPresent())
-        .findFirst();
+        .parent()
+        .flatMap(above ->
+            ViewSettings.views(settings).closest(zone.view(), above, isVisible.and(this::exists)));
+  }
+
+  private boolean exists(ZoneId zone) {
+    return locator.groupOf(zone).isPresent();
+  }
+
+  private boolean isInternal(ZoneId zone) {
+    return !zone.isInDefaultView() || locator.settings().get().isPrivate(zone);
+  }
+
+  /// Whether a delegation would reveal the child's name to clients that do not see the child.
+  private boolean reveals(ZoneId parent, ZoneId child) {
+    var settings = locator.settings().get();
+    return !parent.view().equals(child.view())
+        || (settings.isPrivate(child) && !settings.isPrivate(parent));
   }
 
   /// Returns empty if this node holds no enclosing zone, or if that zone delegates a name between
@@ -154,16 +188,41 @@ public record ParentZones(
         .filter(parent ->
             parent.isSigned() || locator.settings().get().signedZone(parent.zone()).isPresent())
         .map(parent ->
-            ("the signed zone %s does not delegate %s, so validating resolvers reject that zone;"
-                    + " add its name servers with: swarmctl record add %1$s %2$s NS NAME-SERVER")
-                .formatted(parent.zone(), zone.origin()));
+            "the signed zone %s does not delegate %s, so validating resolvers reject that zone; %s"
+                .formatted(parent.zone(), zone, advice(parent.zone(), zone)));
   }
 
-  /// Returns the warnings of [#missingDelegation] for all zones at or below a name.
+  private String advice(ZoneId parent, ZoneId child) {
+    return reveals(parent, child)
+        ? "configure a negative trust anchor (RFC 7646) for it in your resolvers, or delegate it in"
+            + " an overlay of the parent zone"
+        : "add its name servers with: swarmctl record add %s %s NS NAME-SERVER"
+            .formatted(parent, child.origin());
+  }
+
+  /// Returns the warnings of [#missingDelegation] for the zones at or below a zone, in every view
+  /// that may see that zone.
   public Stream<String> missingDelegations(ZoneId top) {
+    return children()
+        .filter(zone -> zone.origin().isAtOrBelow(top.origin()))
+        .filter(zone -> top.isInDefaultView() || zone.view().equals(top.view()))
+        .flatMap(zone -> missingDelegation(zone).stream());
+  }
+
+  /// Returns the warnings for all zones that their parents should delegate. Omits those that only
+  /// the resolvers can fix, because such a warning would never end.
+  public Stream<String> missingDelegations() {
+    return children()
+        .flatMap(zone ->
+            missingDelegation(zone)
+                .filter(_ -> enclosing(zone).filter(parent -> reveals(parent, zone)).isEmpty())
+                .stream());
+  }
+
+  /// Omits a zone that shares its delegation with the default view's zone, such as an overlay.
+  private Stream<ZoneId> children() {
     return locator
         .names()
-        .filter(zone -> zone.view().equals(top.view()) && zone.origin().isAtOrBelow(top.origin()))
-        .flatMap(zone -> missingDelegation(zone).stream());
+        .filter(zone -> zone.isInDefaultView() || !exists(ZoneId.of(zone.origin())));
   }
 }

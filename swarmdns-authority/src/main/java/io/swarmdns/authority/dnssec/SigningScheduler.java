@@ -124,9 +124,11 @@ public final class SigningScheduler {
   private void onSettingsChanged(Set<SettingKey> keys) {
     for (var key : keys) {
       // A zone that has moved to another placement group may have a different leader.
-      // Metadata selects the CDS and CDNSKEY records.
+      // Metadata selects the CDS and CDNSKEY records, and a private zone has no signaling records.
       if (key.getKind() == Kind.SIGNED_ZONE
-          || (key.getKind() == Kind.PLACED_ZONE || key.getKind() == Kind.ZONE_METADATA)
+          || (key.getKind() == Kind.PLACED_ZONE
+                  || key.getKind() == Kind.ZONE_METADATA
+                  || key.getKind() == Kind.PRIVATE_ZONE)
               && context.cluster().get(Kind.SIGNED_ZONE, key.getName()).isPresent()) {
         var zone = ZoneId.parse(key.getName());
         renewals.prioritize(zone, now());

@@ -2,6 +2,7 @@ package io.swarmdns.authority.edit;
 
 import io.swarmdns.authority.state.AliasStep;
 import io.swarmdns.authority.state.GroupView;
+import io.swarmdns.authority.state.ViewSettings;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.authority.state.ZoneTargetLookup;
 import io.swarmdns.proto.Refused;
@@ -83,7 +84,9 @@ record AliasChecks(GroupView state, EditRequest request, Proposal proposal) {
   private static List<SourceRecord> aliases(@Nullable ZoneVersion zone) {
     return zone == null
         ? List.of()
-        : SourceRecord.in(zone).stream().filter(source -> source.type() == RrType.ALIAS).toList();
+        : SourceRecord.ownIn(zone).stream()
+            .filter(source -> source.type() == RrType.ALIAS)
+            .toList();
   }
 
   private static long restrictedTargets(Collection<SourceRecord> aliases) {
@@ -111,23 +114,35 @@ record AliasChecks(GroupView state, EditRequest request, Proposal proposal) {
 
   /// Returns empty if this node does not hold the zone that is authoritative for the name.
   private Optional<AliasStep> lookUp(ZoneId from, DomainName name) {
-    for (var id : name.upwards().map(from::withOrigin).toList()) {
-      var proposed = proposal.version(id);
-      if (proposed != null) {
-        return new ZoneTargetLookup(proposed, state.hasher()).find(name);
-      }
-      if (proposal.resultsInViews().stream().anyMatch(result -> result.zone().equals(id))) {
-        continue; // The edit deletes this zone.
-      }
-      try (var zone = state.leaseInAnyGroup(id).orElse(null)) {
-        if (zone != null) {
-          return new ZoneTargetLookup(zone.get(), state.hasher()).find(name);
-        }
-      }
-      if (state.clusterSettings().placedZone(id).getGroup() != 0) {
-        break;
-      }
+    var cluster = state.clusterSettings();
+    var id =
+        ViewSettings.views(cluster)
+            .closest(
+                from.view(),
+                name,
+                zone -> exists(zone) && (zone.equals(from) || !cluster.isPrivate(zone)))
+            .orElse(null);
+    if (id == null) {
+      return Optional.empty();
     }
-    return Optional.empty();
+    var proposed = proposal.version(id);
+    if (proposed != null) {
+      return new ZoneTargetLookup(proposed, state.hasher()).find(name);
+    }
+    try (var zone = state.leaseInAnyGroup(id).orElse(null)) {
+      return zone == null
+          ? Optional.empty()
+          : new ZoneTargetLookup(zone.get(), state.hasher()).find(name);
+    }
+  }
+
+  /// Whether a zone exists after the edit, on any node.
+  private boolean exists(ZoneId id) {
+    if (proposal.resultsInViews().stream().anyMatch(result -> result.zone().equals(id))) {
+      return proposal.version(id) != null;
+    }
+    try (var zone = state.leaseInAnyGroup(id).orElse(null)) {
+      return zone != null || state.clusterSettings().placedZone(id).getGroup() != 0;
+    }
   }
 }

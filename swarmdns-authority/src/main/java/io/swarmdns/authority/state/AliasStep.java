@@ -2,6 +2,7 @@ package io.swarmdns.authority.state;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
 import io.swarmdns.zone.steer.SteeringPlan;
 import java.util.List;
@@ -31,5 +32,14 @@ public sealed interface AliasStep {
     }
   }
 
+  /// The lookup has failed, so the ALIAS record keeps its last addresses.
   record Failed(String reason) implements AliasStep {}
+
+  /// The name exists only in a private zone, so the ALIAS record must lose any addresses that it
+  /// got while that zone was public.
+  record Hidden(ZoneId zone) implements AliasStep {
+    public String reason() {
+      return "the target is in the private zone " + zone + ", so the record has no addresses";
+    }
+  }
 }

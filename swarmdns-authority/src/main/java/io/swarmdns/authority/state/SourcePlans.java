@@ -2,6 +2,7 @@ package io.swarmdns.authority.state;
 
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.HealthCheck;
@@ -44,6 +45,11 @@ public final class SourcePlans {
     };
   }
 
+  /// Names the owner of a record in a message. In a view, the owner alone would be ambiguous.
+  public static String describe(ZoneId zone, DomainName owner) {
+    return zone.isInDefaultView() ? owner.toString() : owner + " in zone " + zone;
+  }
+
   /// Returns the plans that a record defines. An ALIAS record defines none.
   ///
   /// @throws IllegalArgumentException if the record names an unknown pool or policy
@@ -67,7 +73,7 @@ public final class SourcePlans {
   /// already stores a plan of that name, as a restored zone can.
   public Map<SourceRecord, String> unknownNames(ZoneVersion version) {
     var errors = new LinkedHashMap<SourceRecord, String>();
-    for (var source : SourceRecord.in(version)) {
+    for (var source : SourceRecord.ownIn(version)) {
       kind(source)
           .filter(kind -> settings.resolve(kind, zone, source.name()).isEmpty())
           .filter(_ ->

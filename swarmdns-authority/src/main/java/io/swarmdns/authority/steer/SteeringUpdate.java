@@ -48,7 +48,7 @@ final class SteeringUpdate {
     lookup = new OwnerLookup(hasher);
     this.health = health;
     plans = new SourcePlans(settings, zone.id());
-    sources = SourceRecord.in(zone);
+    sources = SourceRecord.ownIn(zone);
     sources.forEach(source -> update(zone, source));
   }
 
@@ -90,7 +90,9 @@ final class SteeringUpdate {
     derivation
         .conflict(zone, lookup)
         .ifPresentOrElse(
-            problems::add,
+            conflict ->
+                problems.add(
+                    zone.id().isInDefaultView() ? conflict : "zone " + zone.id() + ": " + conflict),
             () -> {
               var wasHealthy = SteeredRRset.inheritedHealth(stored, wanted);
               LongPredicate changed = id -> healthy.test(id) != wasHealthy.contains(id);
@@ -105,7 +107,7 @@ final class SteeringUpdate {
       plans.chargeQuota(zone, source, wanted);
       return Optional.of(wanted);
     } catch (IllegalArgumentException e) {
-      problems.add(source.owner() + ": " + e.getMessage());
+      problems.add(SourcePlans.describe(zone.id(), source.owner()) + ": " + e.getMessage());
       return Optional.empty();
     }
   }

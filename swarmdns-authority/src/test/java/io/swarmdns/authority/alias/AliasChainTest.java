@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.AliasStep;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
 import io.swarmdns.zone.steer.LuaScript;
 import io.swarmdns.zone.steer.SteeringPlan;
@@ -119,6 +120,7 @@ final class AliasChainTest {
             new AliasStep.Redirect(B, Reach.PUBLIC_ONLY),
             new AliasStep.Found(rdata(), List.of()),
             new AliasStep.Found(rdata("2001:db8::1"), List.of(plan("192.0.2.2"))),
+            new AliasStep.Hidden(ZoneId.parse("corp.example..office")),
             new AliasStep.Failed("no such name"))) {
       assertEquals(Optional.of(step), AliasTargetService.decode(AliasTargetService.encode(step)));
     }
