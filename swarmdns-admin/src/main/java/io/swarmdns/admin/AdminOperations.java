@@ -277,7 +277,7 @@ record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRe
             AdminGrpc.getExplainSteeringMethod(),
             READ,
             (_, request) -> explanations.explain(request))
-        .routeByGroup(ExplainHandler::group);
+        .routeByGroup(explanations::group);
   }
 
   private void addViews() {

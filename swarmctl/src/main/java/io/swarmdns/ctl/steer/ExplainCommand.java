@@ -19,22 +19,30 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `swarmctl explain`: shows how a steered name is answered for a client.
+/// `swarmctl explain`: shows how a name is answered for a client.
 @Command(
     name = "explain",
-    description = "Explains the answer for a steered name: the rule, the pool and each target.",
+    description =
+        "Explains which view and zone answer a client, and for a steered name the rule, the pool and each target.",
     footer = {
       "",
       "The command sends no DNS query. It uses the target health that the contacted node knows.",
       "",
       "Examples:",
       "  swarmctl explain shop.example.org A --client 203.0.113.9",
+      "  swarmctl explain wiki.corp.example --client 10.1.2.3 --key office",
       "  swarmctl explain www.example.org AAAA --region fra"
     })
 public final class ExplainCommand extends SwarmCommand {
   private static final Columns<SteeringExplanation> SUMMARY =
       Columns.<SteeringExplanation>none()
+          .with("VIEW", "view", result -> Cells.orNull(result.getView()))
           .with("ZONE", "zone", SteeringExplanation::getZone)
+          .with("SKIPPED", "skipped", result -> List.copyOf(result.getSkippedList()))
+          .with("STEERED", "steered", result -> !result.getOwner().isEmpty());
+
+  private static final Columns<SteeringExplanation> STEERING =
+      SUMMARY
           .with("OWNER", "owner", SteeringExplanation::getOwner)
           .with("RECORD", "record", SteeringExplanation::getRecord)
           .with("TYPE", "type", SteeringExplanation::getType)
@@ -56,7 +64,7 @@ public final class ExplainCommand extends SwarmCommand {
       index = "1",
       arity = "0..1",
       paramLabel = "TYPE",
-      description = "Query type: A (default), AAAA or CNAME.")
+      description = "Query type. Default: A.")
   private String type = "A";
 
   @Option(
@@ -70,6 +78,24 @@ public final class ExplainCommand extends SwarmCommand {
       paramLabel = "REGION",
       description = "Region of the answering node. Default: the contacted node's region.")
   private String region = "";
+
+  @Option(
+      names = "--key",
+      paramLabel = "KEY",
+      description = "TSIG key that signs the query. Default: unsigned.")
+  private String key = "";
+
+  @Option(
+      names = "--local",
+      paramLabel = "ADDRESS",
+      description = "Address of the node that receives the query.")
+  private String local = "";
+
+  @Option(
+      names = "--view",
+      paramLabel = "VIEW",
+      description = "Use this view, even if the client does not match it.")
+  private String view = "";
 
   @Override
   protected void checkArguments() {
@@ -88,16 +114,24 @@ public final class ExplainCommand extends SwarmCommand {
             .setType(type)
             .setClient(client)
             .setRegion(region)
+            .setKey(key.isEmpty() ? "" : ZoneOrigins.absolute(key))
+            .setLocal(local)
+            .setView(view)
             .build();
     var result = session.cluster().call(admin -> admin.explainSteering(request));
     if (session.isJson()) {
       session.printJson(json -> fields(json, result));
     } else {
-      SUMMARY.printDetails(session.terminal(), result);
+      var shown = result.getView().isEmpty() ? "(default)" : result.getView();
+      columns(result).printDetails(session.terminal(), result.toBuilder().setView(shown).build());
       result.getPoolsList().forEach(pool -> print(session, pool));
     }
     result.getWarningsList().forEach(session::warn);
     return ExitCode.DONE;
+  }
+
+  private static Columns<SteeringExplanation> columns(SteeringExplanation result) {
+    return result.getOwner().isEmpty() ? SUMMARY : STEERING;
   }
 
   private static void print(CommandSession session, Pool pool) {
@@ -109,7 +143,7 @@ public final class ExplainCommand extends SwarmCommand {
   }
 
   private static void fields(JsonOutput json, SteeringExplanation result) {
-    SUMMARY.fields(json, result);
+    columns(result).fields(json, result);
     json.array("pools");
     for (var pool : result.getPoolsList()) {
       json.object().field("name", pool.getName()).field("chosen", pool.getChosen());

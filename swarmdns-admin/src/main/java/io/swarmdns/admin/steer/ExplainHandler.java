@@ -1,78 +1,103 @@
 package io.swarmdns.admin.steer;
 
+import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.state.SourcePlans;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.ExplainRequest;
 import io.swarmdns.proto.SteeringExplanation;
 import io.swarmdns.zone.answer.SteeringExplainer;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.select.Explanation;
+import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.SourceRecord;
-import io.swarmdns.zone.text.Prefix;
+import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RecordTypes;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Explains how this node answers a query for a steered name.
+/// Explains how this node answers a query: from which view and zone, and with which steered
+/// targets.
 public record ExplainHandler(AdminContext context) {
-  /// An address that no geolocation database locates.
-  private static final String UNKNOWN_CLIENT = "0.0.0.0";
-
-  /// Returns the placement group of the zone that contains the requested name.
-  public static int group(ZoneLocator locator, ExplainRequest request) {
-    return ZoneLocator.parseOrigin(request.getName())
-        .map(ZoneId::origin)
-        .flatMap(locator::zoneOf)
-        .map(zone -> locator.groupOf(zone).orElse(0))
-        .orElse(0);
+  /// Returns the placement group of the zone that answers the query.
+  public int group(ZoneLocator locator, ExplainRequest request) {
+    try {
+      var zone = AnsweringZone.find(context, request).zone();
+      return zone.map(id -> locator.groupOf(id).orElse(0)).orElse(0);
+    } catch (StatusRuntimeException _) {
+      return 0; // The handler reports the error.
+    }
   }
 
   public SteeringExplanation explain(ExplainRequest request) {
-    var name = Arguments.owner(request.getName(), DomainName.ROOT);
-    int type = request.getType().isEmpty() ? RrType.A : Arguments.type(request.getType());
-    var client = client(request.getClient().isEmpty() ? UNKNOWN_CLIENT : request.getClient());
-    var zone =
-        context
-            .locator()
-            .zoneOf(name)
-            .orElseThrow(() -> Arguments.notFound("no zone of this cluster contains " + name));
-    var result =
-        SteeringExplainer.explain(context.served(), name, type, client, request.getRegion())
-            .orElseThrow(() ->
-                Arguments.notFound(
-                    "%s %s is not steered, so every client gets the same answer; see swarmctl record list %s"
-                        .formatted(name, RecordTypes.name(type), zone)));
+    var query = AnsweringZone.find(context, request);
+    var zone = query.zone().orElseThrow(() -> noZone(query, request));
     var reply =
         SteeringExplanation.newBuilder()
+            .setView(query.view())
             .setZone(zone.toString())
-            .setOwner(result.owner().toString())
-            .setType(RecordTypes.name(result.type()))
-            .setLocation(location(client))
-            .setRule(result.ruleIndex() + 1)
-            .setMatch(result.plan().rules().get(result.ruleIndex()).match().toString())
-            .setScope(result.scopePrefixLength());
+            .addAllSkipped(query.skipped())
+            .addAllWarnings(caveats(request));
     try (var version = context.served().lease(zone).orElse(null)) {
-      if (version != null) {
-        SourceRecord.at(version.get(), result.owner())
-            .ifPresent(source -> addSource(reply, zone, source));
+      if (version == null) {
+        return reply
+            .addWarnings("steering is not explained, because no reachable node holds the zone")
+            .build();
       }
+      SteeringExplainer.explain(
+              context.served(),
+              zone,
+              query.name(),
+              query.type(),
+              query.client(),
+              request.getRegion())
+          .ifPresent(result ->
+              addSteering(reply.setLocation(location(query.client())), version.get(), result));
     }
-    result.pools().forEach(pool -> addPool(reply, pool));
     return reply.build();
   }
 
-  private static InetAddress client(String text) {
-    try {
-      return Prefix.parse(text).address();
-    } catch (IllegalArgumentException e) {
-      throw Arguments.invalid("the client '" + Arguments.printable(text) + "' " + e.getMessage());
+  private StatusRuntimeException noZone(AnsweringZone query, ExplainRequest request) {
+    var view = query.view().isEmpty() ? "the default view" : "view " + query.view();
+    var notes = Stream.concat(query.skipped().stream(), caveats(request).stream());
+    return Arguments.notFound(
+        "no zone of %s answers %s for this client".formatted(view, query.name())
+            + notes.map(note -> "; " + note).collect(Collectors.joining()));
+  }
+
+  /// Returns the reasons why the explanation may differ from a real answer.
+  private List<String> caveats(ExplainRequest request) {
+    var caveats = new ArrayList<String>();
+    if (request.getLocal().isEmpty()
+        && request.getView().isEmpty()
+        && context.clusterSettings().views().stream()
+            .anyMatch(view -> view.getLocalAddressesCount() > 0)) {
+      caveats.add(
+          "some views depend on the address that receives the query; specify it with --local");
     }
+    if (!ZoneVisibility.ofCaller(context).scope().all()) {
+      caveats.add("any private zones and zones in views outside your scope are not considered");
+    }
+    return caveats;
+  }
+
+  private void addSteering(
+      SteeringExplanation.Builder reply, ZoneVersion zone, Explanation result) {
+    reply
+        .setOwner(result.owner().toString())
+        .setType(RecordTypes.name(result.type()))
+        .setRule(result.ruleIndex() + 1)
+        .setMatch(result.plan().rules().get(result.ruleIndex()).match().toString())
+        .setScope(result.scopePrefixLength());
+    SourceRecord.at(zone, result.owner()).ifPresent(source -> addSource(reply, zone, source));
+    result.pools().forEach(pool -> addPool(reply, pool));
   }
 
   private String location(InetAddress client) {
@@ -85,7 +110,7 @@ public record ExplainHandler(AdminContext context) {
         .collect(Collectors.joining(" "));
   }
 
-  private void addSource(SteeringExplanation.Builder reply, ZoneId zone, SourceRecord source) {
+  private void addSource(SteeringExplanation.Builder reply, ZoneVersion zone, SourceRecord source) {
     var type = RecordTypes.name(source.type());
     reply.setRecord(
         switch (source.type()) {
@@ -94,7 +119,9 @@ public record ExplainHandler(AdminContext context) {
           default -> type + " " + source.name();
         });
     try {
-      var _ = new SourcePlans(context.clusterSettings(), zone).of(source);
+      boolean isInherited = OverlayRules.isInherited(zone, source.owner(), source.type());
+      var owner = isInherited ? ZoneId.of(zone.origin()) : zone.id();
+      var _ = new SourcePlans(context.clusterSettings(), owner).of(source);
     } catch (IllegalArgumentException e) {
       reply.addWarnings(e.getMessage() + ". The name keeps its last targets");
     }

@@ -2,6 +2,7 @@ package io.swarmdns.admin.steer;
 
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
+import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.authority.state.SourcePlans;
 import io.swarmdns.authority.state.SteeringSettings;
@@ -11,8 +12,10 @@ import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SteeringUses;
 import io.swarmdns.proto.SteeringUsesRequest;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.SourceRecord;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Finds the records and steering policies that use a pool or a policy. Blocks.
 public record SteeringUsesHandler(AdminContext context, GroupHandlerRegistry groups) {
@@ -23,9 +26,19 @@ public record SteeringUsesHandler(AdminContext context, GroupHandlerRegistry gro
     var kind = request.getPolicy() ? Kind.STEERING_POLICY : Kind.POOL;
     var key = SteeringHandler.key(kind, request.getZone(), request.getName());
     if (ForwardedCallInterceptor.group().isEmpty()) {
-      return find(key);
+      return withoutHiddenZones(find(key));
     }
     return search(groups.current().group(), key);
+  }
+
+  /// The records in zones that are hidden from the caller are counted, but not listed.
+  private SteeringUses withoutHiddenZones(SteeringUses uses) {
+    Predicate<String> isHidden = ZoneVisibility.ofCaller(context)::mentionsHiddenZone;
+    return SteeringUses.newBuilder()
+        .setCount(uses.getCount())
+        .addAllOwners(uses.getOwnersList().stream().filter(isHidden.negate()).toList())
+        .addAllPolicies(uses.getPoliciesList().stream().filter(isHidden.negate()).toList())
+        .build();
   }
 
   /// @throws io.grpc.StatusRuntimeException UNAVAILABLE if a placement group cannot be searched
@@ -69,19 +82,20 @@ public record SteeringUsesHandler(AdminContext context, GroupHandlerRegistry gro
         if (version != null
             && !version.get().notes().isEmpty()
             && isVisible(key, zone.id().toString())) {
-          SourceRecord.in(version.get()).forEach(source -> count(source, key, uses));
+          SourceRecord.ownIn(version.get()).forEach(source -> count(zone.id(), source, key, uses));
         }
       }
     }
     return uses.build();
   }
 
-  private static void count(SourceRecord source, SettingKey key, SteeringUses.Builder uses) {
+  private static void count(
+      ZoneId zone, SourceRecord source, SettingKey key, SteeringUses.Builder uses) {
     if (SourcePlans.kind(source).equals(Optional.of(key.getKind()))
         && source.name().equals(SteeringSettings.name(key))) {
       uses.setCount(uses.getCount() + 1);
       if (uses.getOwnersCount() < OWNERS_MAX) {
-        uses.addOwners(source.owner().toString());
+        uses.addOwners(SourcePlans.describe(zone, source.owner()));
       }
     }
   }

@@ -25,7 +25,12 @@ public record ViewHandler(AdminContext context) {
   public ListViewsReply list() {
     var report = new ViewReport(context);
     var reply = ListViewsReply.newBuilder();
-    report.views().forEach(view -> reply.addViews(report.info(view)));
+    var shadowed = report.shadowed();
+    for (var view : report.views()) {
+      var info = report.info(view);
+      Optional.ofNullable(shadowed.get(view.getName())).ifPresent(info::addWarnings);
+      reply.addViews(info);
+    }
     return reply.build();
   }
 
@@ -36,7 +41,9 @@ public record ViewHandler(AdminContext context) {
     context.changeIfNeeded(actor, now -> putChange(now, view, request));
 
     var stored = context.clusterSettings().get(Kind.VIEW, view.getName()).map(Setting::getView);
-    var info = new ViewReport(context).info(stored.orElse(view));
+    var report = new ViewReport(context);
+    // The change may also have shadowed later views.
+    var info = report.info(stored.orElse(view)).addAllWarnings(report.shadowed().values());
     var permissions = new ViewUses(context, before, view.getName()).permissions();
     if (before.get(Kind.VIEW, view.getName()).isEmpty() && !permissions.isEmpty()) {
       info.addWarnings(

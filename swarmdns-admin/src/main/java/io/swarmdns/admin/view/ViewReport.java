@@ -1,7 +1,9 @@
 package io.swarmdns.admin.view;
 
 import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.state.ViewSettings;
 import io.swarmdns.authority.state.ViewText;
 import io.swarmdns.proto.View;
 import io.swarmdns.proto.ViewInfo;
@@ -13,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,16 +23,19 @@ import java.util.stream.Stream;
 final class ViewReport {
   private final AdminContext context;
   private final Settings settings;
+  private final ZoneVisibility visibility;
   private final Map<String, Long> zoneCounts;
 
   ViewReport(AdminContext context) {
     this.context = context;
     settings = context.clusterSettings();
+    visibility = ZoneVisibility.ofCaller(context);
     zoneCounts =
         context
             .locator()
             .names()
             .distinct()
+            .filter(visibility)
             .collect(Collectors.groupingBy(ZoneId::view, Collectors.counting()));
   }
 
@@ -37,8 +43,22 @@ final class ViewReport {
     return settings.views();
   }
 
+  /// Returns a warning for each view that earlier views shadow completely, by name.
+  Map<String, String> shadowed() {
+    var warning =
+        "view %s is never used, because earlier views match all its clients; move it with swarmctl view set %<s --before VIEW";
+    return ViewSettings.views(settings).shadowed().stream()
+        .collect(Collectors.toMap(name -> name, warning::formatted, (one, _) -> one, TreeMap::new));
+  }
+
   ViewInfo.Builder info(View view) {
     var info = ViewInfo.newBuilder().setView(view);
+    info.getViewBuilder()
+        .clearReferences()
+        .addAllReferences(
+            view.getReferencesList().stream()
+                .filter(zone -> visibility.test(ZoneId.parse(zone)))
+                .toList());
     Stream.of(
             ineffectiveNegation(view.getClientsList()),
             ineffectiveNegation(view.getLocalAddressesList()),
