@@ -2,12 +2,12 @@ package io.swarmdns.cluster.health;
 
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.SteeringSettings;
-import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.HealthCheck;
 import io.swarmdns.zone.steer.Pool;
 import io.swarmdns.zone.steer.Target;
 import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.PrivacyMark;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.SteeredRRset;
@@ -110,8 +110,7 @@ final class PoolCatalog {
   /// Decodes each distinct plan once, because thousands of names may have the same plan.
   private static ZoneScan scanZone(ZoneId zone, ZoneNotes notes) {
     boolean isHidden =
-        !zone.isInDefaultView()
-            || notes.at(zone.origin()).containsKey(NoteKind.PRIVATE.on(RrType.SOA));
+        !zone.isInDefaultView() || notes.at(zone.origin()).containsKey(PrivacyMark.TYPE);
     Set<RRsetData> plans = new HashSet<>();
     var pools = new ArrayList<KnownPool>();
     notes

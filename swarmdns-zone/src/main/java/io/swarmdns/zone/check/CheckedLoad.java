@@ -4,6 +4,7 @@ import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.DuplicateRecord;
 import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.PrivacyMark;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.Workbench;
 import io.swarmdns.zone.store.ZoneBuilder;
@@ -35,10 +36,12 @@ final class CheckedLoad {
   /// @param name the file name to report for problems that have no line number
   record Reading(String name, List<SourceFile> files) {}
 
+  private final NameHash hasher;
   private final Workbench workbench;
   private final InstantSource clock;
 
   CheckedLoad(NameHash hasher, InstantSource clock) {
+    this.hasher = hasher;
     workbench = new Workbench(hasher);
     this.clock = clock;
   }
@@ -69,7 +72,8 @@ final class CheckedLoad {
         version.release();
         return new LoadedZone(Optional.empty(), reading.files(), problems);
       }
-      return new LoadedZone(Optional.of(version), reading.files(), problems);
+      var marked = problems.isPrivate() ? PrivacyMark.marked(version, hasher) : version;
+      return new LoadedZone(Optional.of(marked), reading.files(), problems);
     }
   }
 
