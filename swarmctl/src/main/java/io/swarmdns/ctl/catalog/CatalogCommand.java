@@ -2,13 +2,14 @@ package io.swarmdns.ctl.catalog;
 
 import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.IncludePrivateOption;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ZoneArgument;
+import io.swarmdns.ctl.edit.PrivateOption;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.ctl.zone.PrimaryOptions;
 import io.swarmdns.ctl.zone.ZoneRefreshWaiter;
 import io.swarmdns.proto.CatalogInfo;
@@ -140,7 +141,8 @@ public final class CatalogCommand extends CommandGroup {
       },
       footer = {
         "",
-        "You can omit --from if the catalog zone is already a secondary zone in this cluster.",
+        "You can omit --from if the catalog zone is already a secondary zone in this cluster."
+            + " The member zones are created in the catalog's view, and are private if the catalog is.",
         "",
         "Examples:",
         "  swarmctl catalog follow catalog.example --from 192.0.2.1 --key transfer.example.org",
@@ -149,6 +151,7 @@ public final class CatalogCommand extends CommandGroup {
   static final class Follow extends SwarmCommand {
     @Mixin private ZoneArgument zone = new ZoneArgument();
     @Mixin private PrimaryOptions primaries = new PrimaryOptions();
+    @Mixin private PrivateOption privacy = new PrivateOption();
 
     @Override
     protected void checkArguments() {
@@ -157,7 +160,8 @@ public final class CatalogCommand extends CommandGroup {
 
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
-      var source = primaries.request(zone.id());
+      var source = primaries.request(zone.id()).setPrivate(privacy.isGiven());
+      privacy.requireSupport(session);
       var request = FollowCatalogRequest.newBuilder().setSource(source).build();
       session.cluster().call(admin -> admin.followCatalog(request));
       var catalog = zone.request();
@@ -178,7 +182,10 @@ public final class CatalogCommand extends CommandGroup {
       },
       footer = {
         "",
-        "Running the command again for the same catalog replaces its selection of zones.",
+        "Running the command again for the same catalog replaces its selection of zones."
+            + " A catalog lists only zones of its own view, and a private zone only if --zone"
+            + " names exactly that zone or --include-private is given. Grants and secondary"
+            + " servers cover a catalog with --include-private as they cover a private zone.",
         "",
         "Examples:",
         "  swarmctl catalog create catalog.example.net",
@@ -194,12 +201,15 @@ public final class CatalogCommand extends CommandGroup {
             "List only this zone and the zones below it; may be repeated. Default: all zones.")
     private List<String> zones = List.of();
 
+    @Mixin private IncludePrivateOption includePrivate = new IncludePrivateOption();
+
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
       var request =
           OfferCatalogRequest.newBuilder()
               .setOrigin(zone.id())
-              .addAllZones(zones.stream().map(ZoneOrigins::absolute).toList())
+              .addAllZones(zones.stream().map(zone.view()::zone).toList())
+              .setIncludePrivate(includePrivate.checked(session))
               .build();
       session.cluster().call(admin -> admin.offerCatalog(request));
       session.done(
@@ -327,6 +337,10 @@ public final class CatalogCommand extends CommandGroup {
                 "ONLY BY METADATA",
                 "by_metadata",
                 info -> info.getOffered().getByMetadata() ? true : null)
+            .withDetail(
+                "PRIVATE ZONES",
+                "include_private",
+                info -> info.getOffered().getIncludePrivate() ? true : null)
             .withDetail("BY SERIAL", "serial", CatalogColumns::serial)
             .withDetail("NOT HAD", "warnings", info -> orNull(info.getStanding().getWarningsList()))
             .withDetail("NOT HAD IN ALL", "warning_count", CatalogColumns::warningCount);

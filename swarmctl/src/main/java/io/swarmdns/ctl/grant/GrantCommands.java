@@ -1,6 +1,7 @@
 package io.swarmdns.ctl.grant;
 
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.IncludePrivateOption;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.outcome.CommandFailure;
@@ -83,10 +84,7 @@ public final class GrantCommands {
 
     @Mixin private ViewOption view = new ViewOption();
 
-    @Option(
-        names = "--include-private",
-        description = "Also cover the private zones that the grant does not name exactly.")
-    private boolean includePrivate;
+    @Mixin private IncludePrivateOption includePrivate = new IncludePrivateOption();
 
     @Option(
         names = "--key",
@@ -142,7 +140,7 @@ public final class GrantCommands {
               .addAllZones(origins)
               .addAllKeys(keys.stream().map(ZoneOrigins::absolute).toList())
               .addAllNetworks(networks)
-              .setIncludePrivate(includePrivate)
+              .setIncludePrivate(includePrivate.checked(session))
               .setException(except);
       records.add(request, origins);
       var made = session.cluster().call(admin -> admin.addGrant(request.build()));

@@ -8,11 +8,11 @@ final class BindConfigTemplate implements PeerConfigTemplate {
   public String globalSection(PeerParameters params) {
     var key = params.key().map(" key \"%s\""::formatted).orElse("");
     return """
-    primaries swarm {
+    primaries %s {
       %s
     };\
     """
-        .formatted(params.nodes(node -> node.text(" port ") + key + ";", "\n  "));
+        .formatted(servers(params), params.nodes(node -> node.text(" port ") + key + ";", "\n  "));
   }
 
   @Override
@@ -23,21 +23,21 @@ final class BindConfigTemplate implements PeerConfigTemplate {
           """
           options { # merge this into your options block, if you have one
             catalog-zones {
-              zone "%s" default-primaries { swarm; } in-memory yes;
+              zone "%s" default-primaries { %s; } in-memory yes;
             };
           };
           """
-                  .formatted(params.zone())
+                  .formatted(params.zone(), servers(params))
               + secondary(params);
       case PRIMARY, PRODUCER ->
           """
           zone "%s" {
             type primary; file "%s";
             allow-transfer { %s };
-            also-notify { swarm; };
+            also-notify { %s; };
           };\
           """
-                  .formatted(params.zone(), params.file(), allowed(params))
+                  .formatted(params.zone(), params.file(), allowed(params), servers(params))
               + (params.role() == PeerRole.PRODUCER
                   ? "\n# Each member zone of the catalog also needs allow-transfer and also-notify."
                   : "");
@@ -45,8 +45,14 @@ final class BindConfigTemplate implements PeerConfigTemplate {
   }
 
   private static String secondary(PeerParameters params) {
-    return "zone \"%s\" { type secondary; primaries { swarm; }; file \"%s\"; };"
-        .formatted(params.zone(), params.file());
+    return "zone \"%s\" { type secondary; primaries { %s; }; file \"%s\"; };"
+        .formatted(params.zone(), servers(params), params.file());
+  }
+
+  /// Returns the name of the list of nodes. Each view has its own list, because the list includes
+  /// the TSIG key.
+  private static String servers(PeerParameters params) {
+    return params.view().isEmpty() ? "swarm" : "swarm-" + params.view();
   }
 
   private static String allowed(PeerParameters params) {

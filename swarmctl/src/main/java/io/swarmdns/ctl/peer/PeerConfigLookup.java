@@ -4,6 +4,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.peer.PeerParameters.PeerRole;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.CatalogInfo;
 import io.swarmdns.proto.ListCatalogsRequest;
 import io.swarmdns.proto.ListSecondariesRequest;
@@ -11,6 +12,7 @@ import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.SecondarySetting;
 import io.swarmdns.proto.SecondaryStatus;
 import io.swarmdns.proto.StatusRequest;
+import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneRequest;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +21,7 @@ import java.util.regex.Pattern;
 /// Queries the cluster for the values that another server needs in order to exchange a zone with
 /// the cluster.
 ///
-/// @param origin the zone's name
+/// @param origin the zone's ID
 /// @param requestedKey the TSIG key for a secondary server; if empty, a key that has a transfer
 ///   grant is chosen
 record PeerConfigLookup(CommandSession session, String origin, Optional<String> requestedKey) {
@@ -62,16 +64,29 @@ record PeerConfigLookup(CommandSession session, String origin, Optional<String> 
   }
 
   private PeerParameters forSecondary() throws InterruptedException {
-    session.cluster().call(admin -> admin.getZone(zone())); // fails for an unknown zone
+    var info = session.cluster().call(admin -> admin.getZone(zone())); // fails for an unknown zone
     var role = isCatalog() ? PeerRole.CONSUMER : PeerRole.SECONDARY;
-    var key = new TransferGrantLookup(session, origin, role, requestedKey).key();
-    if (!hasNotifyTarget(key.orElse(""))) {
+    var key = new TransferGrantLookup(session, origin, info.getPrivate(), role, requestedKey).key();
+    if (!hasNotifyTarget(key.orElse(""), info)) {
       session.warn(
           "no matching secondary server receives NOTIFY when this zone"
               + " changes; add this server with: swarmctl secondary add ADDRESS"
+              + key.map(name -> " --key " + plain(name)).orElse("")
+              + (info.getPrivate() || !view().isEmpty() ? " --append --zone " + origin : ""));
+    }
+    if (!view().isEmpty()) {
+      session.warn(
+          "the server's address or TSIG key must select view "
+              + view()
+              + "; check it with: swarmctl may ADDRESS transfer "
+              + ZoneOrigins.origin(origin)
               + key.map(name -> " --key " + plain(name)).orElse(""));
     }
     return parameters(role, key);
+  }
+
+  private String view() {
+    return ZoneOrigins.view(origin);
   }
 
   private boolean isCatalog() throws InterruptedException {
@@ -81,7 +96,7 @@ record PeerConfigLookup(CommandSession session, String origin, Optional<String> 
         .anyMatch(origin::equalsIgnoreCase);
   }
 
-  private boolean hasNotifyTarget(String key) throws InterruptedException {
+  private boolean hasNotifyTarget(String key, ZoneInfo zone) throws InterruptedException {
     var request = ListSecondariesRequest.getDefaultInstance();
     return session
         .cluster()
@@ -89,18 +104,28 @@ record PeerConfigLookup(CommandSession session, String origin, Optional<String> 
         .getSecondariesList()
         .stream()
         .map(SecondaryStatus::getSetting)
-        .anyMatch(setting -> setting.getKey().equals(key) && isNotifiedOfZone(setting));
+        .anyMatch(setting -> usesKey(setting, key) && isNotifiedOf(zone, setting));
   }
 
-  private boolean isNotifiedOfZone(SecondarySetting secondary) {
-    return secondary.getZonesCount() == 0
-        || secondary.getZonesList().stream()
-            .anyMatch(zone -> TransferGrantLookup.isBelow(origin, zone));
+  private boolean usesKey(SecondarySetting secondary, String key) {
+    return secondary.getKey().equals(key)
+        || secondary.getKeyOverridesList().stream()
+            .anyMatch(it ->
+                it.getKey().equals(key)
+                    && TransferGrantLookup.covers(List.of(it.getZone()), origin));
+  }
+
+  private boolean isNotifiedOf(ZoneInfo zone, SecondarySetting secondary) {
+    return zone.getPrivate() && !secondary.getIncludePrivate()
+        ? secondary.getZonesList().contains(origin)
+            || secondary.getKeyOverridesList().stream().anyMatch(it -> it.getZone().equals(origin))
+        : TransferGrantLookup.covers(secondary.getZonesList(), origin);
   }
 
   private PeerParameters parameters(PeerRole role, Optional<String> key)
       throws InterruptedException {
-    return new PeerParameters(plain(origin), role, key.map(PeerConfigLookup::plain), nodes());
+    return new PeerParameters(
+        plain(ZoneOrigins.origin(origin)), view(), role, key.map(PeerConfigLookup::plain), nodes());
   }
 
   private List<NodeDnsAddress> nodes() throws InterruptedException {

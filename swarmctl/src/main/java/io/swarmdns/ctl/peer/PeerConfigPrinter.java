@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /// Prints the configuration for another server that is a primary or secondary server of a zone.
 ///
-/// @param origin the zone's name
+/// @param origin the zone's ID
 /// @param isForSecondary whether to configure a secondary server even if the zone has primary
 ///   servers
 /// @param key the TSIG key for a secondary server; if empty, a key that has a transfer grant is
@@ -31,10 +31,16 @@ public record PeerConfigPrinter(
         once.filter(part -> !part.isEmpty())
             .collect(
                 Collectors.joining(
-                    "\n", "# Add once, for all zones:\n", "\n\n# For " + origin + "\n"));
+                    "\n",
+                    "# Add once, for all zones" + inView(params) + ":\n",
+                    "\n\n# For " + origin + "\n"));
     var configuration = text + program.template().zoneSection(params);
     session.printJson(json -> json.field("configuration", configuration));
     session.print(configuration);
+  }
+
+  private static String inView(PeerParameters params) {
+    return params.view().isEmpty() ? "" : " of view " + params.view();
   }
 
   private String key(PeerParameters params) throws InterruptedException {

@@ -8,10 +8,11 @@ import java.util.stream.Collectors;
 /// The values that go into another server's configuration.
 ///
 /// @param zone the zone's name, without the trailing dot
+/// @param view the zone's view; empty for the default view
 /// @param key the name of the TSIG key for transfers, without the trailing dot
 /// @param nodes the DNS addresses of the cluster's nodes
 record PeerParameters(
-    String zone, PeerRole role, Optional<String> key, List<NodeDnsAddress> nodes) {
+    String zone, String view, PeerRole role, Optional<String> key, List<NodeDnsAddress> nodes) {
   /// The other server's role for the zone.
   enum PeerRole {
     /// The other server transfers the zone from the cluster.
@@ -35,6 +36,6 @@ record PeerParameters(
 
   /// Returns a file name for the zone on the other server.
   String file() {
-    return zone.replace('/', '_') + ".zone";
+    return zone.replace('/', '_') + (view.isEmpty() ? "" : ".." + view) + ".zone";
   }
 }

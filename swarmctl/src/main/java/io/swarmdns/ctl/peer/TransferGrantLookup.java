@@ -4,11 +4,13 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.peer.PeerParameters.PeerRole;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.proto.GrantInfo;
 import io.swarmdns.proto.ListGrantsRequest;
 import io.swarmdns.proto.RightRequest;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -16,12 +18,16 @@ import java.util.stream.Stream;
 
 /// Finds a grant that allows another server to transfer a zone from the cluster.
 ///
-/// @param origin the zone's name
+/// @param origin the zone's ID
 /// @param role the role of the other server
 /// @param requestedKey the TSIG key for the other server; if empty, the key of the most specific
 ///   grant is chosen
 record TransferGrantLookup(
-    CommandSession session, String origin, PeerRole role, Optional<String> requestedKey) {
+    CommandSession session,
+    String origin,
+    boolean isPrivate,
+    PeerRole role,
+    Optional<String> requestedKey) {
   /// The source address with which to test a grant that is not limited to any network.
   private static final String SAMPLE_ADDRESS = "192.0.2.1";
 
@@ -51,23 +57,37 @@ record TransferGrantLookup(
             .sorted(Comparator.comparing(requester -> requester.key().isEmpty()))
             .toList();
     for (var requester : requesters) {
-      if (isAllowed(requester)) {
+      if (isAllowed(Verb.TRANSFER, requester)) {
+        warnUnlessMayQuery(requester);
         return Optional.of(requester.key()).filter(key -> !key.isEmpty());
       }
     }
     throw noGrantFailure();
   }
 
+  private void warnUnlessMayQuery(Requester requester) throws InterruptedException {
+    if (isPrivate && !isAllowed(Verb.QUERY, requester)) {
+      session.warn(
+          "the zone is private, so the server also needs a grant for its SOA queries: swarmctl grant query "
+              + origin
+              + (requester.key().isEmpty() ? " --from ADDRESS" : " --key " + requester.key()));
+    }
+  }
+
   private boolean applies(Grant grant) {
     return grant.getVerbsList().contains(Verb.TRANSFER)
         && !grant.getException()
-        && (grant.getZonesCount() == 0
-            || grant.getZonesList().stream().anyMatch(zone -> isBelow(origin, zone)));
+        && covers(grant.getZonesList(), origin);
   }
 
-  /// Returns whether `name` is equal to `above` or is a subdomain of it.
-  static boolean isBelow(String name, String above) {
-    return above.equals(".") || ("." + name).endsWith("." + above);
+  /// Returns whether a list of zone IDs covers a zone, regardless of its privacy.
+  static boolean covers(List<String> listed, String zone) {
+    return (listed.isEmpty() ? List.of(".") : listed)
+        .stream()
+            .map(ZoneId::parse)
+            .anyMatch(above ->
+                above.view().equals(ZoneOrigins.view(zone))
+                    && ZoneId.parse(zone).origin().isAtOrBelow(above.origin()));
   }
 
   private static Stream<Requester> requesters(Grant grant) {
@@ -81,12 +101,12 @@ record TransferGrantLookup(
     return keys.stream().map(key -> new Requester(key, address));
   }
 
-  /// Returns whether the cluster would allow this client to transfer the zone. A matching grant is
-  /// not enough, because an exception can override the grant.
-  private boolean isAllowed(Requester requester) throws InterruptedException {
+  /// Returns whether the cluster would allow this client's request. A matching grant is not enough,
+  /// because an exception can override the grant.
+  private boolean isAllowed(Verb verb, Requester requester) throws InterruptedException {
     var request =
         RightRequest.newBuilder()
-            .setVerb(Verb.TRANSFER)
+            .setVerb(verb)
             .setZone(origin)
             .setKey(requester.key())
             .setAddress(requester.address())
@@ -95,16 +115,19 @@ record TransferGrantLookup(
   }
 
   private CommandFailure noGrantFailure() {
-    var zone = origin.replaceFirst("(?<=.)\\.$", "");
+    var zone = ZoneOrigins.origin(origin).replaceFirst("(?<=.)\\.$", "");
+    var view = ZoneOrigins.view(origin);
+    var key = "transfer." + zone + (view.isEmpty() ? "" : "." + view);
     // a catalog's member zones need the grant too
     var zones = role == PeerRole.CONSUMER ? "--all-zones" : zone;
+    var inView = view.isEmpty() ? "" : " --view " + view;
     return new CommandFailure(
         ExitCode.FAILED,
         List.of(
             "no grant allows transfers of "
                 + origin
                 + " (see swarmctl grants). Run these commands first:",
-            "  swarmctl key create transfer." + zone,
-            "  swarmctl grant transfer " + zones + " --key transfer." + zone));
+            "  swarmctl key create " + key,
+            "  swarmctl grant transfer " + zones + inView + " --key " + key));
   }
 }

@@ -2,13 +2,14 @@ package io.swarmdns.ctl.secondary;
 
 import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.IncludePrivateOption;
 import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.ListSecondariesRequest;
 import io.swarmdns.proto.RemoveSecondaryRequest;
 import io.swarmdns.proto.SecondarySetting;
@@ -68,9 +69,12 @@ public final class SecondaryCommand extends CommandGroup {
             .with("KEY", "key", status -> Cells.orNull(status.getSetting().getKey()))
             .withTableOnly("OTHER KEYS", status -> Cells.abbreviate(keyOverrides(status)))
             .withDetail("OTHER KEYS", "key_overrides", SecondaryCommand::keyOverrides)
-            .withTableOnly(
-                "ONLY ZONES", status -> Cells.abbreviate(status.getSetting().getZonesList()))
+            .withTableOnly("ONLY ZONES", status -> zonesCell(status.getSetting()))
             .withDetail("ONLY ZONES", "zones", SecondaryCommand::zones)
+            .withDetail(
+                "PRIVATE ZONES",
+                "include_private",
+                status -> status.getSetting().getIncludePrivate() ? true : null)
             .with("PROBLEM", "problem", status -> Cells.orNull(status.getProblem()))
             .with(
                 "ALSO-NOTIFY",
@@ -96,6 +100,11 @@ public final class SecondaryCommand extends CommandGroup {
     return status.getSetting().getKeyOverridesList().stream()
         .map(each -> each.getZone() + "=" + (each.getKey().isEmpty() ? "unsigned" : each.getKey()))
         .toList();
+  }
+
+  private static String zonesCell(SecondarySetting setting) {
+    var zones = Cells.abbreviate(setting.getZonesList());
+    return setting.getIncludePrivate() ? (zones + " (also private)").strip() : zones;
   }
 
   private static @Nullable Object behind(SecondaryStatus status) {
@@ -150,6 +159,10 @@ public final class SecondaryCommand extends CommandGroup {
             + " use swarmctl grant transfer for that. Adding the same"
             + " address again replaces its TSIG keys and zones, unless you use --append.",
         "",
+        "Without --view, the server is notified only of zones in the default view. A private zone"
+            + " is announced only if --zone names exactly that zone or --include-private is given."
+            + " A server that has views itself needs a different key for each view.",
+        "",
         "A catalog zone that the cluster consumes is announced"
             + " only if --zone names exactly that zone.",
         "",
@@ -157,6 +170,7 @@ public final class SecondaryCommand extends CommandGroup {
         "  swarmctl secondary add 192.0.2.53",
         "  swarmctl secondary add 192.0.2.53 --key transfer.example.org --zone example.org",
         "  swarmctl secondary add 192.0.2.53 --append --key other.key --zone example.net",
+        "  swarmctl secondary add 192.0.2.53 --append --key office --view office",
         "  swarmctl secondary add --to-ns"
       })
   static final class Add extends SwarmCommand {
@@ -183,10 +197,14 @@ public final class SecondaryCommand extends CommandGroup {
             "Add the zones to the server's existing zones. --key applies only to the added zones.")
     private boolean append;
 
+    @Mixin private ViewOption view = new ViewOption();
+
+    @Mixin private IncludePrivateOption includePrivate = new IncludePrivateOption();
+
     @Override
     protected void checkArguments() {
-      if (append && zones.isEmpty()) {
-        throw CommandFailure.usage("--append requires --zone");
+      if (append && view.zones(zones).isEmpty()) {
+        throw CommandFailure.usage("--append requires --zone or --view");
       }
     }
 
@@ -196,7 +214,8 @@ public final class SecondaryCommand extends CommandGroup {
           SecondarySetting.newBuilder()
               .setAddress(server.name())
               .setKey(key)
-              .addAllZones(zones.stream().map(ZoneOrigins::absolute).toList())
+              .addAllZones(view.zones(zones))
+              .setIncludePrivate(includePrivate.checked(session))
               .build();
       var reply =
           session

@@ -5,6 +5,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.acl.Acl;
 import io.swarmdns.authority.acl.Acl.Decision;
 import io.swarmdns.authority.acl.Requester;
+import io.swarmdns.authority.state.ViewSettings;
 import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.proto.Grant.Verb;
@@ -13,12 +14,13 @@ import io.swarmdns.proto.RightRequest;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.Prefix;
+import io.swarmdns.zone.view.Views;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 
-/// Tests whether a zone transfer, NOTIFY or UPDATE would be allowed for a given address and TSIG
-/// key. Uses the same ACL as real DNS requests.
+/// Tests whether a query, zone transfer, NOTIFY or UPDATE would be allowed for a given address and
+/// TSIG key. Uses the same ACL as real DNS requests.
 public record AclTestHandler(AdminContext context) {
   public RightDecision test(RightRequest request) {
     if (request.getVerb() == Verb.VERB_UNSPECIFIED || request.getVerb() == Verb.UNRECOGNIZED) {
@@ -35,23 +37,56 @@ public record AclTestHandler(AdminContext context) {
                 DomainName.parse(
                     Arguments.tsigKey(context.clusterSettings(), name).getKey().getName()));
     var requester = new Requester(address(request.getAddress()), key);
-    return request.getName().isEmpty()
-        ? testZone(request, requester)
-        : testRecords(request, requester);
+    var named = Arguments.zone(request.getZone().isEmpty() ? request.getName() : request.getZone());
+    var matched = views().match(requester.address(), Views.UNKNOWN_ADDRESS, key);
+    var view = named.isInDefaultView() ? matched : named.view();
+    var target = new ZoneId(named.origin(), view);
+    var decision =
+        request.getName().isEmpty()
+            ? testZone(request, resolve(target), requester)
+            : testRecords(request, target, requester);
+    var note =
+        view.equals(matched) ? "" : "; note that this address and key do not select view " + view;
+    return decision.toBuilder().setWhy(decision.getWhy() + note).build();
   }
 
-  private RightDecision testZone(RightRequest request, Requester requester) {
-    var zone = Arguments.zone(request.getZone());
+  private Views views() {
+    return ViewSettings.views(context.clusterSettings());
+  }
+
+  private boolean exists(ZoneId zone) {
+    return context.locator().groupOf(zone).isPresent()
+        || context.clusterSettings().primarySource(zone).isPresent();
+  }
+
+  /// Returns the zone that a view serves under a name, which may belong to another view. A zone
+  /// that does not exist is assumed to be inherited if the view allows that.
+  private ZoneId resolve(ZoneId named) {
+    return views()
+        .resolve(named.view(), named.origin(), this::exists)
+        .or(() -> views().resolve(named.view(), named.origin(), ZoneId::isInDefaultView))
+        .orElse(named);
+  }
+
+  private Acl acl() {
+    return new Acl(
+        context.clusterSettings(),
+        context.served()::isPrivate,
+        context.secondaries()::nameServerAddresses);
+  }
+
+  private RightDecision testZone(RightRequest request, ZoneId zone, Requester requester) {
     if (request.getVerb() == Verb.NOTIFY
         && RefreshScheduler.isPrimary(context.clusterSettings(), zone, requester.address())) {
       return reply(new Decision(true, "the sender is a primary server of " + zone), List.of());
     }
-    var acl =
-        new Acl(
-            context.clusterSettings(),
-            context.clusterSettings()::isPrivate,
-            context.secondaries()::nameServerAddresses);
+    var acl = acl();
     var decision = acl.decide(request.getVerb(), zone, requester);
+    if (request.getVerb() == Verb.QUERY
+        && decision.allowed()
+        && context.served().restrictedZones().contains(zone)) {
+      decision = acl.decide(Verb.TRANSFER, zone, requester); // RFC 9432 §7
+    }
     var known = context.locator().groupOf(zone).isPresent() ? "" : ", but the zone does not exist";
     if (!decision.allowed() && request.getVerb() == Verb.TRANSFER && needsOtherNode(zone)) {
       throw Arguments.failedPrecondition(
@@ -73,14 +108,18 @@ public record AclTestHandler(AdminContext context) {
             .contains(ZoneMetadataView.AUTO_NS);
   }
 
-  private RightDecision testRecords(RightRequest request, Requester requester) {
-    var name = Arguments.owner(request.getName(), DomainName.ROOT);
+  private RightDecision testRecords(RightRequest request, ZoneId target, Requester requester) {
+    var name = Arguments.zone(request.getName()).origin();
     int type = request.getType().isEmpty() ? Acl.DEFAULT_TYPES : Arguments.type(request.getType());
     var zone =
         request.getZone().isEmpty()
-            ? context.locator().zoneOf(name)
-            : Optional.of(Arguments.zone(request.getZone()));
-    var acl = new Acl(context.clusterSettings());
+            ? name.upwards()
+                .map(target::withOrigin)
+                .map(this::resolve)
+                .filter(this::exists)
+                .findFirst()
+            : Optional.of(resolve(target));
+    var acl = acl();
     return zone.map(id ->
             reply(
                 acl.decideUpdate(id, requester, name, type),

@@ -4,6 +4,7 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.admin.rpc.ZoneListCheck;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.CatalogInfo;
@@ -20,6 +21,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.zone.name.ZoneId;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -40,6 +42,11 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
     boolean hasPrimaries = context.clusterSettings().primarySource(zone).isPresent();
     if (source.getAddressesCount() > 0) {
       var _ = primaries.follow(actor, source.toBuilder().setMustBeNew(!hasPrimaries).build());
+    } else if (source.getPrivate()) {
+      throw Arguments.invalid(
+          "--private requires --from; for an existing zone, run: swarmctl zone set "
+              + zone
+              + " --private");
     } else if (!hasPrimaries) {
       throw Arguments.failedPrecondition(
           "specify the catalog's primary server with --from ADDRESS");
@@ -73,8 +80,15 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
       context.requireLevel(FeatureLevel.DNSSEC_SAFETY);
       requireConvertible(id, request);
     }
-    var offered = OfferedCatalog.newBuilder().setByMetadata(request.getByMetadata());
-    request.getZonesList().forEach(zone -> offered.addZones(Arguments.zone(zone).toString()));
+    if (request.getIncludePrivate()) {
+      context.requireLevel(FeatureLevel.DNSSEC_SAFETY);
+    }
+    ZoneListCheck.requireViews(context.clusterSettings(), List.of(id.toString()));
+    var offered =
+        OfferedCatalog.newBuilder()
+            .setByMetadata(request.getByMetadata())
+            .setIncludePrivate(request.getIncludePrivate());
+    request.getZonesList().forEach(zone -> offered.addZones(member(id, zone).toString()));
     var setting = SettingsChanges.setting(Kind.OFFERED_CATALOG, id.toString());
     return context.change(
         actor,
@@ -88,6 +102,16 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
           }
           return SettingsChange.newBuilder().addSet(setting.setOfferedCatalog(offered));
         });
+  }
+
+  private static ZoneId member(ZoneId catalog, String text) {
+    var zone = Arguments.zone(text);
+    if (!zone.view().equals(catalog.view())) {
+      throw Arguments.invalid(
+          "catalog %s cannot list %s, because they are in different views; use one catalog per view"
+              .formatted(catalog, zone));
+    }
+    return zone;
   }
 
   private void requireConvertible(ZoneId zone, OfferCatalogRequest request) {

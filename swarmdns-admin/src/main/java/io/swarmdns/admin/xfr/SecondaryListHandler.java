@@ -77,6 +77,7 @@ public record SecondaryListHandler(AdminContext context) {
                 .setAddress(setting.getKey().getName())
                 .setKey(secondary.getKey())
                 .addAllZones(secondary.getZonesList())
+                .setIncludePrivate(secondary.getIncludePrivate())
                 .addAllKeyOverrides(secondary.getKeyOverridesList()))
         .build();
   }

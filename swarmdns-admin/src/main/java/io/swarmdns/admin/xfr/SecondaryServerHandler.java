@@ -4,6 +4,7 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.admin.rpc.ZoneListCheck;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.admin.zone.ZoneNotFound;
 import io.swarmdns.authority.client.ServerAddress;
@@ -62,8 +63,7 @@ public record SecondaryServerHandler(AdminContext context, GroupHandlerRegistry 
         store(
             actor,
             request.getAddress(),
-            now ->
-                now.map(it -> NotifyOptions.of(it).append(more.zones(), more.key())).orElse(added));
+            now -> now.map(it -> append(NotifyOptions.of(it), more)).orElse(added));
     var replaced =
         before.map(NotifyOptions::of).stream()
             .flatMap(old ->
@@ -77,10 +77,25 @@ public record SecondaryServerHandler(AdminContext context, GroupHandlerRegistry 
     return Done.newBuilder().setAdvice(replaced.collect(Collectors.joining("; "))).build();
   }
 
+  /// A server has one flag for private zones, so a different flag would widen the old zones or the
+  /// new ones.
+  private static Secondary append(NotifyOptions before, NotifyOptions more) {
+    if (before.includesPrivate() != more.includesPrivate()) {
+      throw Arguments.failedPrecondition(
+          "the server was added "
+              + (before.includesPrivate() ? "with" : "without")
+              + " --include-private, which applies to all of its zones; append zones in the"
+              + " same way, or add the server again without --append");
+    }
+    return before.append(more.zones(), more.key());
+  }
+
   private static String text(Secondary setting) {
     var zones =
         setting.getZonesCount() == 0 ? "all zones" : String.join(", ", setting.getZonesList());
-    return text(zones, setting.getKey())
+    return text(
+            zones + (setting.getIncludePrivate() ? " including private zones" : ""),
+            setting.getKey())
         + setting.getKeyOverridesList().stream()
             .map(each -> ", but " + text(each.getZone(), each.getKey()))
             .collect(Collectors.joining());
@@ -120,9 +135,10 @@ public record SecondaryServerHandler(AdminContext context, GroupHandlerRegistry 
     var secondary = added.getSecondary();
     SettingsWriter.requireLevel(
         now,
-        secondary.getKeyOverridesCount() == 0
+        secondary.getKeyOverridesCount() == 0 && !secondary.getIncludePrivate()
             ? FeatureLevel.TRANSFERS
             : FeatureLevel.DNSSEC_SAFETY);
+    ZoneListCheck.requireViews(now, secondary.getZonesList());
     requireZoneLimit(Math.max(secondary.getZonesCount(), secondary.getKeyOverridesCount()));
     for (var key : NotifyOptions.keys(secondary).toList()) {
       if (TsigSharedKey.of(now, DomainName.parse(key)).isEmpty()) {
@@ -157,7 +173,10 @@ public record SecondaryServerHandler(AdminContext context, GroupHandlerRegistry 
 
   private static Secondary secondary(SecondarySetting request) {
     requireZoneLimit(request.getZonesCount());
-    var secondary = Secondary.newBuilder().setKey(keyName(request.getKey()));
+    var secondary =
+        Secondary.newBuilder()
+            .setKey(keyName(request.getKey()))
+            .setIncludePrivate(request.getIncludePrivate());
     for (var override : request.getKeyOverridesList()) {
       secondary
           .addKeyOverridesBuilder()

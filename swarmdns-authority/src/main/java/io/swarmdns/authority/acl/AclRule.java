@@ -38,12 +38,15 @@ record AclRule(
     try {
       return Optional.of(of(number, grant));
     } catch (IllegalArgumentException e) {
-      return grant.getException() ? Optional.of(denyAll(number)) : Optional.empty();
+      return grant.getException() ? Optional.of(denyAll(number, grant)) : Optional.empty();
     }
   }
 
-  private static AclRule denyAll(int number) {
+  private static AclRule denyAll(int number, Grant exception) {
     var verbs = EnumSet.allOf(Verb.class);
+    if (!exception.getVerbsList().contains(Verb.QUERY)) {
+      verbs.remove(Verb.QUERY); // as in the query engine, which reads only the rules for queries
+    }
     return new AclRule(number, true, verbs, Set.of(), Set.of(), Set.of(), true, RecordRange.ALL);
   }
 

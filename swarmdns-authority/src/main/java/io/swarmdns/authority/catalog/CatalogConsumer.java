@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
 final class CatalogConsumer {
   private static final Logger LOG = LoggerFactory.getLogger(CatalogConsumer.class);
 
-  /// The maximum number of member zones in a catalog. Each member needs up to three entries in the
+  /// The maximum number of member zones in a catalog. Each member needs up to four entries in the
   /// cluster's settings.
   private static final int MEMBERS_MAX = Settings.COUNT_MAX / 4;
 
@@ -168,6 +169,12 @@ final class CatalogConsumer {
                 names::isTaken,
                 name -> cluster.get(Kind.FOLLOWED_CATALOG, name).isPresent(),
                 removalsAllowed));
+    if (context.isPrivate(catalog)) {
+      var members =
+          Stream.concat(
+              part.sources().keySet().stream(), plan.steps().stream().map(CatalogPlan.Step::zone));
+      writer.makePrivate("catalog " + catalog, members);
+    }
     boolean isMade = writer.apply("catalog " + catalog, plan.steps(), names::isUndeletedMember);
     refused.computeIfAbsent(catalog, _ -> new HashSet<>()).addAll(plan.refused());
     if (removalsAllowed > 0 && plan.removalsWaiting() == 0) {

@@ -3,6 +3,7 @@ package io.swarmdns.authority.catalog;
 import io.swarmdns.authority.catalog.CatalogPlan.Step;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.submit.ZonePrivacy;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
@@ -10,6 +11,8 @@ import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /// Writes the steps of a [CatalogPlan] to the cluster's settings, many steps per log entry. Blocks.
 record CatalogPlanWriter(SettingsWriter settings) {
@@ -30,6 +33,16 @@ record CatalogPlanWriter(SettingsWriter settings) {
     var now = settings.state().settings();
     return steps.stream()
         .allMatch(step -> now.primarySource(step.zone()).equals(Optional.of(step.after())));
+  }
+
+  /// Declares the members of a private catalog private. This precedes [#apply], so that no new
+  /// member is transferred as a public zone.
+  void makePrivate(String author, Stream<ZoneId> members) throws InterruptedException {
+    var now = settings.state().settings();
+    var missing = members.distinct().filter(zone -> !now.isPrivate(zone)).map(ZonePrivacy::setting);
+    for (var some : missing.gather(Gatherers.windowFixed(BATCH_MAX)).toList()) {
+      settings.change(author, _ -> Optional.of(SettingsChange.newBuilder().addAllSet(some)));
+    }
   }
 
   private static Optional<SettingsChange.Builder> change(

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.catalog;
 
+import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.authority.catalog.CatalogContent.Valid;
-import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.authority.state.Settings;
@@ -104,12 +104,16 @@ final class CatalogProducer {
   }
 
   /// Returns a predicate that accepts the zones that the catalog is configured to list.
-  private static Predicate<ZoneId> selection(Settings cluster, ZoneId catalog, Setting offered) {
-    var zones = offered.getOfferedCatalog().getZonesList().stream().map(DomainName::parse).toList();
-    var scope = new ZoneScope(zones.isEmpty(), zones);
+  private Predicate<ZoneId> selection(Settings cluster, ZoneId catalog, Setting offered) {
+    var options = offered.getOfferedCatalog();
+    var zones =
+        options.getZonesCount() == 0
+            ? List.of(catalog.withOrigin(DomainName.ROOT).toString())
+            : options.getZonesList();
+    var scope = ZoneSelection.parse(zones, options.getIncludePrivate());
     Predicate<ZoneId> byName =
         zone ->
-            scope.allows(zone)
+            scope.coversPublic(zone)
                 && cluster.get(Kind.OFFERED_CATALOG, zone.toString()).isEmpty()
                 && cluster.get(Kind.FOLLOWED_CATALOG, zone.toString()).isEmpty();
     Predicate<ZoneId> byMetadata =
@@ -117,8 +121,15 @@ final class CatalogProducer {
             ZoneMetadataView.of(cluster, zone.toString())
                 .values(ZoneMetadataView.CATALOG)
                 .contains(offered.getKey().getName());
-    var isChosen = offered.getOfferedCatalog().getByMetadata() ? byMetadata : byName.or(byMetadata);
-    return zone -> canList(catalog, zone) && isChosen.test(zone);
+    var isChosen = options.getByMetadata() ? byMetadata : byName.or(byMetadata);
+    // Metadata cannot add a private zone, because the catalog's consumers are not that zone's
+    // choice.
+    return zone ->
+        canList(catalog, zone)
+            && isChosen.test(zone)
+            && (options.getIncludePrivate()
+                || scope.coversPrivate(zone)
+                || !context.isPrivate(zone));
   }
 
   /// A member's PTR record has no view, so a catalog can list only the zones of its own view.

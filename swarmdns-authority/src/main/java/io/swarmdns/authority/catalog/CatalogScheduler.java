@@ -74,6 +74,7 @@ public final class CatalogScheduler {
         case FOLLOWED_CATALOG, CATALOG_TEMPLATE -> consumerChanged.set(true);
         case OFFERED_CATALOG -> producerChanged.set(true);
         case ZONE_METADATA -> producer.onZoneChanged(ZoneId.parse(key.getName()));
+        case PRIVATE_ZONE -> onPrivacyChanged(now, key.getName());
         case PLACED_ZONE -> onPlacementChanged(now, ZoneId.parse(key.getName()));
         case PRIMARY_SOURCE -> onSettingChanged(now, key.getName());
         default -> {}
@@ -85,6 +86,13 @@ public final class CatalogScheduler {
     previous = now;
     if (hasWork()) {
       job.scheduleIfIdle(POLL_INTERVAL);
+    }
+  }
+
+  private void onPrivacyChanged(Settings now, String zone) {
+    producer.onZoneChanged(ZoneId.parse(zone));
+    if (now.get(Kind.FOLLOWED_CATALOG, zone).isPresent()) {
+      consumerChanged.set(true);
     }
   }
 

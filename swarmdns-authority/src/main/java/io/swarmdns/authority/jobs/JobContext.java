@@ -55,6 +55,15 @@ public record JobContext(
     return number.isEmpty() ? Optional.empty() : groups.apply(number.getAsInt());
   }
 
+  /// Whether the settings or this node's copy declare a zone private.
+  public boolean isPrivate(ZoneId zone) {
+    return cluster().isPrivate(zone)
+        || heldGroup(zone)
+            .map(group -> group.store().current().get(zone))
+            .filter(held -> held.current().isPrivate())
+            .isPresent();
+  }
+
   /// The placement group of a zone, if this node leads it.
   public Optional<GroupContext> ledGroup(ZoneId zone) {
     return heldGroup(zone).filter(JobContext::isLed);

@@ -19,8 +19,12 @@ import java.util.stream.Stream;
 /// @param zones the zones to notify about, including all zones below them; empty for all zones of
 ///   the default view
 /// @param overrides the keys for certain zones and all zones below them
+/// @param includesPrivate whether `zones` also covers private zones that the options do not name
 public record NotifyOptions(
-    Optional<DomainName> key, List<ZoneId> zones, Map<ZoneId, Optional<DomainName>> overrides) {
+    Optional<DomainName> key,
+    List<ZoneId> zones,
+    Map<ZoneId, Optional<DomainName>> overrides,
+    boolean includesPrivate) {
   public NotifyOptions {
     zones = List.copyOf(zones);
     overrides = Map.copyOf(overrides);
@@ -34,7 +38,8 @@ public record NotifyOptions(
     return new NotifyOptions(
         keyName(setting.getKey()),
         setting.getZonesList().stream().map(ZoneId::parse).toList(),
-        overrides);
+        overrides,
+        setting.getIncludePrivate());
   }
 
   /// Returns the names of all TSIG keys that a setting uses.
@@ -59,12 +64,20 @@ public record NotifyOptions(
     return names.filter(keys::containsKey).map(keys::get).findFirst().orElse(key);
   }
 
+  /// Returns whether the options cover a zone, provided that the zone is public.
   public boolean covers(ZoneId zone) {
     if (zones.isEmpty()) {
       return zone.isInDefaultView();
     }
     return zones.stream()
         .anyMatch(it -> it.view().equals(zone.view()) && zone.origin().isAtOrBelow(it.origin()));
+  }
+
+  /// Returns whether the options cover a zone even if it is private. As in a grant, the root does
+  /// not name a private root zone.
+  boolean coversPrivate(ZoneId zone) {
+    return covers(zone)
+        && (includesPrivate || (names(zone) && !zone.origin().equals(DomainName.ROOT)));
   }
 
   /// Whether the options mention exactly this zone.
@@ -75,10 +88,14 @@ public record NotifyOptions(
   /// Returns the setting with additional zones, which use the given key. All other zones that the
   /// options mention keep their keys.
   public Secondary append(Collection<ZoneId> more, Optional<DomainName> theirKey) {
+    if (zones.isEmpty() && !more.stream().allMatch(ZoneId::isInDefaultView)) {
+      var all = List.of(ZoneId.of(DomainName.ROOT));
+      return new NotifyOptions(key, all, overrides, includesPrivate).append(more, theirKey);
+    }
     var keys = new TreeMap<>(overrides);
     zones.forEach(zone -> keys.put(zone, keyFor(zone)));
     more.forEach(zone -> keys.put(zone, theirKey));
-    var setting = Secondary.newBuilder().setKey(text(key));
+    var setting = Secondary.newBuilder().setKey(text(key)).setIncludePrivate(includesPrivate);
     if (!zones.isEmpty()) {
       keys.keySet().stream().map(ZoneId::toString).sorted().forEach(setting::addZones);
     }

@@ -168,7 +168,7 @@ final class NotifySender {
   List<SecondaryServer> notifySet(ZoneId zone) {
     var now = notifySet;
     var targets = new ArrayList<>(now.of(zone));
-    var options = now.nameServers().filter(it -> it.covers(zone));
+    var options = now.nameServers().filter(it -> now.covers(it, zone));
     if (options.isPresent()) {
       for (var address : nameServers.of(zone)) {
         if (targets.stream().noneMatch(each -> each.address().equals(address))) {

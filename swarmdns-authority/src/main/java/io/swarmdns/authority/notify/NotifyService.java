@@ -41,6 +41,7 @@ public final class NotifyService {
   private final IntFunction<Optional<GroupContext>> heldGroups;
 
   private final Predicate<ServerAddress> isClusterAddress;
+  private final LocalRRsetLookup records;
   private final NsTargets nameServers;
   private final NotifySender sender;
   private final InstantSource clock;
@@ -81,7 +82,9 @@ public final class NotifyService {
     this.isClusterAddress = network.isClusterAddress();
     this.clock = clock;
     this.scheduler = scheduler;
-    var records = new LocalRRsetLookup(() -> heldGroups().map(GroupContext::store).toList());
+    records =
+        new LocalRRsetLookup(
+            rootState::settings, () -> heldGroups().map(GroupContext::store).toList());
     nameServers = new NsTargets(records, network, scheduler::nowMillis);
     sender =
         new NotifySender(rootState::settings, records, nameServers, network.client(), scheduler);
@@ -136,6 +139,21 @@ public final class NotifyService {
     if (!metadata.isEmpty()) {
       scheduler.execute(() -> syncAlsoNotify(metadata));
     }
+    var privacy =
+        changed.stream()
+            .filter(key -> key.getKind() == Kind.PRIVATE_ZONE)
+            .map(key -> ZoneId.parse(key.getName()))
+            .collect(Collectors.toSet());
+    if (hasSecondaries && !privacy.isEmpty()) {
+      scheduler.execute(() -> syncPrivacy(privacy));
+    }
+  }
+
+  /// Queues zones again, because becoming private or public changes their secondary servers but not
+  /// their serials.
+  private void syncPrivacy(Set<ZoneId> changed) {
+    sender.forgetIf(zone -> changed.contains(zone.id()));
+    sender.changed(zones(changed::contains));
   }
 
   /// Queues the zones whose ALSO-NOTIFY servers have changed.
@@ -174,7 +192,7 @@ public final class NotifyService {
   }
 
   private synchronized List<SecondaryServer> reloadNotifySet() {
-    notifySet = NotifySet.of(rootState::settings);
+    notifySet = NotifySet.of(rootState::settings, records::isPrivate);
     var ofMetadata = alsoNotify.addresses();
     hasSecondaries = !notifySet.isEmpty() || !ofMetadata.isEmpty();
     refreshGroups();

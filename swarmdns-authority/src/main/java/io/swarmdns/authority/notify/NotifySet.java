@@ -1,5 +1,6 @@
 package io.swarmdns.authority.notify;
 
+import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.ZoneMetadataView;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -23,24 +25,26 @@ import java.util.stream.Stream;
 public record NotifySet(
     List<SecondaryServer> servers,
     Optional<NotifyOptions> nameServers,
-    Supplier<Settings> current) {
+    Supplier<Settings> current,
+    Predicate<ZoneId> isPrivate) {
   /// The name of the secondary server setting that enables NOTIFY to the servers in NS records. All
   /// other such settings are named by an address.
   public static final String NAME_SERVERS = "ns";
 
   /// The empty notify set.
-  static final NotifySet NONE = new NotifySet(List.of(), Optional.empty(), () -> Settings.EMPTY);
+  static final NotifySet NONE =
+      new NotifySet(List.of(), Optional.empty(), () -> Settings.EMPTY, _ -> false);
 
   public NotifySet {
     servers = List.copyOf(servers);
   }
 
   public static NotifySet of(Settings settings) {
-    return of(() -> settings);
+    return of(() -> settings, settings::isPrivate);
   }
 
   /// Reads the secondary server settings once, and a zone's metadata whenever it is needed.
-  static NotifySet of(Supplier<Settings> current) {
+  static NotifySet of(Supplier<Settings> current, Predicate<ZoneId> isPrivate) {
     var settings = current.get();
     return new NotifySet(
         settings.all(Kind.SECONDARY).stream()
@@ -50,7 +54,8 @@ public record NotifySet(
         settings
             .get(Kind.SECONDARY, NAME_SERVERS)
             .map(setting -> NotifyOptions.of(setting.getSecondary())),
-        current);
+        current,
+        isPrivate);
   }
 
   private static SecondaryServer server(Setting setting) {
@@ -69,11 +74,17 @@ public record NotifySet(
     var metadata = ZoneMetadataView.of(settings, zone.toString());
     var key =
         metadata.values(ZoneMetadataView.TRANSFER_KEYS).stream().findFirst().map(DomainName::parse);
-    var options = new NotifyOptions(key, List.of(zone), Map.of());
+    var options = new NotifyOptions(key, List.of(zone), Map.of(), /* includesPrivate= */ false);
     return metadata.values(ZoneMetadataView.ALSO_NOTIFY).stream()
         .map(address -> new SecondaryServer(ServerAddress.parse(address), options))
         .distinct()
         .toList();
+  }
+
+  boolean covers(NotifyOptions options, ZoneId zone) {
+    return isPrivate.test(zone) || ZoneSelection.listsPrivateZones(current.get(), zone)
+        ? options.coversPrivate(zone)
+        : options.covers(zone);
   }
 
   /// Returns the explicitly configured secondary servers of a zone, without those from NS records.
@@ -81,7 +92,7 @@ public record NotifySet(
   public List<SecondaryServer> of(ZoneId zone) {
     var byAddress = new LinkedHashMap<ServerAddress, SecondaryServer>();
     Stream.concat(
-            servers.stream().filter(server -> server.options().covers(zone)),
+            servers.stream().filter(server -> covers(server.options(), zone)),
             alsoNotify(current.get(), zone).stream())
         .forEach(server -> byAddress.putIfAbsent(server.address(), server));
     return List.copyOf(byAddress.values());
@@ -95,7 +106,7 @@ public record NotifySet(
         .findFirst()
         .or(() ->
             nameServers
-                .filter(options -> options.covers(zone))
+                .filter(options -> covers(options, zone))
                 .map(options -> new SecondaryServer(address, options)));
   }
 }

@@ -28,15 +28,18 @@ public final class NsTargets {
   private final NotifyService.Network network;
   private final LongSupplier millis;
 
-  private final Map<DomainName, CacheEntry> cache =
+  private final Map<Host, CacheEntry> cache =
       new LinkedHashMap<>() {
         private static final long serialVersionUID = 1;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<DomainName, CacheEntry> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<Host, CacheEntry> eldest) {
           return size() > CACHE_SIZE_MAX;
         }
       };
+
+  /// @param zone the cluster's zone that has the host's addresses, which depends on the view
+  private record Host(DomainName name, Optional<ZoneId> zone) {}
 
   private record CacheEntry(List<InetAddress> addresses, long untilMillis) {}
 
@@ -57,7 +60,8 @@ public final class NsTargets {
   List<ServerAddress> of(ZoneId zone) {
     return records.find(zone, zone.origin(), RrType.NS).stream()
         .flatMap(servers -> servers.records().stream())
-        .flatMap(data -> addresses(DomainName.ofWire(data, 0, data.length)).stream())
+        .map(data -> DomainName.ofWire(data, 0, data.length))
+        .flatMap(name -> addresses(new Host(name, records.enclosingZone(name, zone))).stream())
         .filter(address -> !address.isAnyLocalAddress() && !address.isMulticastAddress())
         .map(address -> new ServerAddress(address, network.nameServerPort()))
         .filter(address -> !network.isClusterAddress().test(address))
@@ -66,7 +70,7 @@ public final class NsTargets {
         .toList();
   }
 
-  private List<InetAddress> addresses(DomainName server) {
+  private List<InetAddress> addresses(Host server) {
     long now = millis.getAsLong();
     synchronized (cache) {
       var before = cache.get(server);
@@ -82,17 +86,18 @@ public final class NsTargets {
     return found;
   }
 
-  private List<InetAddress> find(DomainName server) {
+  private List<InetAddress> find(Host server) {
     var here = new ArrayList<InetAddress>();
     Stream.of(RrType.A, RrType.AAAA)
-        .flatMap(type -> records.find(server, type).stream())
+        .flatMap(
+            type -> server.zone.flatMap(zone -> records.find(zone, server.name, type)).stream())
         .flatMap(addresses -> addresses.records().stream())
         .forEach(data -> address(data).ifPresent(here::add));
     if (!here.isEmpty()) {
       return here;
     }
     try {
-      return List.of(network.resolver().addresses(server.toString()));
+      return List.of(network.resolver().addresses(server.name.toString()));
     } catch (UnknownHostException e) {
       return List.of(); // Retried when the cache entry expires.
     }

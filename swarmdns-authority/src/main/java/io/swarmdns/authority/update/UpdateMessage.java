@@ -52,6 +52,12 @@ public record UpdateMessage(
     return new UpdateMessage(ZoneId.of(zone), preconditions.all(), steps.all());
   }
 
+  /// Returns this update for the zone that the requester's view selects. The message itself names
+  /// only the origin.
+  public UpdateMessage inZone(ZoneId selected) {
+    return new UpdateMessage(selected, prerequisites, operations);
+  }
+
   private static UpdateRecord requireInZone(DomainName zone, UpdateRecord rr) throws UpdateRefused {
     if (!rr.owner().isAtOrBelow(zone)) {
       throw new UpdateRefused(Rcode.NOTZONE, rr.owner() + " is not in zone " + zone);

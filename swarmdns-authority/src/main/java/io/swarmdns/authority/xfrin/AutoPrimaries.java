@@ -5,6 +5,7 @@ import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.state.ViewSettings;
 import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneLocator;
@@ -17,6 +18,7 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.RdataText;
+import io.swarmdns.zone.view.Views;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +38,7 @@ public record AutoPrimaries(SettingsWriter settings, ZoneLocator locator, RRsetC
   ///   server
   public boolean onNotify(ZoneId zone, Requester requester) throws InterruptedException {
     var now = settings.state().settings();
-    if (locator.groupOf(zone).isPresent() || now.primarySource(zone).isPresent()) {
+    if (!isNewPublicZone(now, zone, requester)) {
       return false;
     }
     for (var setting : now.all(SettingKey.Kind.AUTO_PRIMARY)) {
@@ -49,6 +51,19 @@ public record AutoPrimaries(SettingsWriter settings, ZoneLocator locator, RRsetC
       }
     }
     return false;
+  }
+
+  /// An autoprimary creates zones only in the default view. The primary server may mean an internal
+  /// version if the origin exists in any view, or if the TSIG key selects a view.
+  private boolean isNewPublicZone(Settings now, ZoneId zone, Requester requester) {
+    var views = ViewSettings.views(now);
+    var byAddress = views.match(requester.address(), Views.UNKNOWN_ADDRESS, Optional.empty());
+    return zone.isInDefaultView()
+        && byAddress.equals(
+            views.match(requester.address(), Views.UNKNOWN_ADDRESS, requester.key()))
+        && RefreshScheduler.inAllViews(now, zone)
+            .noneMatch(
+                each -> locator.groupOf(each).isPresent() || now.primarySource(each).isPresent());
   }
 
   private boolean listsOurNameServer(AutoPrimary primary, ZoneId zone) {

@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -157,18 +158,31 @@ public final class RefreshScheduler {
   }
 
   /// Handles a NOTIFY. The message triggers a refresh if its sender is one of the zone's primary
-  /// servers or is allowed by a grant.
+  /// servers or is allowed by a grant. A primary server need not match the view of its zone, so the
+  /// zones with the same origin in other views are also refreshed if the sender is their primary
+  /// server.
   ///
+  /// @param zone the zone that the sender's view selects
   /// @return whether the NOTIFY was accepted
   public boolean onNotify(ZoneId zone, Requester requester) {
     var now = context.cluster();
-    if (now.primarySource(zone).isEmpty()
-        || !isPrimary(now, zone, requester.address())
-            && !new Acl(now).decide(Verb.NOTIFY, zone, requester).allowed()) {
-      return false;
-    }
-    requestRefresh(zone);
-    return true;
+    boolean isGranted =
+        now.primarySource(zone).isPresent()
+            && new Acl(now).decide(Verb.NOTIFY, zone, requester).allowed();
+    var accepted =
+        inAllViews(now, zone)
+            .filter(each ->
+                isPrimary(now, each, requester.address()) || (isGranted && each.equals(zone)))
+            .toList();
+    accepted.forEach(this::requestRefresh);
+    return !accepted.isEmpty();
+  }
+
+  /// Returns the IDs that a zone's origin has in the default view and in all other views.
+  static Stream<ZoneId> inAllViews(Settings settings, ZoneId zone) {
+    var views = settings.all(Kind.VIEW).stream().map(view -> view.getKey().getName());
+    return Stream.concat(Stream.of(ZoneId.DEFAULT_VIEW), views)
+        .map(view -> new ZoneId(zone.origin(), view));
   }
 
   /// Whether the address belongs to one of the zone's primary servers.

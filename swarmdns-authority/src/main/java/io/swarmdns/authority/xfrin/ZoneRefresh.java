@@ -15,6 +15,7 @@ import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.PrivacyMark;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -358,7 +359,7 @@ record ZoneRefresh(
   private boolean isSame(ZoneVersion local, ZoneVersion next) {
     return inlineSigned.isPresent()
         ? InlineSignedZone.hasSameData(local, next)
-        : local.serial() == next.serial() && local.digest().equals(next.digest());
+        : local.serial() == next.serial() && PrivacyMark.isSameApartFromMark(local, next);
   }
 
   private static String author(TargetServer primary) {

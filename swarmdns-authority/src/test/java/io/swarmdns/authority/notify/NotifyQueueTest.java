@@ -21,7 +21,7 @@ class NotifyQueueTest {
   private static final SecondaryServer SERVER =
       new SecondaryServer(
           ServerAddress.parse("192.0.2.53"),
-          new NotifyOptions(Optional.empty(), List.of(), Map.of()));
+          new NotifyOptions(Optional.empty(), List.of(), Map.of(), /* includesPrivate= */ false));
   private static final ZoneId ZONE = ZoneId.ofOrigin("example.org");
   private static final SecondaryReply TIMEOUT = new SecondaryReply.NoResponse("does not answer");
 

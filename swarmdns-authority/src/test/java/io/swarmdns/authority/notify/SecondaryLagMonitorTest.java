@@ -19,7 +19,7 @@ class SecondaryLagMonitorTest {
     var server =
         new SecondaryServer(
             ServerAddress.parse("2001:db8:0::53"),
-            new NotifyOptions(Optional.empty(), List.of(), Map.of()));
+            new NotifyOptions(Optional.empty(), List.of(), Map.of(), /* includesPrivate= */ false));
     var examples = behind == 0 ? List.<ZoneId>of() : List.of(ZoneId.ofOrigin("example.org"));
     return monitor.check(
         List.of(

@@ -3,7 +3,6 @@ package io.swarmdns.cluster.request;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Rcode;
 import io.swarmdns.zone.name.RrType;
-import io.swarmdns.zone.name.ZoneId;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -54,9 +53,8 @@ record DnsRequest(
   /// An OPT record without options that advertises a UDP payload size of 1,232 bytes.
   private static final byte[] OPT = {0, 0, RrType.OPT, 0x04, (byte) 0xd0, 0, 0, 0, 0, 0, 0};
 
-  /// Returns the zone that an AXFR, IXFR, NOTIFY or UPDATE refers to.
-  ZoneId zone() {
-    return ZoneId.of(name);
+  int questionType() {
+    return ByteBuffer.wrap(message).getShort(HEADER_BYTES + name.wireLength()) & 0xffff;
   }
 
   /// Parses a message. Returns empty if the message is malformed.

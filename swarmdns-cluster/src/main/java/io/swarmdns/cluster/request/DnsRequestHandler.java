@@ -17,6 +17,8 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Rcode;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ServedZones;
+import io.swarmdns.zone.store.Zone;
+import io.swarmdns.zone.store.ZoneFinder;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.net.InetAddress;
 import java.time.InstantSource;
@@ -52,6 +54,7 @@ public record DnsRequestHandler(
   private static final RateLimitedLogger REFUSAL_LOG = new RateLimitedLogger(LOG);
   private static final RateLimitedLogger TSIG_ERROR_LOG = new RateLimitedLogger(LOG);
 
+  private static final String TRANSFER_DENIED = "transfer of {} denied for {}: {}";
   private static final String UPDATE_NOT_APPLIED = "UPDATE of {} from {} made no change ({}): {}";
 
   /// The space reserved for a TSIG record with names of maximum length, and for an OPT record.
@@ -66,9 +69,10 @@ public record DnsRequestHandler(
   /// Answers ordinary queries in the same way as the frontends.
   @FunctionalInterface
   public interface QueryResponder {
+    /// @param key the query's verified TSIG key
     /// @return the response, or empty if no response should be sent or this node does not hold the
     ///   zone
-    Optional<byte[]> answer(byte[] message, ClientAddress client);
+    Optional<byte[]> answer(byte[] message, ClientAddress client, Optional<DomainName> key);
   }
 
   /// Receives NOTIFY messages (RFC 1996).
@@ -88,16 +92,72 @@ public record DnsRequestHandler(
     FAILED
   }
 
+  /// Returns the zone that determines which nodes can handle a request. Does not block.
+  Optional<Zone> route(ClientMessage message) {
+    var client = message.client();
+    var requester = requester(client, verify(message));
+    // Only a node that holds the zone can evaluate AUTO-NS, so it counts as a match here.
+    var acl = new Acl(settings.get(), zones::isPrivate, _ -> List.of(requester.address()));
+    return DnsRequest.parse(message.bytes())
+        .flatMap(request -> {
+          var zone =
+              Optional.of(request)
+                  .filter(it -> it.requestType() != DnsRequest.RequestType.QUERY)
+                  .map(it ->
+                      RequestedZone.find(
+                          zones, settings.get(), acl, it, requester, client.localAddress()))
+                  .filter(RequestedZone::exists)
+                  .map(it -> zones.current().get(it.id()));
+          return zone.or(() -> enclosingZone(request, client, requester));
+        });
+  }
+
+  private Optional<Zone> enclosingZone(
+      DnsRequest request, ClientAddress client, Requester requester) {
+    return ZoneFinder.closest(
+        zones,
+        request.name(),
+        request.questionType(),
+        requester.address(),
+        client.localAddress(),
+        requester.key());
+  }
+
+  private RequestedZone requestedZone(
+      DnsRequest request, ClientAddress client, Requester requester) {
+    return RequestedZone.find(
+        zones, settings.get(), acl(), request, requester, client.localAddress());
+  }
+
+  private Received verify(ClientMessage message) {
+    var now = settings.get();
+    return TsigSession.verifyRequest(
+        message.bytes(), name -> TsigSharedKey.of(now, name), nowSeconds());
+  }
+
+  private static Requester requester(ClientAddress client, Received received) {
+    return new Requester(
+        client.address(),
+        received instanceof Received.Signed signed
+            ? Optional.of(signed.key().name())
+            : Optional.empty());
+  }
+
   /// Handles one request.
   ///
   /// @param sink receives the response messages
   Outcome handle(ClientMessage asReceived, XfrSink sink) throws InterruptedException {
     byte[] message = asReceived.bytes();
     var client = asReceived.client();
-    var now = settings.get();
-    var received =
-        TsigSession.verifyRequest(message, name -> TsigSharedKey.of(now, name), nowSeconds());
-    var forwarded = forwards.forward(message, received, client);
+    var received = verify(asReceived);
+    var requester = requester(client, received);
+    var forwarded =
+        Optional.of(message)
+            .filter(DnsRequest::isUpdate)
+            .flatMap(DnsRequest::parse)
+            .flatMap(update ->
+                forwards.forward(
+                    update, received, requester, requestedZone(update, client, requester)));
     if (forwarded.isPresent()) {
       sink.send(forwarded.get());
       return Outcome.ANSWERED;
@@ -114,13 +174,12 @@ public record DnsRequestHandler(
         sink.send(answer);
         yield Outcome.ANSWERED;
       }
-      case Received.Unsigned(byte[] plain) ->
-          handle(asReceived, plain, new Requester(client.address(), Optional.empty()), sink);
+      case Received.Unsigned(byte[] plain) -> handle(asReceived, plain, requester, sink);
       case Received.Signed(byte[] plain, var key, var conversation) ->
           handle(
               asReceived,
               plain,
-              new Requester(client.address(), Optional.of(key.name())),
+              requester,
               next ->
                   sink.send(
                       conversation.sign(truncateToFit(next, plain, client, key), nowSeconds())));
@@ -154,7 +213,7 @@ public record DnsRequestHandler(
   }
 
   private Acl acl() {
-    return new Acl(settings.get(), settings.get()::isPrivate, nameServers);
+    return new Acl(settings.get(), zones::isPrivate, nameServers);
   }
 
   private long nowSeconds() {
@@ -175,23 +234,25 @@ public record DnsRequestHandler(
     }
     return switch (request.requestType()) {
       case QUERY -> {
-        if (!mayQuery(request.name(), requester)) {
+        if (!mayQuery(request, client, requester)) {
           metrics.countRefused();
           sink.send(request.response(Rcode.REFUSED));
           yield Outcome.ANSWERED;
         }
-        var answer = queries.answer(plain, client);
+        var answer = queries.answer(plain, client, requester.key());
         yield answer.isPresent() && sink.send(answer.get()) ? Outcome.ANSWERED : Outcome.UNANSWERED;
       }
       case NOTIFY -> {
-        boolean isOurs = notifies.onNotify(request.zone(), requester);
+        boolean isOurs =
+            notifies.onNotify(requestedZone(request, client, requester).id(), requester);
         sink.send(request.response(isOurs ? Rcode.NOERROR : Rcode.NOTAUTH));
         yield Outcome.ANSWERED;
       }
       case UPDATE -> {
         int rcode =
             handleUpdate(
-                request.zone(), new UpdateHandler.UpdateRequest(plain, asReceived, requester));
+                requestedZone(request, client, requester),
+                new UpdateHandler.UpdateRequest(plain, asReceived, requester));
         sink.send(request.response(rcode));
         yield Outcome.ANSWERED;
       }
@@ -199,12 +260,15 @@ public record DnsRequestHandler(
     };
   }
 
-  private int handleUpdate(ZoneId zone, UpdateHandler.UpdateRequest updateRequest)
+  private int handleUpdate(RequestedZone zone, UpdateHandler.UpdateRequest updateRequest)
       throws InterruptedException {
     var result = updates.handle(updateRequest, zone);
     metrics.countUpdate(result.rcode());
     if (!result.reason().isEmpty()) { // applied updates are logged by the audit logger
-      logUnappliedUpdate(zone, updateRequest.requester(), result);
+      logUnappliedUpdate(
+          zone.id(),
+          updateRequest.requester(),
+          new UpdateHandler.Result(result.rcode(), result.reason() + zone.hiddenNote()));
     }
     return result.rcode();
   }
@@ -229,15 +293,13 @@ public record DnsRequestHandler(
 
   /// Returns whether the requester may query a name. A catalog zone may only be queried by clients
   /// that may transfer it (RFC 9432 §7).
-  private boolean mayQuery(DomainName name, Requester requester) {
+  private boolean mayQuery(DnsRequest request, ClientAddress client, Requester requester) {
     var restricted = zones.restrictedZones();
     if (restricted.isEmpty()) {
       return true;
     }
-    return name.upwards()
-        .map(ZoneId::of)
-        .filter(zone -> zones.current().get(zone) != null)
-        .findFirst()
+    return enclosingZone(request, client, requester)
+        .map(Zone::id)
         .filter(restricted::contains)
         .map(catalog -> acl().decide(Verb.TRANSFER, catalog, requester).allowed())
         .orElse(true);
@@ -252,15 +314,23 @@ public record DnsRequestHandler(
       return Outcome.ANSWERED;
     }
     // Check the ACL first, so that an unauthorized client cannot learn whether the zone exists.
-    var decision = acl().decide(Verb.TRANSFER, request.zone(), requester);
+    var zone = requestedZone(request, client, requester);
+    var decision = zone.acl().decide(Verb.TRANSFER, zone.id(), requester);
     if (!decision.allowed()) {
       metrics.countRefused();
       REFUSAL_LOG.warn(
-          "transfer of {} denied for {}: {}", request.zone(), requester, decision.reason());
+          TRANSFER_DENIED, zone.id(), requester, decision.reason() + zone.hiddenNote());
       sink.send(request.response(Rcode.REFUSED));
       return Outcome.ANSWERED;
     }
-    try (var held = zones.lease(request.zone()).orElse(null)) {
+    if (zone.hidden().isPresent()) {
+      REFUSAL_LOG.warn(
+          TRANSFER_DENIED,
+          zone.hidden().get(),
+          requester,
+          "the zone is private, and no grant covers it");
+    }
+    try (var held = zone.exists() ? zones.lease(zone.id()).orElse(null) : null) {
       if (held == null || hasExpired(held.get())) {
         sink.send(request.response(held == null ? Rcode.NOTAUTH : Rcode.SERVFAIL));
       } else {

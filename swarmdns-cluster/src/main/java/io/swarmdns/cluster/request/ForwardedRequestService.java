@@ -14,6 +14,7 @@ import io.swarmdns.proto.RequestAnswer;
 import io.swarmdns.proto.RequestsGrpc;
 import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.zone.answer.Batch.Transport;
+import io.swarmdns.zone.store.Zone;
 import java.util.function.Supplier;
 
 /// Handles the DNS requests that other nodes forward on behalf of their clients.
@@ -35,8 +36,7 @@ public final class ForwardedRequestService extends RequestsGrpc.RequestsImplBase
           Status.PERMISSION_DENIED.withDescription("only cluster nodes may forward DNS requests"));
       return;
     }
-    var message = message(query, client(query, node));
-    Thread.ofVirtual().name("request of " + node).start(() -> answer(message, responses));
+    Thread.ofVirtual().name("request of " + node).start(() -> answer(query, node, responses));
   }
 
   private static ClientMessage message(RelayedQuery query, ClientAddress client) {
@@ -46,27 +46,48 @@ public final class ForwardedRequestService extends RequestsGrpc.RequestsImplBase
         : new ClientMessage(bytes, client, query.getNonce());
   }
 
-  /// Returns the client address to use for ACL checks. An address that a backup node or witness
-  /// reports is not trusted, because root on that node could claim any address and transfer any
-  /// zone. Such an address is replaced with `::`, which matches no grant, so only TSIG can
-  /// authorize the request.
-  private ClientAddress client(RelayedQuery query, String node) {
-    boolean isBelieved = !NodePermissions.isRestricted(settings.get(), node);
-    return new ClientAddress(
-        Transport.valueOf(query.getWay().name()),
-        isBelieved ? query.getClientHigh() : 0,
-        isBelieved ? query.getClientLow() : 0,
-        query.getClientPort(),
-        query.getRegion());
+  /// Returns the request with the addresses to use for views and ACL checks. Addresses that a
+  /// backup node or witness reports are not trusted, because root on that node could claim any
+  /// address and transfer any zone. They are replaced with `::`, so only TSIG can authorize the
+  /// request. If that selects another zone, the call fails, because an UPDATE for a view must not
+  /// change the public zone.
+  private ClientMessage trusted(RelayedQuery query, String node) {
+    var transport = Transport.valueOf(query.getWay().name());
+    int port = query.getClientPort();
+    var reported =
+        message(
+            query,
+            new ClientAddress(
+                transport,
+                query.getClientHigh(),
+                query.getClientLow(),
+                port,
+                query.getRegion(),
+                query.getLocalHigh(),
+                query.getLocalLow()));
+    if (!NodePermissions.isRestricted(settings.get(), node)) {
+      return reported;
+    }
+    var anonymous = message(query, new ClientAddress(transport, 0, 0, port, query.getRegion()));
+    if (!handler
+        .get()
+        .route(reported)
+        .map(Zone::id)
+        .equals(handler.get().route(anonymous).map(Zone::id))) {
+      throw Status.UNAVAILABLE
+          .withDescription("the zone depends on the client's address")
+          .asRuntimeException();
+    }
+    return anonymous;
   }
 
-  private void answer(ClientMessage request, ResponseStream<RequestAnswer> responses) {
+  private void answer(RelayedQuery query, String node, ResponseStream<RequestAnswer> responses) {
     try {
       var end =
           handler
               .get()
               .handle(
-                  request,
+                  trusted(query, node),
                   message -> {
                     responses.sendBlocking(
                         RequestAnswer.newBuilder()

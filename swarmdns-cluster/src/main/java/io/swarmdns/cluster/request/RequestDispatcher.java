@@ -132,7 +132,7 @@ public final class RequestDispatcher implements Relay {
 
   private static Outcome dispatch(Handlers handlers, ClientMessage message, XfrSink sink)
       throws InterruptedException {
-    for (var node : handlers.forwarder().targets(message.bytes())) {
+    for (var node : handlers.forwarder().targets(handlers.local().route(message))) {
       var end = handlers.forwarder().forward(node, message, sink);
       if (end.isPresent()) {
         return end.get();

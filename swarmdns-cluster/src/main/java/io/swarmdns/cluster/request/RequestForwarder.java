@@ -10,15 +10,12 @@ import io.swarmdns.authority.xfrout.XfrSink;
 import io.swarmdns.cluster.request.DnsRequestHandler.Outcome;
 import io.swarmdns.proto.RelayedQuery;
 import io.swarmdns.proto.RequestsGrpc;
-import io.swarmdns.zone.name.DomainName;
-import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.Zone;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
-import java.util.stream.Stream;
 
 /// Forwards a request to a node that holds the zone.
 ///
@@ -29,22 +26,16 @@ public record RequestForwarder(ServedZones zones, IntFunction<List<Channel>> rem
 
   /// Returns the nodes to which a request should be forwarded, because this node does not hold the
   /// zone or its copy may be outdated. The list is empty if the request should be handled locally.
-  List<Channel> targets(byte[] message) {
-    return DnsRequest.parse(message)
-        .flatMap(request -> enclosingZone(request.name()))
+  ///
+  /// @param route the result of [DnsRequestHandler#route]
+  List<Channel> targets(Optional<Zone> route) {
+    return route
         .filter(zone ->
             zone.held() == null
                 || zones.freshness() != Freshness.CURRENT
                 || zones.outdated().affects(zone.group()))
         .map(zone -> remoteGroups.apply(zone.group()))
         .orElse(List.of());
-  }
-
-  private Optional<Zone> enclosingZone(DomainName name) {
-    var table = zones.current();
-    return name.upwards()
-        .flatMap(zone -> Stream.ofNullable(table.get(ZoneId.of(zone))))
-        .findFirst();
   }
 
   /// Forwards a request to one node, and passes the response to `sink`. Blocks.
@@ -61,6 +52,8 @@ public record RequestForwarder(ServedZones zones, IntFunction<List<Channel>> rem
             .setClientHigh(client.high())
             .setClientLow(client.low())
             .setClientPort(client.port())
+            .setLocalHigh(client.localHigh())
+            .setLocalLow(client.localLow())
             .setRegion(zones.steering().region())
             .setWay(RelayedQuery.Way.valueOf(client.transport().name()))
             .build();

@@ -12,8 +12,6 @@ import io.swarmdns.authority.update.UpdateMessage;
 import io.swarmdns.authority.update.UpdateRefused;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.system.RateLimitedLogger;
-import io.swarmdns.transport.core.ClientAddress;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Rcode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,22 +52,17 @@ public final class UpdateForwardHandler {
     this.metrics = metrics;
   }
 
-  /// @param message the message as received, including any TSIG record
+  /// @param request the UPDATE as received, including any TSIG record
   /// @return the response for the client, or empty if the message is not forwarded
-  Optional<byte[]> forward(byte[] message, Received received, ClientAddress client) {
-    var request =
-        DnsRequest.isUpdate(message) ? DnsRequest.parse(message) : Optional.<DnsRequest>empty();
-    var source = request.flatMap(it -> settings.get().primarySource(it.zone()));
-    if (source.isEmpty() || request.get().hasUnknownEdnsVersion()) {
+  Optional<byte[]> forward(
+      DnsRequest request, Received received, Requester requester, RequestedZone zone) {
+    var source = settings.get().primarySource(zone.id()).filter(_ -> zone.exists());
+    if (source.isEmpty() || request.hasUnknownEdnsVersion()) {
       return Optional.empty();
     }
-    var key =
-        received instanceof Received.Signed signed
-            ? Optional.of(signed.key().name())
-            : Optional.<DomainName>empty();
-    var requester = new Requester(client.address(), key);
+    byte[] message = request.message();
     try {
-      local.checkAcl(UpdateMessage.of(message), requester);
+      local.checkAcl(UpdateMessage.of(message), requester, zone);
     } catch (UpdateRefused e) {
       return Optional.empty(); // the normal handler rejects the UPDATE
     }
@@ -77,16 +70,16 @@ public final class UpdateForwardHandler {
       LOOP_LOG.warn(
           "UPDATE of {} from {} failed, because this node is still forwarding the same message;"
               + " check that primary server {} does not forward updates back to this cluster",
-          request.get().name(),
+          zone.id(),
           requester,
           PrimaryServerText.addresses(source.get()));
       metrics.countUpdate(Rcode.SERVFAIL);
-      return Optional.of(servfail(request.get(), received));
+      return Optional.of(servfail(request, received));
     }
     try {
       metrics.countForwarded();
-      return tryPrimaries(source.get(), request.get(), requester)
-          .or(() -> Optional.of(servfail(request.get(), received)));
+      return tryPrimaries(source.get(), request, requester)
+          .or(() -> Optional.of(servfail(request, received)));
     } finally {
       loopGuard.exit(message);
     }

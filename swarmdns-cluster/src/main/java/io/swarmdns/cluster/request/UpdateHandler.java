@@ -66,20 +66,22 @@ public record UpdateHandler(
   /// @param reason the explanation for the log; empty if the zone was changed
   record Result(int rcode, String reason) {}
 
-  Result handle(UpdateRequest updateRequest, ZoneId zone) throws InterruptedException {
+  Result handle(UpdateRequest updateRequest, RequestedZone zone) throws InterruptedException {
     UpdateMessage update;
     try {
       update = UpdateMessage.of(updateRequest.withoutTsig);
       // Check the ACL first, so that an unauthorized client cannot learn whether the zone exists.
-      checkAcl(update, updateRequest.requester);
+      checkAcl(update, updateRequest.requester, zone);
     } catch (UpdateRefused e) {
       return new Result(e.rcode(), String.valueOf(e.getMessage()));
     }
-    var group = localGroup(zone);
-    if (group.isEmpty()) {
-      return notHeld(zone);
+    if (!zone.exists()) {
+      return noSuchZone(zone.id());
     }
-    return submit(updateRequest, update, group.get());
+    var group = localGroup(zone.id());
+    return group.isEmpty()
+        ? notHeld(zone.id())
+        : submit(updateRequest, update.inZone(zone.id()), group.get());
   }
 
   /// Returns the result for a zone that this node does not hold. If the zone exists in another
@@ -90,10 +92,14 @@ public record UpdateHandler(
     return group != 0
         ? new Result(
             Rcode.SERVFAIL, "no node that holds placement group " + group + " is reachable")
-        : new Result(
-            Rcode.NOTAUTH,
-            "no such zone on this server"
-                + enclosing(zone).map(it -> ", but the name is in zone " + it).orElse(""));
+        : noSuchZone(zone);
+  }
+
+  private Result noSuchZone(ZoneId zone) {
+    return new Result(
+        Rcode.NOTAUTH,
+        "no such zone on this server"
+            + enclosing(zone).map(it -> ", but the name is in zone " + it).orElse(""));
   }
 
   /// Finds the zone that contains a name, to help diagnose clients that are configured with a host
@@ -114,13 +120,13 @@ public record UpdateHandler(
         .filter(group -> group.store().current().get(zone) != null);
   }
 
-  void checkAcl(UpdateMessage update, Requester requester) throws UpdateRefused {
-    var zone = update.zone();
-    var group = localGroup(zone);
+  void checkAcl(UpdateMessage update, Requester requester, RequestedZone zone)
+      throws UpdateRefused {
+    var group = localGroup(zone.id()).filter(_ -> zone.exists());
     new UpdateAclCheck(
-            settings.get(),
-            owner -> group.map(it -> it.store().types(zone, owner)).orElse(List.of()))
-        .check(update, requester);
+            zone.acl(),
+            owner -> group.map(it -> it.store().types(zone.id(), owner)).orElse(List.of()))
+        .check(update.inZone(zone.id()), requester);
   }
 
   private static Result submit(
@@ -146,6 +152,7 @@ public record UpdateHandler(
             .setUpdate(UnsafeByteOperations.unsafeWrap(updateRequest.withoutTsig))
             .setAuthor("update from " + updateRequest.requester)
             .addZonesAllowed(update.zone().toString())
+            .setIncludePrivate(true)
             .setLive(true)
             .build();
     EditOutcome outcome;

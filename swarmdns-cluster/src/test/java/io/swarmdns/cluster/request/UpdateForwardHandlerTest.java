@@ -3,6 +3,8 @@ package io.swarmdns.cluster.request;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.authority.acl.Acl;
+import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.SystemSockets;
 import io.swarmdns.authority.client.TransferLimits;
@@ -15,6 +17,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.zone.answer.Batch.Transport;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -100,7 +103,12 @@ class UpdateForwardHandlerTest {
   }
 
   private Optional<byte[]> forward(byte[] message) {
-    return handler.forward(message, new Received.Unsigned(message), CLIENT);
+    var requester = new Requester(CLIENT.address(), Optional.empty());
+    var zone =
+        new RequestedZone(ZoneId.ofOrigin(ZONE), true, new Acl(settings()), Optional.empty());
+    return DnsRequest.parse(message)
+        .flatMap(
+            request -> handler.forward(request, new Received.Unsigned(message), requester, zone));
   }
 
   private int rcode() {

@@ -193,7 +193,7 @@ final class AuthorityServices {
             this::settings,
             notifier::nameServerAddresses,
             new XfrResponder(served.hasher(), ixfrSource(context), served::secondsUntilExpiry),
-            (message, client) -> responder.answer(message, client, Optional.empty()),
+            responder::answer,
             (zone, requester) ->
                 refresh.onNotify(zone, requester) || unknown.onNotify(zone, requester),
             updates,
