@@ -172,9 +172,15 @@ export function setState(pool, target, done) {
   );
 }
 
-const explanation = ({ owner, record, location, rule, match, scope, pools, warnings }) => [
-  h("p", h("code", `${bare(owner)} ${record}`)),
-  h("p", `Rule ${rule} applies: ${match}. ${location && `Client location: ${location}. `}ECS scope: /${scope}.`),
+const explanation = ({ zone, view, skipped, owner, record, location, rule, match, scope, pools, warnings }) => [
+  h("p", `Zone ${bare(zone)} answers in ${view ? `view ${view}` : "the default view"}.`),
+  skipped.map((reason) => h("p", reason)),
+  owner
+    ? [
+        h("p", h("code", `${bare(owner)} ${record}`)),
+        h("p", `Rule ${rule} applies: ${match}. ${location && `Client location: ${location}. `}ECS scope: /${scope}.`),
+      ]
+    : h("p", "The name is not steered."),
   news(warnings),
   pools.map(({ name, reason, targets }) => [
     h("p", h("b", `Pool ${name}`), `: ${reason}`),
