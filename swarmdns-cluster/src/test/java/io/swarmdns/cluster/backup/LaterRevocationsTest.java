@@ -13,6 +13,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SwarmPolicy;
 import io.swarmdns.proto.TsigKey;
+import io.swarmdns.proto.View;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -129,5 +130,21 @@ class LaterRevocationsTest {
         "HTTP API: DELETE /api/v1/servers/localhost/autoprimaries/192.0.2.1:53/ns.example.",
         "swarmctl backup recipients remove alice",
         "swarmctl admin sockets guarded");
+  }
+
+  private static Setting view(String name, int position, String... networks) {
+    var view = View.newBuilder().setName(name).setPosition(position);
+    List.of(networks).forEach(network -> view.addClientsBuilder().setNetwork(network));
+    return setting(Kind.VIEW, name).setView(view).build();
+  }
+
+  @Test
+  void changedAndDeletedViewsAreRevocations() {
+    assertRevocations(
+        List.of(view("deleted", 1, "::/1"), view("narrowed", 2, "::/2"), view("same", 3, "::/3")),
+        List.of(view("narrowed", 1, "::/64"), view("same", 2, "::/3")),
+        List.of(view("deleted", 1), view("narrowed", 2, "::/64"), view("same", 3, "::/3")),
+        "swarmctl view set deleted --not-from any",
+        "swarmctl view set narrowed --from NETWORK");
   }
 }
