@@ -1,5 +1,6 @@
 package io.swarmdns.admin.http;
 
+import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.acl.ApiKeyScope;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.cluster.node.ClusterContext;
@@ -117,7 +118,7 @@ public final class ApiCall implements AutoCloseable {
 
   /// Returns whether the API key may access the zone, which need not exist.
   public boolean coversZone(ZoneId id) {
-    return scope.coversZone(id, settings()::isPrivate);
+    return scope.coversZone(id, each -> ZoneVisibility.isPrivate(settings(), each));
   }
 
   /// Returns the views that the API key's zones are in, in alphabetical order. The default view

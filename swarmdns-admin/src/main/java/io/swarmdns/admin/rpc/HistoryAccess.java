@@ -104,7 +104,7 @@ public record HistoryAccess(long createdMillis, ZoneScope scope) {
         all.stream()
             .skip(visible.size())
             .limit(1)
-            .anyMatch(record -> !record.getDeleted() && !record.hasChanges());
+            .anyMatch(record -> !record.getDeleted() && record.getChanges().getChangesCount() == 0);
     return isPublication ? all.subList(0, visible.size() + 1) : visible;
   }
 

@@ -1,6 +1,8 @@
 package io.swarmdns.admin.rpc;
 
+import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.authority.edit.ZoneScope;
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.function.Predicate;
@@ -41,7 +43,12 @@ public record ZoneVisibility(
   }
 
   private boolean isPrivate(ZoneId zone) {
-    return locator.settings().get().isPrivate(zone) || isMarkedPrivate.test(zone);
+    return isPrivate(locator.settings().get(), zone) || isMarkedPrivate.test(zone);
+  }
+
+  /// A catalog that lists private zones counts as private, because its records are their names.
+  public static boolean isPrivate(Settings settings, ZoneId zone) {
+    return settings.isPrivate(zone) || ZoneSelection.listsPrivateZones(settings, zone);
   }
 
   /// Returns whether a message for humans names a hidden zone, or a name in a hidden private zone.

@@ -126,6 +126,7 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
             .setSerial(version.serial())
             .setRecords(version.recordCount())
             .setIsSigned(version.isSigned())
+            .setOverlay(version.isOverlay())
             .setPrivate(version.isPrivate() || settings.isPrivate(zone))
             .setGroup(group.number());
     if (withDigest) {

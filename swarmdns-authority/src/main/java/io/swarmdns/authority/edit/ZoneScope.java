@@ -2,13 +2,11 @@ package io.swarmdns.authority.edit;
 
 import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.proto.SubmitRequest;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /// The zones that an author is allowed to edit.
 ///
@@ -23,11 +21,6 @@ public record ZoneScope(boolean all, ZoneSelection selection) {
 
   /// The maximum number of zones in a request's scope. Further zones are ignored.
   private static final int ZONES_ALLOWED_MAX = 1_000;
-
-  /// Creates a scope of the default view that does not include private zones.
-  public ZoneScope(boolean all, List<DomainName> zones) {
-    this(all, new ZoneSelection(zones.stream().map(ZoneId::of).collect(Collectors.toSet()), false));
-  }
 
   /// Returns the scope of a credential.
   ///
