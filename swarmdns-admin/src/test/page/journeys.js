@@ -5,6 +5,7 @@ import "./record-text-tests.js";
 import "./start-journeys.js";
 import "./zone-journeys.js";
 import "./steering-journeys.js";
+import "./view-journeys.js";
 import "./site-journeys.js";
 
 import assert from "node:assert/strict";
