@@ -1,6 +1,7 @@
 package io.swarmdns.cluster.node;
 
 import io.grpc.BindableService;
+import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.swarmdns.authority.leader.EditCounts;
 import io.swarmdns.authority.leader.LeaderClient;
@@ -13,6 +14,7 @@ import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.cluster.audit.AuditLogger;
 import io.swarmdns.cluster.relay.RelayEndpoints;
+import io.swarmdns.cluster.relay.WitnessRelayGuard;
 import io.swarmdns.cluster.status.ClusterSummary;
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.gossip.channel.LocalControlServer;
@@ -315,7 +317,10 @@ public final class ClusterNode implements AutoCloseable {
         PeerGroupDispatcher.service(number -> groups.get(number).flatMap(LocalGroup::service)));
     services.add(new IssuingKeyService(trust, this::settings).bindService());
     services.add(new RecoveryService(groups, duplicates, workers).bindService());
-    relay.endpoints().map(RelayEndpoints::service).ifPresent(it -> services.add(it.bindService()));
+    var guard = new WitnessRelayGuard(this::settings);
+    relay
+        .endpoints()
+        .ifPresent(it -> services.add(ServerInterceptors.intercept(it.service(), guard)));
     more.forEach(service -> services.add(service.bindService()));
     return services;
   }
