@@ -63,6 +63,14 @@ final class AnswerBench extends BenchCommand {
   boolean latency;
 
   @Option(
+      names = "--views",
+      description = {
+        "compare SwarmDNS without views with SwarmDNS and BIND with 10 views and 10,000 networks",
+        "All queries come from one address, which matches the last view."
+      })
+  boolean views;
+
+  @Option(
       names = "--mix",
       split = ",",
       description = "query mixes, from ${COMPLETION-CANDIDATES}; default: all")
@@ -75,6 +83,11 @@ final class AnswerBench extends BenchCommand {
 
   @Override
   public Integer call() throws Exception {
+    if (views && (limited || latency || !servers.equals(BenchServer.DEFAULTS))) {
+      System.err.println("--views cannot be combined with --limited, --latency or --server");
+      return 2;
+    }
+    servers = views ? List.of(BenchServer.OURS, BenchServer.BIND) : servers;
     IdleMachineCheck.warnIfBusy();
     generator = new LoadGenerator(bench.home().loadGenerator().program(), sockets);
     rounds = rounds > 0 ? rounds : quick ? 3 : 5;
@@ -110,7 +123,14 @@ final class AnswerBench extends BenchCommand {
     var echo = startEcho();
     try {
       for (BenchServer kind : servers) {
-        running.add(bench.start(kind, zone, configure(kind, zone, zoneFile, setup.cookies())));
+        Path configuration = configure(kind, zone, zoneFile, setup.cookies());
+        running.add(
+            views && kind == BenchServer.BIND
+                ? ViewsWorkload.startBind(bench, zone, configuration)
+                : bench.start(kind, zone, configuration));
+      }
+      if (views) {
+        running.add(ViewsWorkload.startOurs(bench, zone, zoneFile));
       }
       for (var server : running) {
         server.pinToFirstCore();
@@ -120,7 +140,11 @@ final class AnswerBench extends BenchCommand {
         }
       }
       for (QueryMix mix : theMixes) {
-        measure(zone, mix, running);
+        if (views) {
+          measureViews(zone, mix, running);
+        } else {
+          measure(zone, mix, running);
+        }
       }
     } finally {
       for (var server : running) {
@@ -180,6 +204,26 @@ final class AnswerBench extends BenchCommand {
     if (latency && nsd != null) {
       measureLatency(zone, mix, servers, nsd.qps.median() / 2);
     }
+  }
+
+  /// @param running SwarmDNS without views, BIND with views, and SwarmDNS with views
+  private void measureViews(BenchZone zone, QueryMix mix, List<BenchServerProcess> running)
+      throws IOException, InterruptedException {
+    var rates = running.stream().map(_ -> new Measurements()).toList();
+    for (int round = 0; round < rounds; round++) {
+      for (int i = 0; i < running.size(); i++) {
+        Outcome outcome = generator.saturate(running.get(i).port(), queries(zone, mix), seconds());
+        rates.get(i).add(outcome.qps());
+        report(running.get(i), mix, outcome);
+      }
+    }
+    double plain = rates.get(0).median();
+    double bind = rates.get(1).median();
+    double ours = rates.get(2).median();
+    System.out.printf(
+        "RESULT answer case=%s/%s/views ours_qps=%.0f without_views_qps=%.0f bind_qps=%.0f"
+            + " of_without_views=%.2f ratio=%.2f%n",
+        mix.label(), zone.name(), ours, plain, bind, ours / plain, ours / bind);
   }
 
   /// One server's latency percentiles in microseconds, with one value per round.
