@@ -20,6 +20,7 @@ import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.DrillOrder;
 import io.swarmdns.proto.DrilledGroup;
+import io.swarmdns.proto.OfferedCatalog;
 import io.swarmdns.proto.OpenedKey;
 import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.SavedGroup;
@@ -47,6 +48,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -248,6 +250,26 @@ class ClusterRestoreTest {
     assertEquals("+++", seen.getLast());
     var damaged = statesDuringRestore(Arrays.copyOf(snapshot, snapshot.length - 1));
     assertEquals(List.of("damaged", "---"), damaged.subList(damaged.size() - 2, damaged.size()));
+  }
+
+  @Test
+  void aCatalogZoneIsRestrictedBeforeItIsServed() throws IOException {
+    rootGroup.set(
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.OFFERED_CATALOG, "quiet."))
+            .setOfferedCatalog(OfferedCatalog.getDefaultInstance())
+            .build());
+    applySampleEdits();
+    var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
+    var state = new GroupState(store, new ProposedVersions(store));
+    var served = new ServedZones(store);
+    var restricted = new HashSet<Set<ZoneId>>();
+    store.subscribe((_, _, _) -> restricted.add(served.restrictedZones()));
+    state.serveDuringRestore(served);
+    state.restore(new ByteArrayInputStream(snapshot(END)), 1, 1);
+    assertEquals(Set.of(Set.of(ZoneId.parse("quiet."))), restricted);
+    state.clear();
+    store.epochs().collect();
   }
 
   /// A zone's history has one step for each edit, and one step for the restore.

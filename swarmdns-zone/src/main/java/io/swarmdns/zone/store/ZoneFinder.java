@@ -9,7 +9,6 @@ import io.swarmdns.zone.view.QueryGrants;
 import io.swarmdns.zone.view.ViewZones;
 import java.lang.ref.Reference;
 import java.net.InetAddress;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -59,29 +58,15 @@ public final class ZoneFinder {
       Optional<DomainName> key) {
     var finder = new ZoneFinder(served);
     finder.begin(key.orElse(null));
-    return finder.find(
-        name, type, served.views().match(client, local, key), AddressBits.of(client));
-  }
-
-  /// Returns the zone that answers a client without query grants in a view. Allocates.
-  public static Optional<Zone> closestPublic(
-      ServedZones served, DomainName name, int type, String view) {
-    var finder = new ZoneFinder(served);
-    finder.begin(null);
-    finder.grants = new QueryGrants(served.hasher(), List.of());
-    return finder.find(name, type, view, new AddressBits(0, 0));
-  }
-
-  private Optional<Zone> find(DomainName name, int type, String viewName, AddressBits client) {
-    var zones = served.views().named(viewName);
-    if (zones == null) {
-      return Optional.empty();
-    }
-    setRequester(zones, client.high(), client.low());
+    var from = AddressBits.of(client);
+    var to = AddressBits.of(local);
+    var view =
+        served.views().selector(finder.key).select(from.high(), from.low(), to.high(), to.low());
+    finder.setRequester(view, from.high(), from.low());
     var parsed = new ParsedName(served.hasher());
     try {
       parsed.set(name.wire(), name.wireLength());
-      return Optional.ofNullable(find(parsed, type));
+      return Optional.ofNullable(finder.find(parsed, type));
     } finally {
       Reference.reachabilityFence(parsed); // it owns off-heap memory
     }

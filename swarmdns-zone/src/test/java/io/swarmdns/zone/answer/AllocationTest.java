@@ -253,6 +253,30 @@ final class AllocationTest {
     }
   }
 
+  @Test
+  void viewsAndPrivateZonesAllocateNothing() {
+    List<byte[]> queries = new ArrayList<>();
+    for (String name : ViewFixture.NAMES) {
+      for (int type : List.of(Type.A, Type.DS, Type.SOA)) {
+        queries.add(query(name, type, 0));
+      }
+    }
+    try (var zones = new ViewFixture();
+        var arena = Arena.ofConfined()) {
+      List<Batch> batches = new ArrayList<>();
+      for (String view : List.of("", "office", "lab", "unknown")) {
+        batches.add(batches(arena, queries, Transport.UDP).getFirst());
+        batches.getLast().inView(view);
+      }
+      batches.add(batches(arena, queries, Transport.UDP).getFirst()); // selects its own view
+      for (String granted : List.of("192.0.2.0/24", "10.0.0.0/8")) {
+        zones.grants(ViewFixture.subtreeGrant(granted, "."));
+        long bytes = bytesAllocated(zones.responder.responder, batches);
+        assertTrue(bytes <= BYTES_MAX, bytes + " bytes allocated with a grant for " + granted);
+      }
+    }
+  }
+
   private static void checkEverythingHappened(QueryCounters counters, String zone) {
     var zoneClass = zone.equals("unsigned") ? ZoneClass.UNSIGNED : ZoneClass.SIGNED;
     for (var kind : AnswerKind.values()) {

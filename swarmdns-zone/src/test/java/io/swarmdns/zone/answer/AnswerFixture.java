@@ -1,9 +1,9 @@
 package io.swarmdns.zone.answer;
 
 import io.swarmdns.zone.memory.Memory;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ParsedName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.select.Steering;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneBuilder;
@@ -45,12 +45,14 @@ final class AnswerFixture {
     zone = build(origin, text);
   }
 
-  static ZoneVersion build(String origin, String text) {
-    try (var builder = new ZoneBuilder(DomainName.parse(origin), HASH);
+  /// @param zone the text of a [ZoneId]
+  static ZoneVersion build(String zone, String text) {
+    var id = ZoneId.parse(zone);
+    try (var builder = new ZoneBuilder(id, HASH);
         var master =
             new Master(
                 new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
-                Name.fromString(origin),
+                Name.fromString(id.origin().toString()),
                 3600)) {
       for (Record r = master.nextRecord(); r != null; r = master.nextRecord()) {
         byte[] owner = r.getName().toWire();

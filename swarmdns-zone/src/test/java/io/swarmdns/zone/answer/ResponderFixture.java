@@ -7,6 +7,7 @@ import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneChange;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
+import io.swarmdns.zone.text.AddressBits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
@@ -44,6 +45,11 @@ final class ResponderFixture implements AutoCloseable {
   final QueryCounters counters = new QueryCounters();
   final Responder responder;
   final ZoneStore store;
+
+  /// The source and destination addresses of the next queries.
+  AddressBits client = new AddressBits(0, CLIENT);
+
+  AddressBits local = new AddressBits(0, 0);
 
   ResponderFixture(ResponderSettings settings, String origin, String zone) {
     store = store(new Epochs(), origin, zone);
@@ -116,7 +122,8 @@ final class ResponderFixture implements AutoCloseable {
       Memory.copyFromArray(message, 0, query, message.length);
       Memory.view(query + message.length, Memory.SLACK_BYTES).fill(behind);
       guard(answer, room).fill(UNTOUCHED);
-      batch.add(query, message.length, answer, room, 0, CLIENT, 5353);
+      int slot = batch.add(query, message.length, answer, room, client.high(), client.low(), 5353);
+      batch.localAddress(slot, local.high(), local.low());
     }
     responder.answer(batch);
     List<Optional<byte[]>> replies = new ArrayList<>();

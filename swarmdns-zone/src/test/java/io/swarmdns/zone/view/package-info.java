@@ -1,0 +1,4 @@
+@NullMarked
+package io.swarmdns.zone.view;
+
+import org.jspecify.annotations.NullMarked;
