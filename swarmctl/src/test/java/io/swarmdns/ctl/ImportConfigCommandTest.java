@@ -228,7 +228,7 @@ class ImportConfigCommandTest {
   void theCommandFailsIfNoZoneIsImportableOrPresent() throws IOException {
     configure(
         """
-        options { listen-on { 192.0.2.1; }; allow-query { 10/8; }; };
+        options { listen-on { 192.0.2.1; }; blackhole { 10/8; }; };
         zone a.example { type primary; }; zone b.example { type native; };
         zone localhost { type primary; };
         """);

@@ -18,8 +18,11 @@ public final class AccessNotes {
       "the ACLs and NOTIFY targets of a catalog's member zones are skipped:"
           + " add them with swarmctl grant and swarmctl secondary add";
 
-  public static final String RESTRICTS_QUERIES =
-      "restricts queries, but SwarmDNS answers all clients";
+  public static final String RESTRICTS_MEMBERS =
+      "restricts queries for a catalog's member zones, which would be public";
+
+  public static final String RESTRICTS_LOCAL_ADDRESSES =
+      "restricts queries by the server's address, which a query grant cannot express";
 
   private AccessNotes() {}
 

@@ -27,6 +27,10 @@ public record LegacyTsigKey(ConfigLocation place, NewKey key) {
     }
   }
 
+  public String name() {
+    return key.getName().toLowerCase(Locale.ROOT);
+  }
+
   public boolean isHmacMd5() {
     return key.getAlgorithm().toLowerCase(Locale.ROOT).contains("md5");
   }

@@ -8,24 +8,27 @@ import java.util.stream.Stream;
 
 /// A zone as configured on the old server, that is, the server that is being migrated.
 ///
-/// @param origin the zone's absolute name, in lower case
+/// @param origin the zone's absolute name in lower case, followed by its view as in
+///   `example.org..office`
 /// @param primaries the zone's primary servers; empty if the zone must be transferred from the old
 ///   server itself
 /// @param isCatalog whether this is a catalog zone that the old server consumes
 /// @param isSigned whether the old server signs the zone
+/// @param mayQuery the clients that are allowed to query the zone
 /// @param mayTransfer the clients that are allowed to transfer the zone
 /// @param mayNotify the clients that are allowed to send NOTIFY, in addition to the primary servers
 /// @param updates the ACL for dynamic updates
 /// @param notifyTargets the servers to which the old server sends NOTIFY
 /// @param notifiesNameServers whether the servers in the zone's NS records also receive NOTIFY
-/// @param viewClients the clients that get this zone from the old server, and not a zone of the
-///   same name in another BIND view
+/// @param viewClients if a single BIND view is imported, the clients that get this zone from the
+///   old server, and not a zone of the same name in another view
 public record LegacyZone(
     ConfigLocation place,
     String origin,
     List<RemoteServer> primaries,
     boolean isCatalog,
     boolean isSigned,
+    Requesters mayQuery,
     Requesters mayTransfer,
     Requesters mayNotify,
     UpdateAcl updates,
@@ -39,6 +42,7 @@ public record LegacyZone(
       List<RemoteServer> primaries,
       boolean isCatalog,
       boolean isSigned,
+      Requesters mayQuery,
       Requesters mayTransfer,
       Requesters mayNotify,
       UpdateAcl updates,
@@ -50,6 +54,7 @@ public record LegacyZone(
         primaries,
         isCatalog,
         isSigned,
+        mayQuery,
         mayTransfer,
         mayNotify,
         updates,
@@ -58,11 +63,17 @@ public record LegacyZone(
         Requesters.ANYBODY);
   }
 
+  /// Returns whether the zone must become a private zone. A catalog zone need not, because it
+  /// answers only clients with a transfer grant.
+  public boolean isPrivate() {
+    return !isCatalog && !mayQuery.isAnybody();
+  }
+
   /// Returns the names of the TSIG keys that this zone's configuration refers to.
   public Stream<String> keys() {
     return Stream.concat(
             Stream.concat(
-                Stream.of(mayTransfer, mayNotify)
+                Stream.of(mayQuery, mayTransfer, mayNotify)
                     .flatMap(requesters -> requesters.byKey().keySet().stream()),
                 updates.keys()),
             Stream.concat(primaries.stream(), notifyTargets.stream()).map(RemoteServer::key))
@@ -84,6 +95,7 @@ public record LegacyZone(
                 itsPrimaries,
                 isCatalog,
                 isSigned,
+                mayQuery.retainKeys(known),
                 mayTransfer.retainKeys(known),
                 mayNotify.retainKeys(known),
                 updates.retainKeys(known),

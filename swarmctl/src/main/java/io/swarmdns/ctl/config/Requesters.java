@@ -34,6 +34,12 @@ public record Requesters(SortedMap<String, AddressSet> byKey, AddressSet others)
     return byKey.getOrDefault(key, others);
   }
 
+  /// Returns the addresses from which all requests are accepted, whether unsigned or signed with
+  /// any key.
+  public AddressSet regardlessOfKey() {
+    return byKey.values().stream().reduce(others, AddressSet::and);
+  }
+
   private Requesters combine(Requesters other, BinaryOperator<AddressSet> rule) {
     var keys = new TreeSet<>(byKey.keySet());
     keys.addAll(other.byKey.keySet());
@@ -58,12 +64,16 @@ public record Requesters(SortedMap<String, AddressSet> byKey, AddressSet others)
     return others.isEmpty() && byKey.values().stream().allMatch(AddressSet::isEmpty);
   }
 
+  public boolean isAnybody() {
+    return ANYBODY.isWithin(this);
+  }
+
   public boolean isWithin(Requesters other) {
     return minus(other).isNobody();
   }
 
   /// Returns a copy of this set that keeps the entry for a TSIG key only if the key is in `known`.
-  Requesters retainKeys(Set<String> known) {
+  public Requesters retainKeys(Set<String> known) {
     var theirs = new TreeMap<>(byKey);
     theirs.keySet().retainAll(known);
     return new Requesters(theirs, others);

@@ -3,19 +3,19 @@ package io.swarmdns.ctl.config;
 import io.swarmdns.proto.Grant;
 import java.util.List;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// The ACL for dynamic updates (RFC 2136) of one zone.
 ///
 /// @param unrestricted the clients that are allowed to update any record
-/// @param restricted the rules that allow updates of certain names or types only
+/// @param restricted the rules for certain names or types, in order
 public record UpdateAcl(Requesters unrestricted, List<RestrictedRule> restricted) {
   public static final UpdateAcl NONE = new UpdateAcl(Requesters.NOBODY, List.of());
 
-  /// A rule that allows updates of certain records only.
+  /// A rule that allows or denies updates of certain records only.
   ///
-  /// @param records a grant in which only the name and type restrictions are set
+  /// @param records a grant in which only the name and type restrictions are set, and `exception`
+  ///   for a denial
   public record RestrictedRule(Requesters requesters, Grant records) {}
 
   public static UpdateAcl unrestricted(Requesters who) {
@@ -25,6 +25,7 @@ public record UpdateAcl(Requesters unrestricted, List<RestrictedRule> restricted
   /// Returns the clients that are allowed to update certain names or types.
   public Requesters restrictedClients() {
     return restricted.stream()
+        .filter(rule -> !rule.records.getException())
         .map(RestrictedRule::requesters)
         .reduce(Requesters.NOBODY, Requesters::or);
   }
@@ -35,20 +36,23 @@ public record UpdateAcl(Requesters unrestricted, List<RestrictedRule> restricted
         .flatMap(who -> who.byKey().keySet().stream());
   }
 
-  /// Returns this ACL, limited to the given clients.
+  /// Returns this ACL, limited to the given clients. Denials are not limited.
   public UpdateAcl and(Requesters clients) {
-    return map(clients::and);
+    return new UpdateAcl(
+        clients.and(unrestricted),
+        restricted.stream()
+            .map(rule ->
+                rule.records.getException()
+                    ? rule
+                    : new RestrictedRule(clients.and(rule.requesters), rule.records))
+            .toList());
   }
 
   UpdateAcl retainKeys(Set<String> keys) {
-    return map(who -> who.retainKeys(keys));
-  }
-
-  private UpdateAcl map(UnaryOperator<Requesters> change) {
     return new UpdateAcl(
-        change.apply(unrestricted),
+        unrestricted.retainKeys(keys),
         restricted.stream()
-            .map(part -> new RestrictedRule(change.apply(part.requesters), part.records))
+            .map(rule -> new RestrictedRule(rule.requesters.retainKeys(keys), rule.records))
             .toList());
   }
 }

@@ -8,7 +8,6 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.stream.JsonReader;
-import io.swarmdns.server.it.AccessConfigGenerator.Operation;
 import io.swarmdns.server.it.MigrationSourceServer.Language;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
@@ -175,9 +174,8 @@ final class AccessComparison implements AutoCloseable {
           || array("skipped_grants")
               .filter(each -> text(each, "zone").equals(request.zone()))
               .anyMatch(each -> text(each, "operation").equals(operation))
-          || (request.operation() != Operation.QUERY
-              && array("left_out")
-                  .anyMatch(each -> notes.stream().anyMatch(text(each, "text")::contains)));
+          || array("left_out")
+              .anyMatch(each -> notes.stream().anyMatch(text(each, "text")::contains));
     }
   }
 

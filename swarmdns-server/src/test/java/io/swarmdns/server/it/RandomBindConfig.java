@@ -41,7 +41,7 @@ final class RandomBindConfig implements AccessConfigGenerator {
   @Override
   public List<String> denialNotes(Operation operation) {
     return switch (operation) {
-      case QUERY -> List.of();
+      case QUERY -> List.of("this ACL element allows no client");
       case TRANSFER -> List.of("this ACL element allows no client", "allow-transfer is not set");
       case UPDATE -> List.of("this ACL element allows no client", "update-policy");
     };
@@ -124,7 +124,9 @@ final class RandomBindConfig implements AccessConfigGenerator {
 
     private String sharedOptions() {
       return sometimes(2, () -> "allow-update { " + elements(0) + "}; ")
-          + sometimes(12, () -> "allow-query { 127.0.0.1; " + elements(0) + "}; ");
+          + sometimes(
+              12,
+              () -> "allow-query { 127.0.0.1; %s; %s}; ".formatted(scenario.node(), elements(0)));
     }
 
     private String transferAcl() {
@@ -140,16 +142,19 @@ final class RandomBindConfig implements AccessConfigGenerator {
       var owner = scenario.pick(AccessScenario.OWNERS) + "." + zone;
       var key = scenario.pick(scenario.keys());
       var match =
-          switch (scenario.random().nextInt(12)) {
+          switch (scenario.random().nextInt(15)) {
             case 0 -> key + " wildcard *." + owner;
             case 1 -> "* self *";
             case 2 -> "* selfsub *";
             case 3, 4, 5 -> key + " zonesub";
+            case 9 -> key + " selfwild .";
+            case 10 -> "*." + zone + " self .";
+            case 11 -> "* name " + owner;
             case 6, 7, 8 -> key + " subdomain " + owner;
             default -> key + " name " + owner;
           };
       var types = scenario.pick(List.of("", " A", " TXT", " A TXT", " ANY"));
-      return (scenario.oneIn(8) ? "deny " : "grant ") + match + types + "; ";
+      return (scenario.oneIn(4) ? "deny " : "grant ") + match + types + "; ";
     }
 
     private String elements(int depth) {

@@ -23,8 +23,11 @@ final class RandomNsdConfig implements AccessConfigGenerator {
 
   @Override
   public List<String> denialNotes(Operation operation) {
-    return operation == Operation.TRANSFER
-        ? List.of("blocks all ports", "also matches addresses outside this range")
+    return operation != Operation.UPDATE
+        ? List.of(
+            "blocks all ports",
+            "cannot be limited to a port",
+            "also matches addresses outside this range")
         : List.of();
   }
 
@@ -82,6 +85,7 @@ final class RandomNsdConfig implements AccessConfigGenerator {
     }
     if (scenario.oneIn(15)) {
       text.append("  allow-query: 127.0.0.1 NOKEY\n");
+      text.append("  allow-query: ").append(scenario.node()).append(" NOKEY\n");
       text.append("  allow-query: ").append(entry(scenario)).append('\n');
     }
     return text.toString();

@@ -44,7 +44,7 @@ final class BindAddressMatchLists {
 
   /// Returns whether the option's address match list certainly matches every client.
   boolean matchesEveryone(BindStatement option) {
-    return Requesters.ANYBODY.isWithin(silent().of(option.block(), false, 0));
+    return silent().of(option.block(), false, 0).isAnybody();
   }
 
   /// Returns an evaluator that adds no notes about elements that it cannot evaluate.

@@ -4,13 +4,19 @@ import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.config.LegacyConfigFile;
 import io.swarmdns.ctl.config.LegacyServer;
 import io.swarmdns.ctl.config.LegacyTsigKey;
+import io.swarmdns.ctl.config.LegacyView;
 import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.config.RemoteServer;
+import io.swarmdns.ctl.config.UnsupportedSetting;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,21 +27,24 @@ public final class BindConfigReader {
   private final List<BindStatement> options;
   private final BindAddressMatchLists matchLists;
   private final BindViews views;
+  private final Set<String> definedKeys;
 
-  /// The options of the view that is imported, followed by the top-level statements.
-  private final List<BindStatement> statements;
+  /// Whether the views are imported as views, rather than one of them as the default view.
+  private final boolean hasViews;
 
   private BindConfigReader(LegacyConfigFile file, String viewName) {
     all = BindParser.of(file);
     options = blocks("options").toList();
     matchLists = new BindAddressMatchLists(all, remarks);
     views = BindViews.of(all, matchLists, viewName, remarks);
-    statements = Stream.concat(views.chosen().options().stream(), all.stream()).toList();
+    definedKeys = keyNames(views.all());
+    hasViews =
+        viewName.isEmpty() && views.all().stream().anyMatch(view -> !view.target().isEmpty());
   }
 
   /// Reads a BIND configuration.
   ///
-  /// @param view the name of the view to import; empty if the user chose none
+  /// @param view the only view to import, which becomes the default view; empty for all views
   public static LegacyServer read(LegacyConfigFile file, String view) {
     return new BindConfigReader(file, view).server();
   }
@@ -47,20 +56,47 @@ public final class BindConfigReader {
   }
 
   private LegacyServer server() {
-    var untranslated = new BindUntranslatedOptions(matchLists, remarks);
-    untranslated.reportGlobal(Stream.concat(statements.stream(), options.stream()).toList());
+    views.imported().forEach(this::reportOptions);
     noteOtherClasses();
     var zones = zones();
-    for (var zone : zones) { // a zone shared with in-view can inherit from the chosen view too
-      untranslated.reportQueryRestrictions(zone.origin(), scopeInChosenView(zone.origin()));
-    }
     return new LegacyServer(
-        LegacyServer.Software.BIND, keys(zones), zones, ListenAddresses.of(options), remarks);
+        LegacyServer.Software.BIND,
+        keys(zones),
+        zones,
+        ListenAddresses.of(options),
+        remarks,
+        hasViews
+            ? views.imported().stream().map(view -> translate(view, zones)).toList()
+            : List.of(),
+        views.all().stream().anyMatch(this::isResolver));
   }
 
-  private BindOptionScope scopeInChosenView(String origin) {
-    return new BindOptionScope(
-        List.of(views.find(origin).zone().block(), views.chosen().options(), options));
+  /// Returns the options of a view, followed by the top-level statements.
+  private List<BindStatement> statements(BindViews.View view) {
+    return Stream.concat(view.options().stream(), all.stream()).toList();
+  }
+
+  private void reportOptions(BindViews.View view) {
+    Consumer<UnsupportedSetting> forView =
+        setting -> views.zoneIds(view).forEach(id -> remarks.addUnsupported(id, setting));
+    new BindUntranslatedOptions(matchLists, remarks)
+        .reportView(
+            Stream.concat(statements(view).stream(), options.stream()).toList(),
+            hasViews ? forView : remarks::addUnsupported);
+  }
+
+  private LegacyView translate(BindViews.View view, List<LegacyZone> zones) {
+    var served = views.zoneIds(view).collect(Collectors.toSet());
+    served.retainAll(zones.stream().map(LegacyZone::origin).collect(Collectors.toSet()));
+    return new BindViewTranslator(matchLists).translate(view, served, keyNames(List.of(view)));
+  }
+
+  /// By default, BIND resolves names for the networks to which its machine is attached.
+  private boolean isResolver(BindViews.View view) {
+    var scope = new BindOptionScope(List.of(view.options(), options));
+    var acl = scope.find("allow-recursion").or(() -> scope.find("allow-query-cache"));
+    return scope.find("recursion").map(BindStatement::isEnabled).orElse(true)
+        && acl.filter(option -> matchLists.silent().possibleMatches(option).isNobody()).isEmpty();
   }
 
   private void noteOtherClasses() {
@@ -71,16 +107,57 @@ public final class BindConfigReader {
   }
 
   private List<LegacyZone> zones() {
-    var serverLists =
-        new BindServerLists(statements, new BindOptionScope(List.of(options)), remarks);
-    var reader = new BindZoneReader(matchLists, serverLists, catalogs(), options, remarks);
-    return views.chosen().zones().keySet().stream()
-        .flatMap(origin -> reader.zone(views.find(origin)).stream())
-        .toList();
+    var readers = new HashMap<String, BindZoneReader>();
+    views.all().forEach(view -> readers.put(view.name(), reader(view)));
+    var zones = new LinkedHashMap<String, LegacyZone>();
+    for (var view : hasViews ? views.all() : views.imported()) {
+      for (var origin : view.zones().keySet()) {
+        var found = views.find(view, origin);
+        var reader = Objects.requireNonNull(readers.get(found.view().name()));
+        reader
+            .zone(found)
+            .flatMap(zone -> withoutForeignKeys(zone, reader.keys()))
+            .ifPresent(zone -> zones.put(zone.origin(), zone));
+      }
+    }
+    var served = views.imported().stream().flatMap(views::zoneIds).collect(Collectors.toSet());
+    var reason =
+        "the zone's view matches only recursive queries, or comes after a view that matches all requests";
+    zones.values().stream()
+        .filter(zone -> !served.contains(zone.origin()))
+        .forEach(zone -> remarks.skipZone(zone.place(), zone.origin(), reason));
+    return List.copyOf(zones.values());
   }
 
-  private Set<String> catalogs() {
-    return new BindOptionScope(List.of(views.chosen().options(), options))
+  private BindZoneReader reader(BindViews.View view) {
+    var servers =
+        new BindServerLists(statements(view), new BindOptionScope(List.of(options)), remarks);
+    return new BindZoneReader(
+        matchLists, servers, catalogs(view), keyNames(List.of(view)), options, hasViews, remarks);
+  }
+
+  /// Removes the keys that only other views define. BIND rejects them, but in SwarmDNS every key is
+  /// valid in all views.
+  private Optional<LegacyZone> withoutForeignKeys(LegacyZone zone, Set<String> own) {
+    return zone.retainKeys(
+        zone.keys()
+            .filter(key -> own.contains(key) || !definedKeys.contains(key))
+            .collect(Collectors.toSet()));
+  }
+
+  private Stream<BindStatement> keyStatements(List<BindViews.View> of) {
+    return Stream.concat(of.stream().flatMap(view -> view.options().stream()), all.stream())
+        .filter(statement -> statement.is("key"));
+  }
+
+  private Set<String> keyNames(List<BindViews.View> of) {
+    return keyStatements(of)
+        .map(key -> ZoneOrigins.canonical(key.word(1)))
+        .collect(Collectors.toSet());
+  }
+
+  private Set<String> catalogs(BindViews.View view) {
+    return new BindOptionScope(List.of(view.options(), options))
         .find("catalog-zones").stream()
             .flatMap(option -> option.block().stream())
             .filter(each -> each.is("zone"))
@@ -102,7 +179,7 @@ public final class BindConfigReader {
     var ofControls = rndcKeys();
     var used = zones.stream().flatMap(LegacyZone::keys).collect(Collectors.toSet());
     var keys = new ArrayList<LegacyTsigKey>();
-    for (var key : statements.stream().filter(each -> each.is("key")).toList()) {
+    for (var key : keyStatements(views.imported()).toList()) {
       var name = ZoneOrigins.canonical(key.word(1));
       if (ofControls.contains(name) && !used.contains(name)) {
         remarks.add(key.place(), "key " + name + " is skipped because only rndc uses it");
@@ -112,7 +189,25 @@ public final class BindConfigReader {
       LegacyTsigKey.add(
           keys, remarks, key.place(), name, inside.word("algorithm"), inside.word("secret"));
     }
-    return keys;
+    return distinct(keys);
+  }
+
+  /// Views can define different keys with the same name, but a name identifies one key in SwarmDNS.
+  private List<LegacyTsigKey> distinct(List<LegacyTsigKey> keys) {
+    var byName = new LinkedHashMap<String, LegacyTsigKey>();
+    for (var key : keys) {
+      var earlier = byName.putIfAbsent(key.name(), key);
+      if (earlier != null && !earlier.key().equals(key.key())) {
+        throw key.place()
+            .failure(
+                "TSIG key "
+                    + key.name()
+                    + " is defined differently at "
+                    + earlier.place()
+                    + ": rename one of the keys");
+      }
+    }
+    return List.copyOf(byName.values());
   }
 
   private Set<String> rndcKeys() {

@@ -6,19 +6,18 @@ import io.swarmdns.ctl.config.UnsupportedSetting;
 import io.swarmdns.ctl.config.UnsupportedSetting.Effect;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /// Reports the BIND options that the import does not translate.
 record BindUntranslatedOptions(BindAddressMatchLists matchLists, ImportNotes remarks) {
-  /// Reports the statements that apply to all zones.
-  void reportGlobal(List<BindStatement> statements) {
-    classify(statements, remarks::addUnsupported);
+  /// Reports the statements that apply to all zones of a view.
+  void reportView(List<BindStatement> statements, Consumer<UnsupportedSetting> unsupported) {
+    classify(statements, unsupported);
     var scope = new BindOptionScope(List.of(statements));
     scope
         .find("blackhole")
         .filter(option -> !matchLists.possibleMatches(option).others().isEmpty())
         .map(option -> skipsZone(option, "blocks queries that SwarmDNS would answer"))
-        .ifPresent(remarks::addUnsupported);
+        .ifPresent(unsupported);
     scope
         .find("allow-new-zones")
         .filter(BindStatement::isEnabled)
@@ -27,21 +26,21 @@ record BindUntranslatedOptions(BindAddressMatchLists matchLists, ImportNotes rem
                 option,
                 "permits zones that are not in this file: copy the statements of the zones added"
                     + " with rndc addzone from the .nzf file, or from named-nzd2nzf"))
-        .ifPresent(remarks::addUnsupported);
+        .ifPresent(unsupported);
   }
 
   /// Reports a zone's own options, and the restrictions on queries that the zone inherits.
   void reportZone(String origin, BindOptionScope scope) {
     classify(scope.levels().getFirst(), setting -> remarks.addUnsupported(origin, setting));
-    reportQueryRestrictions(origin, scope);
+    reportRestriction(origin, scope, "allow-query-on", AccessNotes.RESTRICTS_LOCAL_ADDRESSES);
   }
 
-  void reportQueryRestrictions(String origin, BindOptionScope scope) {
-    Stream.of("allow-query", "allow-query-on")
-        .flatMap(name -> scope.find(name).stream())
+  /// Reports an address match list that cannot be translated, unless it matches every client.
+  void reportRestriction(String origin, BindOptionScope scope, String name, String reason) {
+    scope
+        .find(name)
         .filter(option -> !matchLists.matchesEveryone(option))
-        .map(option -> skipsZone(option, AccessNotes.RESTRICTS_QUERIES))
-        .forEach(setting -> remarks.addUnsupported(origin, setting));
+        .ifPresent(option -> remarks.addUnsupported(origin, skipsZone(option, reason)));
   }
 
   private void classify(List<BindStatement> statements, Consumer<UnsupportedSetting> unsupported) {

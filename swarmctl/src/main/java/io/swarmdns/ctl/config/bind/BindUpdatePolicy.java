@@ -3,26 +3,21 @@ package io.swarmdns.ctl.config.bind;
 import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.config.UpdateAcl;
-import io.swarmdns.ctl.syntax.ConfigToken;
-import io.swarmdns.ctl.typed.ZoneOrigins;
-import io.swarmdns.proto.Grant;
+import io.swarmdns.ctl.config.bind.BindUpdateRule.Range;
 import java.util.ArrayList;
-import java.util.Locale;
-import java.util.Optional;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/// Converts BIND `update-policy` rules, such as `grant dhcp. subdomain dyn.example.org. A AAAA;`,
-/// to an [UpdateAcl].
+/// Converts BIND's `update-policy` to an [UpdateAcl].
 ///
-/// In BIND, the first matching rule decides. SwarmDNS grants have no order, so they cannot express
-/// a `deny` rule that overrides later rules. The conversion therefore stops at the first `deny`
-/// rule.
+/// In BIND, the first matching rule decides, whereas an exception in SwarmDNS overrides all grants.
+/// A `deny` rule therefore becomes an exception only if no earlier grant covers the same records.
+/// Otherwise the later grants that it would restrict are skipped.
 ///
 /// @param origin the zone's name
-record BindUpdatePolicy(String origin, ImportNotes remarks) {
-  private static final String ANY_KEY = "*";
-  private static final Set<String> SELF_RULE_TYPES = Set.of("self", "selfsub");
-
+/// @param keys the names of the TSIG keys in the configuration
+record BindUpdatePolicy(String origin, Set<String> keys, ImportNotes remarks) {
   UpdateAcl read(BindStatement policy) {
     if (!policy.hasBlock()) {
       remarks.add(
@@ -31,74 +26,76 @@ record BindUpdatePolicy(String origin, ImportNotes remarks) {
               + " programs on the old server's machine");
       return UpdateAcl.NONE;
     }
+    var rules = rules(policy);
     var parts = new ArrayList<UpdateAcl.RestrictedRule>();
-    for (var rule : policy.block()) {
-      requireSemicolon(rule);
-      if (rule.is("deny")) {
-        remarks.add(
-            rule.place(),
-            "an update-policy deny rule has no equivalent in SwarmDNS:"
-                + " this rule and all rules after it are skipped");
+    for (int i = 0; i < rules.size(); i++) {
+      if (!rules.get(i).isDenial()) {
+        parts.addAll(translateGrant(rules, i));
+      }
+    }
+    return new UpdateAcl(Requesters.NOBODY, parts.stream().distinct().toList());
+  }
+
+  private List<BindUpdateRule> rules(BindStatement policy) {
+    var rules = new ArrayList<BindUpdateRule>();
+    for (var statement : policy.block()) {
+      var rule = BindUpdateRule.parse(statement, origin, keys);
+      if (rule.isPresent()) {
+        rules.add(rule.get());
+      } else if (statement.is("deny")) {
+        skip(statement, "it has no equivalent in SwarmDNS, so all rules after it are skipped too");
         break;
-      }
-      parseRule(rule)
-          .ifPresentOrElse(
-              parts::add,
-              () ->
-                  remarks.add(
-                      rule.place(),
-                      "this update-policy rule ("
-                          + rule.word(2)
-                          + ") is skipped: it has no equivalent in SwarmDNS"));
-    }
-    return new UpdateAcl(Requesters.NOBODY, parts);
-  }
-
-  private static void requireSemicolon(BindStatement rule) {
-    for (int i = firstType(rule); i < rule.words().size(); i++) {
-      if (rule.words().get(i).is("grant") || rule.words().get(i).is("deny")) {
-        throw rule.missingSemicolon(i);
+      } else {
+        skip(statement, "it has no equivalent in SwarmDNS");
       }
     }
+    return rules;
   }
 
-  /// Returns the index of a rule's first record type. Every rule type except `zonesub` has a name
-  /// field, even if the type does not use it.
-  private static int firstType(BindStatement rule) {
-    return rule.word(2).equalsIgnoreCase("zonesub") ? 3 : 4;
-  }
-
-  private Optional<UpdateAcl.RestrictedRule> parseRule(BindStatement rule) {
-    var kind = rule.word(2).toLowerCase(Locale.ROOT);
-    boolean isForAnyKey = rule.word(1).equals(ANY_KEY);
-    if (isForAnyKey ? !SELF_RULE_TYPES.contains(kind) : rule.word(1).contains(ANY_KEY)) {
-      return Optional.empty();
-    }
-    var records = Grant.newBuilder();
-    switch (kind) {
-      case "name" -> records.addNames(ZoneOrigins.canonical(rule.word(3)));
-      case "subdomain" -> records.addTrees(ZoneOrigins.canonical(rule.word(3)));
-      case "self" -> records.setKeyName(true);
-      case "selfsub" -> records.setKeyTree(true);
-      // Name the zone explicitly. A grant without names or types would be unrestricted, whereas a
-      // zonesub rule covers NS records only if the rule lists that type.
-      case "zonesub" -> records.addTrees(origin);
-      default -> {
-        return Optional.empty();
+  /// Returns the exceptions that a grant rule needs, followed by its grant.
+  private List<UpdateAcl.RestrictedRule> translateGrant(List<BindUpdateRule> rules, int index) {
+    var grant = rules.get(index);
+    var parts = new ArrayList<UpdateAcl.RestrictedRule>();
+    for (int i = 0; i < index; i++) {
+      var denial = rules.get(i);
+      if (denial.isDenial() && denial.overlaps(grant)) {
+        if (denial.range() == Range.SUBDOMAINS || isGranted(denial, rules.subList(0, i).stream())) {
+          skip(
+              grant.statement(),
+              "an exception for the deny rule before it would deny more than that rule does");
+          return List.of();
+        }
+        noteTypes(denial, grant);
+        parts.add(denial.exception());
       }
     }
-    for (var type : rule.words().stream().skip(firstType(rule)).toList()) {
-      if (type.text().contains("(")) {
-        return Optional.empty(); // grants have no record limits such as TXT(3)
+    if (grant.range() == Range.SUBDOMAINS) {
+      if (isGranted(
+          grant.apex(), rules.stream().filter(rule -> rule.range() != Range.SUBDOMAINS))) {
+        skip(grant.statement(), "an exception for the key's own name would override another rule");
+        return List.of();
       }
-      records.addTypes(upper(type));
+      parts.add(grant.apex().exception());
     }
-    var who =
-        isForAnyKey ? Requesters.ANYBODY : Requesters.withKey(ZoneOrigins.canonical(rule.word(1)));
-    return Optional.of(new UpdateAcl.RestrictedRule(who, records.build()));
+    parts.add(grant.grant());
+    return parts;
   }
 
-  private static String upper(ConfigToken type) {
-    return type.text().toUpperCase(Locale.ROOT);
+  private static boolean isGranted(BindUpdateRule records, Stream<BindUpdateRule> rules) {
+    return rules.anyMatch(rule -> !rule.isDenial() && rule.overlaps(records));
+  }
+
+  private void noteTypes(BindUpdateRule denial, BindUpdateRule grant) {
+    if (denial.types().isEmpty()
+        && Stream.of("NS", "SOA", "ANY").anyMatch(grant.types()::contains)) {
+      remarks.add(
+          denial.statement().place(),
+          "an update-policy deny rule without types also denies NS and SOA records in SwarmDNS");
+    }
+  }
+
+  private void skip(BindStatement rule, String reason) {
+    remarks.add(
+        rule.place(), "this update-policy rule (" + rule.word(2) + ") is skipped: " + reason);
   }
 }

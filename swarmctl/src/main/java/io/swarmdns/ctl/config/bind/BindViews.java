@@ -1,36 +1,46 @@
 package io.swarmdns.ctl.config.bind;
 
+import io.swarmdns.ctl.config.ConfigLocation;
 import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.ZoneOrigins;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Selects the BIND view to import. SwarmDNS gives all clients the same answers, so only one view
-/// can be imported.
+/// The views of a BIND configuration, and the view in SwarmDNS that each zone belongs to.
 ///
 /// @param all the views of class IN, in the order in which BIND matches them
-/// @param chosen the selected view; without views, an unrestricted view with the top-level zones
-record BindViews(List<View> all, View chosen) {
+/// @param imported the views whose clients the cluster will serve; without views, an unrestricted
+///   view with the top-level zones
+record BindViews(List<View> all, List<View> imported) {
   /// A view statement.
   ///
+  /// @param target the name of the view in SwarmDNS; empty for the default view
   /// @param options the view's statements other than zones
   /// @param zones the zone statements, by canonical name
-  /// @param clients the clients that BIND assigns to this view
+  /// @param clients the clients to which the grants for the view's zones are limited
   record View(
-      String name,
+      BindStatement statement,
+      String target,
       List<BindStatement> options,
       Map<String, BindStatement> zones,
       Requesters clients) {
-    static View of(String name, List<BindStatement> statements, Requesters clients) {
+    String name() {
+      return statement.word(1);
+    }
+
+    static View of(BindStatement view, String target, Requesters clients) {
+      var statements = view.block();
       var zones = new LinkedHashMap<String, BindStatement>();
       for (var zone : statements) {
         if (zone.is("zone") && zone.isForInternetClass()) {
@@ -41,21 +51,25 @@ record BindViews(List<View> all, View chosen) {
         }
       }
       return new View(
-          name, statements.stream().filter(each -> !each.is("zone")).toList(), zones, clients);
+          view,
+          target,
+          statements.stream().filter(each -> !each.is("zone")).toList(),
+          zones,
+          clients);
     }
   }
 
   /// A zone statement and its context.
   ///
-  /// @param view the options of the view that defines the zone
+  /// @param id the zone's ID in SwarmDNS
+  /// @param view the view that defines the zone
   /// @param clients the clients of all views that serve this zone
-  record FoundZone(BindStatement zone, List<BindStatement> view, Requesters clients) {}
+  record FoundZone(String id, BindStatement zone, View view, Requesters clients) {}
 
-  /// Selects a view.
+  /// Reads the views.
   ///
-  /// @param wanted the view's name; empty if the user chose none
-  /// @throws CommandFailure if the view does not exist, or if the user must choose a view
-  ///   explicitly
+  /// @param wanted the only view to import, which becomes the default view; empty for all views
+  /// @throws CommandFailure if the view does not exist
   static BindViews of(
       List<BindStatement> statements,
       BindAddressMatchLists lists,
@@ -63,24 +77,26 @@ record BindViews(List<View> all, View chosen) {
       ImportNotes remarks) {
     var all =
         statements.stream().filter(each -> each.is("view") && each.isForInternetClass()).toList();
-    if (wanted.isEmpty()) {
-      requireUnambiguous(all, lists);
-    }
     if (wanted.isEmpty() && all.isEmpty()) {
       var zones = statements.stream().filter(each -> each.is("zone")).toList();
-      var only = View.of("", zones, Requesters.ANYBODY);
-      return new BindViews(List.of(only), only);
+      var implicit =
+          new BindStatement(new ConfigLocation("", 0), List.of(), List.of(zones), List.of(0));
+      var only = List.of(View.of(implicit, ZoneId.DEFAULT_VIEW, Requesters.ANYBODY));
+      return new BindViews(only, only);
+    }
+    if (wanted.isEmpty()) {
+      return new BindViewTranslator(lists).views(all);
     }
     int chosen =
         IntStream.range(0, all.size())
-            .filter(i -> wanted.isEmpty() || all.get(i).word(1).equalsIgnoreCase(wanted))
+            .filter(i -> all.get(i).word(1).equalsIgnoreCase(wanted))
             .findFirst()
             .orElseThrow(() ->
                 CommandFailure.usage(
                     "view " + wanted + " does not exist; available views: " + names(all)));
     all.subList(0, chosen + 1).forEach(view -> reportUncertainty(view, lists.silent(), remarks));
     var views = assignClients(all, chosen, lists.silent());
-    return new BindViews(views, views.get(chosen));
+    return new BindViews(views, List.of(views.get(chosen)));
   }
 
   /// Assigns each client to the first view that matches. Zone transfers and updates do not request
@@ -93,11 +109,11 @@ record BindViews(List<View> all, View chosen) {
     for (var view : all) {
       var scope = new BindOptionScope(List.of(view.block()));
       boolean isUnreachable =
-          scope.find("match-recursive-only").filter(BindStatement::isEnabled).isPresent()
+          BindViewTranslator.isRecursiveOnly(view)
               || (views.size() != chosen && destinations(view, lists).isPresent());
       var matching = scope.find("match-clients").map(lists::certainMatches).orElse(unassigned);
       var clients = isUnreachable ? Requesters.NOBODY : matching.and(unassigned);
-      views.add(View.of(view.word(1), view.block(), clients));
+      views.add(View.of(view, ZoneId.DEFAULT_VIEW, clients));
       // The conditions of the views after the chosen one are not checked, so they get no clients.
       unassigned = views.size() > chosen ? Requesters.NOBODY : unassigned.minus(clients);
     }
@@ -126,45 +142,39 @@ record BindViews(List<View> all, View chosen) {
         .filter(option -> !lists.matchesEveryone(option));
   }
 
-  private static void requireUnambiguous(List<BindStatement> all, BindAddressMatchLists lists) {
-    if (all.size() > 1) {
-      throw all.get(1)
-          .place()
-          .failure(
-              "only one view can be imported, because SwarmDNS gives"
-                  + " all clients the same answers: choose one of "
-                  + names(all)
-                  + " with --view");
-    }
-    for (var view : all) {
-      var clients = new BindOptionScope(List.of(view.block())).find("match-clients");
-      if (clients.filter(option -> !lists.matchesEveryone(option)).isPresent()) {
-        throw clients
-            .get()
-            .place()
-            .failure(
-                "this view is restricted by match-clients, but SwarmDNS answers all"
-                    + " clients: if the view's zones may be public, add --view "
-                    + view.word(1));
-      }
-    }
-  }
-
   private static String names(List<BindStatement> views) {
     return views.stream().map(view -> view.word(1)).collect(Collectors.joining(", "));
   }
 
-  /// Finds a zone's definition. A statement such as `zone "example.org" { in-view "internal"; };`
-  /// resolves to the definition in the named view.
-  FoundZone find(String origin) {
-    var home = definingView(chosen, origin);
+  /// Finds the definition of a view's zone. A statement such as `zone "example.org" { in-view
+  /// "internal"; };` resolves to the definition in the named view.
+  ///
+  /// The default view cannot refer to the zones of other views, so a shared zone goes there if the
+  /// default view serves it. Otherwise it goes into the first view that serves it.
+  FoundZone find(View view, String origin) {
+    var home = definingView(view, origin);
+    Predicate<View> serves =
+        each ->
+            each.zones().containsKey(origin)
+                && definingView(each, origin).name().equals(home.name());
     var clients =
-        all.stream()
-            .filter(view -> view.zones().containsKey(origin))
-            .filter(view -> definingView(view, origin).name().equals(home.name()))
-            .map(View::clients)
-            .reduce(Requesters.NOBODY, Requesters::or);
-    return new FoundZone(Objects.requireNonNull(home.zones().get(origin)), home.options(), clients);
+        all.stream().filter(serves).map(View::clients).reduce(Requesters.NOBODY, Requesters::or);
+    var target =
+        imported.stream()
+            .filter(serves)
+            .map(View::target)
+            .reduce((first, later) -> later.isEmpty() ? later : first)
+            .orElse(home.target());
+    return new FoundZone(
+        ZoneOrigins.inView(origin, target),
+        Objects.requireNonNull(home.zones().get(origin)),
+        home,
+        clients);
+  }
+
+  /// Returns the IDs of the zones that a view serves.
+  Stream<String> zoneIds(View view) {
+    return view.zones().keySet().stream().map(origin -> find(view, origin).id());
   }
 
   private View definingView(View view, String origin) {

@@ -1,5 +1,7 @@
 package io.swarmdns.ctl.config.bind;
 
+import io.swarmdns.ctl.config.AccessNotes;
+import io.swarmdns.ctl.config.AddressSet;
 import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.config.RemoteServer;
@@ -15,13 +17,19 @@ import java.util.TreeSet;
 /// Converts BIND zone statements, with the options in effect for each, to [LegacyZone]s.
 ///
 /// @param catalogs the names of the catalog zones that BIND consumes
+/// @param keys the names of the TSIG keys that are defined for the view
 /// @param options the statements of the global `options` block
+/// @param hasViews whether several views are imported together
 record BindZoneReader(
     BindAddressMatchLists matchLists,
     BindServerLists serverLists,
     Set<String> catalogs,
+    Set<String> keys,
     List<BindStatement> options,
+    boolean hasViews,
     ImportNotes remarks) {
+  private static final AddressSet LOCALHOST =
+      AddressSet.network("127.0.0.1").or(AddressSet.network("::1"));
   private static final Set<String> PRIMARY = Set.of("primary", "master");
   private static final Set<String> SECONDARY = Set.of("secondary", "slave");
   private static final Set<String> RESOLVER_TYPES =
@@ -45,7 +53,8 @@ record BindZoneReader(
   /// Converts a zone statement. The result is empty if the zone cannot be imported.
   Optional<LegacyZone> zone(BindViews.FoundZone found) {
     var statement = found.zone();
-    var scope = new BindOptionScope(List.of(statement.block(), found.view(), options));
+    var id = found.id();
+    var scope = new BindOptionScope(List.of(statement.block(), found.view().options(), options));
     var origin = ZoneOrigins.canonical(statement.word(1));
     var type = scope.word("type").toLowerCase(Locale.ROOT);
     if (LOCALLY_SERVED_ZONES.contains(origin) || EMPTY_FILES.contains(fileName(scope))) {
@@ -57,20 +66,47 @@ record BindZoneReader(
       throw statement.place().failure("zone " + origin + " has no type: add a type option");
     }
     if (!PRIMARY.contains(type) && !SECONDARY.contains(type)) {
-      noteOtherType(statement, origin, type);
+      noteOtherType(statement, id, type);
       return Optional.empty();
     }
-    new BindUntranslatedOptions(matchLists, remarks).reportZone(origin, scope);
+    reportUntranslated(found, scope);
     // A secondary zone that BIND signs is transferred from BIND, because the zone's primary servers
-    // lack the signatures.
-    boolean isFromBind = PRIMARY.contains(type) || isSigned(scope);
+    // lack the signatures. So is a zone that BIND transfers from another of its own views.
+    boolean isFromBind =
+        PRIMARY.contains(type) || isSigned(scope) || (hasViews && isOwnSecondary(scope));
     var primaries = isFromBind ? List.<RemoteServer>of() : primaries(scope);
     if (!isFromBind && primaries.isEmpty()) {
       remarks.skipZone(
-          statement.place(), origin, "the zone has no primary server that the nodes can use");
+          statement.place(), id, "the zone has no primary server that the nodes can use");
       return Optional.empty();
     }
+    if (hasViews && primaries.stream().anyMatch(primary -> primary.key().isEmpty())) {
+      reportTransferSource(found);
+    }
     return Optional.of(zone(found, origin, scope, primaries));
+  }
+
+  private void reportUntranslated(BindViews.FoundZone found, BindOptionScope scope) {
+    var untranslated = new BindUntranslatedOptions(matchLists, remarks);
+    untranslated.reportZone(found.id(), scope);
+    if (catalogs.contains(ZoneOrigins.origin(found.id()))) {
+      var ofMembers = new BindOptionScope(List.of(found.view().options(), options));
+      untranslated.reportRestriction(
+          found.id(), ofMembers, "allow-query", AccessNotes.RESTRICTS_MEMBERS);
+    }
+  }
+
+  private boolean isOwnSecondary(BindOptionScope scope) {
+    return primaries(scope).stream().anyMatch(primary -> primary.host().isWithin(LOCALHOST));
+  }
+
+  private void reportTransferSource(BindViews.FoundZone found) {
+    var reason =
+        "may select a view on the primary server, but the nodes transfer all views from the same addresses: use a TSIG key instead";
+    new BindOptionScope(List.of(found.zone().block(), found.view().options()))
+        .find("transfer-source", "transfer-source-v6")
+        .map(option -> BindUntranslatedOptions.skipsZone(option, reason))
+        .ifPresent(setting -> remarks.addUnsupported(found.id(), setting));
   }
 
   private void noteOtherType(BindStatement statement, String origin, String type) {
@@ -114,10 +150,11 @@ record BindZoneReader(
     var clients = found.clients().minus(blackhole(scope));
     return new LegacyZone(
         statement.place(),
-        origin,
+        found.id(),
         primaries,
         catalogs.contains(origin),
         isSigned(scope),
+        queryAcl(scope),
         transferAcl(statement, scope).and(clients),
         primaries.isEmpty() ? Requesters.NOBODY : acl(scope, "allow-notify").and(clients),
         isPrimary ? updateAcl(statement, scope).and(clients.and(queryAcl(scope))) : UpdateAcl.NONE,
@@ -179,7 +216,8 @@ record BindZoneReader(
     return new BindOptionScope(List.of(statement.block()))
         .find("update-policy")
         .map(policy ->
-            new BindUpdatePolicy(ZoneOrigins.canonical(statement.word(1)), remarks).read(policy))
+            new BindUpdatePolicy(ZoneOrigins.canonical(statement.word(1)), keys, remarks)
+                .read(policy))
         .orElseGet(() -> UpdateAcl.unrestricted(acl(scope, "allow-update")));
   }
 

@@ -87,7 +87,7 @@ record KnotAcls(
         };
     var check = new AddressRangeCheck(remarks, ZoneOrigins.canonical(zone.value("domain")), effect);
     for (var line : rule.all("address").toList()) {
-      for (var text : line.values().stream().filter(each -> each.matches("[0-9.]+-.*")).toList()) {
+      for (var text : line.values().stream().filter(KnotAcls::isIpv4Range).toList()) {
         if (allows(rule)) {
           check.allowed(line, addresses(line, text));
         } else {
@@ -195,7 +195,11 @@ record KnotAcls(
         .and(Requesters.from(from));
   }
 
-  private static AddressSet addresses(LegacyConfigLine line, String text) {
+  static boolean isIpv4Range(String text) {
+    return text.matches("[0-9.]+-.*");
+  }
+
+  static AddressSet addresses(LegacyConfigLine line, String text) {
     try {
       int dash = text.indexOf('-');
       return dash < 0

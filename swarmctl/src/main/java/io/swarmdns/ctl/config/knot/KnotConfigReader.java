@@ -10,6 +10,8 @@ import io.swarmdns.ctl.config.LegacyTsigKey;
 import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.config.RemoteServer;
 import io.swarmdns.ctl.config.Requesters;
+import io.swarmdns.ctl.config.UnsupportedSetting;
+import io.swarmdns.ctl.config.UnsupportedSetting.Effect;
 import io.swarmdns.ctl.config.UpdateAcl;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import java.util.ArrayList;
@@ -25,6 +27,7 @@ public final class KnotConfigReader {
   private final List<LegacyConfigSection> items;
   private final KnotRemotes remotes;
   private final KnotAcls acls;
+  private final KnotQueryAcls queryAcls;
 
   private KnotConfigReader(LegacyConfigFile file) {
     items = KnotParser.of(file);
@@ -36,6 +39,7 @@ public final class KnotConfigReader {
             .filter(line -> line.value().equals("on"))
             .isPresent();
     acls = new KnotAcls(items, remotes, isAutomatic, remarks);
+    queryAcls = new KnotQueryAcls(items, remarks);
   }
 
   public static LegacyServer read(LegacyConfigFile file) {
@@ -102,6 +106,12 @@ public final class KnotConfigReader {
     for (var id : line.values()) {
       var template = template(line, id);
       untranslated.checkMemberTemplate(origin, template);
+      if (!queryAcls.allowed(origin, template).isAnybody()) {
+        remarks.addUnsupported(
+            origin,
+            new UnsupportedSetting(
+                line.place(), KnotQueryAcls.MODULE, Effect.ZONE, AccessNotes.RESTRICTS_MEMBERS));
+      }
       if (!Set.copyOf(template.values("master")).equals(Set.copyOf(catalog.values("master")))) {
         remarks.addUnsupported(origin, AccessNotes.memberPrimaries(line));
       }
@@ -136,6 +146,7 @@ public final class KnotConfigReader {
             primaries,
             zone.value("catalog-role").equals("interpret"),
             isSigned,
+            queryAcls.allowed(origin, zone),
             acls.allowed(zone, "transfer"),
             isSecondary ? acls.allowed(zone, "notify") : Requesters.NOBODY,
             isSecondary ? UpdateAcl.NONE : updates,

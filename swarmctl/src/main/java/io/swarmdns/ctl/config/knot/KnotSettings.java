@@ -123,16 +123,13 @@ record KnotSettings(ImportNotes remarks) {
         .filter(HARMLESS_MODULES::contains)
         .forEach(name -> remarks.addIgnoredSetting(line.place(), name));
     return names.stream()
-        .filter(name -> !HARMLESS_MODULES.contains(name))
+        .filter(name -> !HARMLESS_MODULES.contains(name) && !name.equals(KnotQueryAcls.MODULE))
         .map(name -> new UnsupportedSetting(line.place(), name, Effect.ZONE, effectOf(name)));
   }
 
   private static String effectOf(String module) {
-    return switch (module) {
-      case "mod-queryacl" -> AccessNotes.RESTRICTS_QUERIES;
-      case "mod-onlinesign" ->
-          "signs answers but not transfers: switch the zone to dnssec-signing first";
-      default -> "can produce answers that a zone transfer does not contain";
-    };
+    return module.equals("mod-onlinesign")
+        ? "signs answers but not transfers: switch the zone to dnssec-signing first"
+        : "can produce answers that a zone transfer does not contain";
   }
 }

@@ -129,6 +129,7 @@ public final class NsdConfigReader {
             primaries,
             zone.value("catalog").equals("consumer"),
             false,
+            mayQuery(zone),
             acls.of(zone, "provide-xfr"),
             primaries.isEmpty() ? Requesters.NOBODY : acls.of(zone, "allow-notify"),
             UpdateAcl.NONE,
@@ -140,13 +141,12 @@ public final class NsdConfigReader {
 
   /// Reports the settings of a zone, or of a catalog's member zones, that are not translated.
   private void check(String origin, LegacyConfigSection zone) {
-    Stream.of(untranslated.unsupported(zone), queryAcl(zone).stream(), verifier(zone).stream())
-        .flatMap(settings -> settings)
+    Stream.concat(untranslated.unsupported(zone), verifier(zone).stream())
         .forEach(setting -> remarks.addUnsupported(origin, setting));
     acls.checkRanges(origin, zone, "allow-query", Effect.ZONE);
     acls.checkRanges(origin, zone, "provide-xfr", Effect.TRANSFER_GRANTS);
     acls.checkRanges(origin, zone, "allow-notify", Effect.NOTIFY_GRANTS);
-    zone.all("provide-xfr")
+    Stream.concat(zone.all("provide-xfr"), zone.all("allow-query"))
         .filter(line -> line.value(1).equals("NOKEY") && !all("key").isEmpty())
         .forEach(line -> remarks.add(line.place(), AccessNotes.UNSIGNED_ONLY));
   }
@@ -154,6 +154,13 @@ public final class NsdConfigReader {
   private void checkMembers(String origin, LegacyConfigSection catalog, LegacyConfigLine pattern) {
     var members = patterns.expand(patterns.named(pattern));
     check(origin, members);
+    members
+        .find("allow-query")
+        .filter(_ -> !mayQuery(members).isAnybody())
+        .map(line ->
+            new UnsupportedSetting(
+                line.place(), line.keyword(), Effect.ZONE, AccessNotes.RESTRICTS_MEMBERS))
+        .ifPresent(setting -> remarks.addUnsupported(origin, setting));
     if (!Set.copyOf(members.values("request-xfr"))
         .equals(Set.copyOf(catalog.values("request-xfr")))) {
       remarks.addUnsupported(origin, AccessNotes.memberPrimaries(pattern));
@@ -163,11 +170,8 @@ public final class NsdConfigReader {
     }
   }
 
-  private Optional<UnsupportedSetting> queryAcl(LegacyConfigSection zone) {
-    var reason = AccessNotes.RESTRICTS_QUERIES;
-    return zone.find("allow-query")
-        .filter(_ -> !Requesters.ANYBODY.isWithin(acls.of(zone, "allow-query")))
-        .map(line -> new UnsupportedSetting(line.place(), line.keyword(), Effect.ZONE, reason));
+  private Requesters mayQuery(LegacyConfigSection zone) {
+    return zone.find("allow-query").isEmpty() ? Requesters.ANYBODY : acls.of(zone, "allow-query");
   }
 
   /// Returns the external program that must accept each incoming transfer of a zone.

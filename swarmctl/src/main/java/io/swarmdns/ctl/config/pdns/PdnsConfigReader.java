@@ -112,6 +112,7 @@ public final class PdnsConfigReader {
             primaries(zone),
             zone.value(PdnsParser.KIND).equals("consumer"),
             zone.find(PdnsParser.SIGNED).isPresent(),
+            Requesters.ANYBODY,
             acls.mayTransfer(zone),
             Requesters.NOBODY,
             updates(zone),

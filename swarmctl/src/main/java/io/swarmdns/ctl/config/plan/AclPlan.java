@@ -7,6 +7,7 @@ import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.config.RemoteServer;
 import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.config.UnsupportedSetting.Effect;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
 import java.util.ArrayList;
@@ -15,10 +16,13 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/// Plans the grants for zone transfers, NOTIFY and dynamic updates.
+/// Plans the grants for queries, zone transfers, NOTIFY and dynamic updates.
 record AclPlan(List<LegacyZone> zones, ExistingClusterState cluster, ImportNotes remarks) {
   List<MigrationStep> steps() {
     var grants = new ArrayList<Grant>();
+    var restricted = zones.stream().filter(LegacyZone::isPrivate).toList();
+    restricted.forEach(this::notePrivateRoot);
+    grants.addAll(grants(restricted, Verb.QUERY, Effect.ZONE, LegacyZone::mayQuery));
     grants.addAll(grants(zones, Verb.TRANSFER, Effect.TRANSFER_GRANTS, LegacyZone::mayTransfer));
     grants.addAll(
         grants(
@@ -35,6 +39,14 @@ record AclPlan(List<LegacyZone> zones, ExistingClusterState cluster, ImportNotes
         new UpdateGrantPlan(known, cluster.hosts(), notes(Verb.UPDATE))
             .missing(updatable, cluster.grants()));
     return grants.stream().map(AclPlan::step).toList();
+  }
+
+  private void notePrivateRoot(LegacyZone zone) {
+    if (ZoneOrigins.origin(zone.origin()).equals(".")) {
+      remarks.add(
+          zone.place(),
+          "a grant for . covers a private root zone only with --include-private, which also covers all other private zones of the view: add its grants with swarmctl grant");
+    }
   }
 
   private boolean isSkipped(LegacyZone zone, Effect grants) {
@@ -63,10 +75,15 @@ record AclPlan(List<LegacyZone> zones, ExistingClusterState cluster, ImportNotes
     }
     var others = new HashSet<>(cluster.zones().keySet());
     others.removeAll(wanted.keySet());
+    var privateZones = cluster.privateZones(zones);
+    if (verb == Verb.QUERY) {
+      others.retainAll(privateZones); // query grants and exceptions do not affect public zones
+    }
+    var exempt = verb == Verb.QUERY ? AddressSet.NONE : cluster.hosts();
     var grants =
-        new GrantPlan(verb, wanted, restricted, others, cluster.hosts(), notes(verb))
+        new GrantPlan(verb, wanted, restricted, others, privateZones, exempt, notes(verb))
             .missing(cluster.grants());
-    var conflicts = new ExistingGrantConflicts(cluster, verb, grants, remarks);
+    var conflicts = new ExistingGrantConflicts(cluster, privateZones, verb, grants, remarks);
     theirs.forEach(
         zone -> conflicts.report(zone, wanted.getOrDefault(zone.origin(), Requesters.NOBODY)));
     return grants;
@@ -106,14 +123,16 @@ record AclPlan(List<LegacyZone> zones, ExistingClusterState cluster, ImportNotes
                 ? "allow no client to "
                 : "do not allow " + who.text() + " to "
             : "allow " + who.text() + " to ";
-    return MigrationStep.of(
-        text
-            + verbText(grant.getVerbs(0))
-            + UpdateGrantPlan.records(grant)
-            + ZoneHierarchy.abbreviate(grant.getZonesList()),
-        admin -> {
-          admin.addGrant(grant);
-          return "";
-        });
+    var step =
+        MigrationStep.of(
+            text
+                + verbText(grant.getVerbs(0))
+                + UpdateGrantPlan.records(grant)
+                + ZoneHierarchy.abbreviate(grant.getZonesList()),
+            admin -> {
+              admin.addGrant(grant);
+              return "";
+            });
+    return grant.getException() ? step.asPrerequisite() : step;
   }
 }

@@ -22,9 +22,11 @@ import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneRequest;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The cluster's state before the import.
 ///
@@ -108,6 +110,20 @@ record ExistingClusterState(
       }
     }
     return late;
+  }
+
+  /// Returns the zones that are private after an import of the given zones.
+  Set<String> privateZones(List<LegacyZone> imported) {
+    return Stream.concat(
+            zones.values().stream().filter(ZoneInfo::getPrivate).map(ZoneInfo::getOrigin),
+            imported.stream().filter(LegacyZone::isPrivate).map(LegacyZone::origin))
+        .collect(Collectors.toSet());
+  }
+
+  /// Returns the cluster's zone if it is public, although the old server restricts queries for it.
+  Optional<ZoneInfo> wronglyPublic(LegacyZone zone) {
+    return Optional.ofNullable(zones.get(zone.origin()))
+        .filter(existing -> zone.isPrivate() && !existing.getPrivate());
   }
 
   /// Returns the IP addresses of all nodes.

@@ -6,13 +6,18 @@ import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
 import java.util.List;
+import java.util.Set;
 
 /// Notes where the cluster's existing ACL makes the access to an imported zone differ from the old
 /// server's. The import never revokes a grant or an exception.
 ///
 /// @param planned the grants and exceptions that the import adds for this operation
 record ExistingGrantConflicts(
-    ExistingClusterState cluster, Verb verb, List<Grant> planned, ImportNotes remarks) {
+    ExistingClusterState cluster,
+    Set<String> privateZones,
+    Verb verb,
+    List<Grant> planned,
+    ImportNotes remarks) {
   /// @param wanted the clients that the old server allows
   void report(LegacyZone zone, Requesters wanted) {
     var nodes = Requesters.from(cluster.hosts());
@@ -39,7 +44,7 @@ record ExistingGrantConflicts(
     return grants.stream()
         .filter(grant -> grant.getVerbsList().contains(verb))
         .filter(grant -> !UpdateGrantPlan.isRestricted(grant))
-        .filter(grant -> GrantPlan.covers(grant, zone.origin()))
+        .filter(grant -> GrantPlan.covers(grant, zone.origin(), privateZones))
         .map(grant -> new GrantCondition(grant.getKeysList(), grant.getNetworksList()))
         .map(GrantCondition::toRequesters)
         .reduce(Requesters.NOBODY, Requesters::or);

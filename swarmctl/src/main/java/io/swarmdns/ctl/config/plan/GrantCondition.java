@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Gatherers;
 
 /// The clients that a grant applies to. A request matches if it is signed with one of the TSIG keys
 /// and comes from one of the networks.
@@ -24,7 +25,7 @@ record GrantCondition(List<String> keys, List<String> networks)
   ///
   /// @param nodes the addresses of the cluster's nodes, which need no grants
   static List<GrantCondition> of(Requesters requesters, AddressSet nodes) {
-    var unsigned = unsigned(requesters);
+    var unsigned = requesters.regardlessOfKey();
     var conditions = new ArrayList<GrantCondition>();
     add(conditions, List.of(), unsigned, nodes);
     SortedMap<String, List<String>> keys = new TreeMap<>();
@@ -42,18 +43,12 @@ record GrantCondition(List<String> keys, List<String> networks)
 
   /// Adds a note if the conditions for a set of clients miss some of these clients.
   static void noteInexact(Requesters requesters, String zone, GrantPlan.Notes notes) {
-    if (!unsigned(requesters).equals(requesters.others())) {
+    if (!requesters.regardlessOfKey().equals(requesters.others())) {
       notes.add(
           zone,
           "a grant cannot reject one TSIG key while it accepts"
               + " other requests from the same address");
     }
-  }
-
-  /// Returns the addresses from which all requests are allowed, whether unsigned or signed with any
-  /// key.
-  static AddressSet unsigned(Requesters requesters) {
-    return requesters.byKey().values().stream().reduce(requesters.others(), AddressSet::and);
   }
 
   private static void add(
@@ -66,9 +61,9 @@ record GrantCondition(List<String> keys, List<String> networks)
         from.networks().stream()
             .filter(network -> !AddressSet.network(network).isWithin(nodes))
             .toList();
-    if (!networks.isEmpty()) {
-      conditions.add(new GrantCondition(keys, networks));
-    }
+    networks.stream()
+        .gather(Gatherers.windowFixed(GrantPlan.CONDITIONS_MAX))
+        .forEach(some -> conditions.add(new GrantCondition(keys, some)));
   }
 
   /// Returns whether every client that matches this condition also matches the given grant or

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 /// @param wanted for each imported zone, the clients that the old server allows
 /// @param restricted for some zones, the clients that may update certain records only
 /// @param others the cluster's zones that are not part of the import
+/// @param privateZones the zones that a grant covers only if it names them
 /// @param nodes the addresses of the cluster's nodes, which need no grants
 /// @param notes receives the zones for which the ACL cannot be fully converted
 record GrantPlan(
@@ -25,6 +26,7 @@ record GrantPlan(
     Map<String, Requesters> wanted,
     Map<String, Requesters> restricted,
     Set<String> others,
+    Set<String> privateZones,
     AddressSet nodes,
     Notes notes) {
   /// Receives the name of each zone with an ACL that cannot be fully converted to grants, and the
@@ -34,18 +36,20 @@ record GrantPlan(
   }
 
   /// The maximum number of networks, and of zones, that the cluster accepts in one grant.
-  private static final int CONDITIONS_MAX = 1_000;
+  static final int CONDITIONS_MAX = 1_000;
 
   /// Returns the required grants and exceptions that the existing grants do not cover.
   List<Grant> missing(List<Grant> existing) {
     var granted = new HashSet<String>();
     wanted.forEach((zone, requesters) -> {
-      if (GrantCondition.of(requesters, nodes).stream()
+      // The widest grant covers even the keys that the ACL rejects, which then get an exception.
+      var widest = requesters.or(Requesters.from(requesters.others()));
+      if (GrantCondition.of(widest, nodes).stream()
           .allMatch(who -> isGranted(who, zone, existing))) {
         granted.add(zone);
       }
     });
-    var below = SubzoneExceptions.of(wanted, restricted, others, granted, nodes, notes);
+    var below = SubzoneExceptions.of(this, granted);
     var missing = new ArrayList<Grant>();
     below.exceptions().forEach((who, zones) -> missing.addAll(grants(who, zones, true, existing)));
     byCondition(below.wanted())
@@ -69,10 +73,6 @@ record GrantPlan(
 
   private List<Grant> grants(
       GrantCondition who, Collection<String> zones, boolean isException, List<Grant> existing) {
-    if (who.networks().size() > CONDITIONS_MAX) {
-      zones.forEach(zone -> notes.add(zone, "the ACL has too many networks for one grant"));
-      return List.of();
-    }
     var covering =
         existing.stream()
             .filter(grant ->
@@ -80,8 +80,8 @@ record GrantPlan(
             .filter(grant -> grant.getVerbsList().contains(verb) && who.isWithin(grant))
             .toList();
     var missing =
-        ZoneHierarchy.topmost(zones).stream()
-            .filter(zone -> covering.stream().noneMatch(grant -> covers(grant, zone)))
+        ZoneHierarchy.topmost(zones, isException ? Set.of() : privateZones).stream()
+            .filter(zone -> covering.stream().noneMatch(grant -> covers(grant, zone, privateZones)))
             .toList();
     var grants = new ArrayList<Grant>();
     for (int at = 0; at < missing.size(); at += CONDITIONS_MAX) {
@@ -97,10 +97,9 @@ record GrantPlan(
     return grants;
   }
 
-  static boolean covers(Grant grant, String zone) {
-    var zones = grant.getZonesList();
-    return zones.isEmpty()
-        || zones.contains(zone)
-        || ZoneHierarchy.ancestors(zone).anyMatch(zones::contains);
+  static boolean covers(Grant grant, String zone, Set<String> privateZones) {
+    boolean includesPrivate = grant.getException() || grant.getIncludePrivate();
+    return ZoneHierarchy.covers(
+        grant.getZonesList(), zone, includesPrivate ? Set.of() : privateZones);
   }
 }

@@ -33,6 +33,9 @@ import picocli.CommandLine.Parameters;
       "access or change answers, the affected zones or grants are skipped and listed. The exit code",
       "is 1 if the configuration has zones, but none of them is importable or already present.",
       "",
+      "Zones with restricted queries (allow-query, mod-queryacl) become private zones with query",
+      "grants. BIND's views become views; the last one becomes the default view if it is public.",
+      "",
       "PowerDNS keeps its zones in a database. Create FILE on the old server with these commands:",
       "  { cat /etc/powerdns/pdns.conf; echo; pdnsutil list-tsig-keys",
       "    for zone in $(pdnsutil list-all-zones); do",
@@ -57,7 +60,7 @@ public final class ImportConfigCommand extends SwarmCommand {
       defaultValue = "",
       description =
           "The address at which nodes reach the old server, such as 192.0.2.1 or"
-              + " 192.0.2.1:5353. Default: the first listen address in its configuration.")
+              + " 192.0.2.1:5353. Default: a listen address in its configuration.")
   private String from = "";
 
   @Option(
@@ -73,7 +76,9 @@ public final class ImportConfigCommand extends SwarmCommand {
       names = "--view",
       paramLabel = "NAME",
       defaultValue = "",
-      description = "BIND only: the view to import. Its zones are served to all clients.")
+      description =
+          "BIND only: import just this view, as the default view. Its zones are served to all"
+              + " clients that allow-query admits. Default: all views are imported as views.")
   private String view = "";
 
   @Option(
@@ -95,12 +100,15 @@ public final class ImportConfigCommand extends SwarmCommand {
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
-    var server = read(session);
+    var parsed = LegacyConfigReader.read(file, view);
+    var cluster = ExistingClusterState.fetch(session);
+    new ViewPlan(parsed, cluster).reportUnsupported();
+    var server = failClosed(session, parsed);
     var plan =
         new MigrationPlanner(
                 session,
                 server,
-                ExistingClusterState.fetch(session),
+                cluster,
                 address(server),
                 key.isEmpty() ? "" : ZoneOrigins.canonical(key))
             .plan();
@@ -122,8 +130,7 @@ public final class ImportConfigCommand extends SwarmCommand {
     return code;
   }
 
-  private LegacyServer read(CommandSession session) {
-    var server = LegacyConfigReader.read(file, view);
+  private LegacyServer failClosed(CommandSession session, LegacyServer server) {
     var ignored = ignoredSettings.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
     for (var name : ignored) {
       if (!server.remarks().hasUnsupported(name)) {

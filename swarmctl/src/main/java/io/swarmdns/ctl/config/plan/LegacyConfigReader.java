@@ -24,7 +24,7 @@ final class LegacyConfigReader {
 
   /// Reads a configuration file.
   ///
-  /// @param view the BIND view to import; empty if the user chose none
+  /// @param view the only BIND view to import; empty for all views
   static LegacyServer read(String path, String view) {
     var file = LegacyConfigFile.read(path);
     var program = detectSoftware(file);

@@ -1,49 +1,89 @@
 package io.swarmdns.ctl.config.plan;
 
 import io.swarmdns.ctl.config.AddressSet;
+import io.swarmdns.ctl.config.LegacyServer;
 import io.swarmdns.ctl.config.LegacyServer.Software;
+import io.swarmdns.ctl.config.LegacyView;
 import io.swarmdns.ctl.config.LegacyZone;
+import io.swarmdns.ctl.config.RemoteServer;
+import io.swarmdns.ctl.config.Requesters;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
-/// Determines whether the server being migrated already allows zone transfers to the nodes.
+/// Determines how the nodes can transfer a zone from the server being migrated.
 ///
+/// @param addresses the addresses at which the nodes can reach that server, in order of preference
 /// @param nodes the source addresses of the nodes
 /// @param key the TSIG key that the user chose; empty if the user chose none
-record LegacyTransferAccess(Software program, AddressSet nodes, String key) {
-  /// Chooses a TSIG key with which the old server allows all nodes to transfer a zone.
+/// @param knownKeys the TSIG keys that the nodes can use
+record LegacyTransferAccess(
+    LegacyServer server,
+    List<RemoteServer> addresses,
+    AddressSet nodes,
+    String key,
+    Set<String> knownKeys) {
+  /// An address and a TSIG key with which the requests of all nodes get a zone's view.
   ///
-  /// @return the key's name, an empty string for unsigned transfers, or an empty `Optional` if the
-  ///   old server would refuse the transfer
-  Optional<String> keyFor(LegacyZone zone) {
-    var may = zone.mayTransfer();
+  /// @param key the key's name; empty for unsigned requests
+  /// @param sources the source addresses from which such a request gets the view
+  record Route(RemoteServer address, String key, AddressSet sources) {}
+
+  /// Chooses a route on which the old server allows the transfer, or else a route on which the
+  /// operator can allow it. The result is empty if the nodes would get another view's data.
+  Optional<Route> route(LegacyZone zone) {
+    var routes = addresses.stream().flatMap(address -> routes(zone, address)).toList();
+    return routes.stream()
+        .filter(route -> allows(zone, route))
+        .findFirst()
+        .or(() -> routes.stream().min(Comparator.comparing(Route::key)));
+  }
+
+  private Stream<Route> routes(LegacyZone zone, RemoteServer address) {
+    var clients =
+        server.views().isEmpty()
+            ? zone.viewClients()
+            : LegacyView.clientsOf(zone.origin(), server.views(), address.host());
+    return keys(zone, clients)
+        .map(each -> new Route(address, each, clients.addressesFor(each)))
+        .filter(route -> (nodes.isEmpty() ? AddressSet.ALL : nodes).isWithin(route.sources()))
+        // Prefer a route that does not depend on the nodes' source addresses.
+        .sorted(Comparator.comparing(route -> !route.sources().equals(AddressSet.ALL)));
+  }
+
+  /// Returns the keys to try, in order of preference.
+  private Stream<String> keys(LegacyZone zone, Requesters viewClients) {
     if (!key.isEmpty()) {
-      // Only BIND applies a rule without a key to signed requests.
-      return Optional.of(key)
-          .filter(wanted -> program == Software.BIND || may.byKey().containsKey(wanted))
-          .filter(wanted -> allowsAllNodes(may.addressesFor(wanted)));
+      return Stream.of(key);
     }
-    var unsigned = Optional.of("").filter(_ -> allowsAllNodes(may.others()));
+    var selectingView =
+        viewClients.byKey().keySet().stream()
+            .filter(each -> !viewClients.addressesFor(each).isWithin(viewClients.others()));
     var signed =
-        may.byKey().keySet().stream()
-            .filter(each -> allowsAllNodes(may.addressesFor(each)))
-            .findFirst();
+        Stream.concat(mayRefresh(zone).byKey().keySet().stream(), selectingView)
+            .filter(knownKeys::contains);
     // In Knot DNS and NSD, a rule without a key does not match signed requests.
-    boolean isForUnsigned = program == Software.KNOT || program == Software.NSD;
-    return isForUnsigned ? unsigned.or(() -> signed) : signed.or(() -> unsigned);
+    return server.program() == Software.KNOT || server.program() == Software.NSD
+        ? Stream.concat(Stream.of(""), signed)
+        : Stream.concat(signed, Stream.of(""));
   }
 
-  /// Returns whether BIND assigns the transfer requests of all nodes to a view that has this zone.
-  boolean reachesView(LegacyZone zone) {
-    return (nodes.isEmpty() ? AddressSet.ALL : nodes).isWithin(viewSources(zone));
+  /// A refresh is an SOA query followed by a transfer.
+  private static Requesters mayRefresh(LegacyZone zone) {
+    return zone.mayTransfer().and(zone.mayQuery());
   }
 
-  /// Returns the addresses from which a request with the nodes' TSIG key gets the zone's view.
-  AddressSet viewSources(LegacyZone zone) {
-    return zone.viewClients().addressesFor(keyFor(zone).orElse(key));
-  }
-
-  private boolean allowsAllNodes(AddressSet from) {
-    return !from.isEmpty() && nodes.isWithin(from);
+  /// Returns whether the old server already allows all nodes to refresh the zone on this route.
+  boolean allows(LegacyZone zone, Route route) {
+    // Only BIND applies a rule without a key to signed requests.
+    boolean hasRule =
+        route.key().isEmpty()
+            || server.program() == Software.BIND
+            || zone.mayTransfer().byKey().containsKey(route.key());
+    var sources = mayRefresh(zone).addressesFor(route.key());
+    return hasRule && !sources.isEmpty() && nodes.isWithin(sources);
   }
 
   /// Returns whether the old server sends NOTIFY for this zone to at least one node.

@@ -9,7 +9,8 @@ import io.swarmdns.proto.ZoneRequest;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Executes a [MigrationPlan]. If a step fails, the remaining steps still run.
+/// Executes a [MigrationPlan]. If a step fails, the remaining steps still run, unless the step is a
+/// prerequisite.
 final class MigrationExecutor {
   private static final int SHOWN_MAX = 10;
   private static final long POLL_MILLIS = 200;
@@ -24,8 +25,15 @@ final class MigrationExecutor {
 
   ExitCode run(MigrationPlan plan) throws InterruptedException {
     for (var step : plan.steps()) {
+      int earlier = problems.size();
       for (var task : step.tasks()) {
         execute(task);
+      }
+      if (step.isPrerequisite() && problems.size() > earlier) {
+        session.print(
+            "the import stopped at a step that the later steps depend on; correct the error and repeat the command");
+        printProblems();
+        return ExitCode.FAILED;
       }
     }
     int before = problems.size();

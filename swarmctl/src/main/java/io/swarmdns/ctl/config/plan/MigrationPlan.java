@@ -13,6 +13,8 @@ import java.util.Map;
 /// @param newZones the secondary zones that the steps create
 /// @param pendingZones the zones that were added earlier and still await their first transfer, each
 ///   with the reason
+/// @param unboundConfig the configuration of a resolver that replaces the old server's recursion;
+///   empty if none is needed
 record MigrationPlan(
     Software program,
     ZoneSummary zones,
@@ -21,4 +23,5 @@ record MigrationPlan(
     LegacyConfigSnippet legacySnippet,
     List<String> inaccessibleZones,
     List<String> newZones,
-    Map<String, String> pendingZones) {}
+    Map<String, String> pendingZones,
+    String unboundConfig) {}

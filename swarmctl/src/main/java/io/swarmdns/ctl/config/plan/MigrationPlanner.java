@@ -10,11 +10,11 @@ import io.swarmdns.ctl.config.RemoteServer;
 import io.swarmdns.ctl.config.UnsupportedSetting.Effect;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.SecondarySetting;
+import io.swarmdns.proto.ZonePrivacyRequest;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,22 +33,31 @@ record MigrationPlanner(
   private static final AddressSet LOOPBACK =
       AddressSet.network("127.0.0.0/8").or(AddressSet.network("::1"));
 
+  private static final String UNREACHABLE_VIEW =
+      "match-clients does not assign all nodes to this view, so they would transfer other"
+          + " data: add a TSIG key to this view's match-clients and allow-transfer, exclude"
+          + " the key from earlier views with !key NAME, and repeat the import; for a view with"
+          + " match-destinations, repeat it with --from ADDRESS";
+
   MigrationPlan plan() throws InterruptedException {
     var remarks = server.remarks();
     var keys = new TsigKeyPlan(session, cluster.keys(), remarks);
     var usableKeys = usableKeys();
-    var zones = zones(usableKeys, keys.conflictingKeys(usableKeys));
-    boolean isAsked = zones.stream().anyMatch(zone -> zone.primaries().isEmpty());
-    var zonePlan =
-        new ZoneTransferPlan(
-            session,
-            cluster,
-            isAsked ? Optional.of(address()) : Optional.empty(),
-            access(),
-            remarks);
+    var known = new HashSet<>(cluster.keys());
+    usableKeys.forEach(each -> known.add(each.name()));
+    known.removeAll(keys.conflictingKeys(usableKeys));
+    var access = new LegacyTransferAccess(server, addresses(), cluster.hosts(), key, known);
+    var zones = zones(access);
+    var zonePlan = new ZoneTransferPlan(session, cluster, access, remarks);
     var arriving = zonePlan.steps(zones);
     var summary = summary();
     var steps = new ArrayList<>(keys.steps(summary.isAllMissing() ? List.of() : usableKeys));
+    if (!summary.isAllMissing()) {
+      steps.addAll(new ViewPlan(server, cluster).steps(session, known));
+    }
+    zones.stream()
+        .filter(zone -> cluster.wronglyPublic(zone).isPresent())
+        .forEach(zone -> steps.add(makePrivate(zone)));
     steps.addAll(arriving);
     steps.addAll(new AclPlan(zones, cluster, remarks).steps());
     new NotifyPlan(cluster, remarks).missing(zones).forEach(each -> steps.add(step(each)));
@@ -64,7 +73,8 @@ record MigrationPlanner(
             .flatMap(step -> step.tasks().stream())
             .map(MigrationStep.Task::subject)
             .toList(),
-        cluster.pendingZones(zones));
+        cluster.pendingZones(zones),
+        server.isResolver() && !zones.isEmpty() ? UnboundConfig.text(zones, cluster.nodes()) : "");
   }
 
   /// Returns the old server's TSIG keys that the cluster accepts, and adds a note for each hmac-md5
@@ -81,17 +91,10 @@ record MigrationPlanner(
                 .remarks()
                 .add(
                     each.place(),
-                    "TSIG key "
-                        + TsigKeyPlan.name(each)
-                        + " uses hmac-md5, which is obsolete: "
-                        + advice));
+                    "TSIG key " + each.name() + " uses hmac-md5, which is obsolete: " + advice));
     return server.keys().stream()
         .filter(each -> cluster.allowsHmacMd5() || !each.isHmacMd5())
         .toList();
-  }
-
-  private LegacyTransferAccess access() {
-    return new LegacyTransferAccess(server.program(), cluster.hosts(), key);
   }
 
   private ZoneSummary summary() {
@@ -110,13 +113,9 @@ record MigrationPlanner(
 
   /// Returns the zones to import, without any settings that need an unavailable TSIG key. Zones
   /// that the old server transfers from this cluster are left out.
-  ///
-  /// @param different the names of the keys that exist in the cluster with a different secret or
-  ///   algorithm
-  private List<LegacyZone> zones(List<LegacyTsigKey> keys, Set<String> different) {
-    var known = new HashSet<>(cluster.keys());
-    keys.forEach(each -> known.add(TsigKeyPlan.name(each)));
-    known.removeAll(different);
+  private List<LegacyZone> zones(LegacyTransferAccess access) throws InterruptedException {
+    var known = access.knownKeys();
+    var privacyProblem = privacyProblem();
     var zones = new ArrayList<LegacyZone>();
     for (var zone : server.zones()) {
       zone.keys().filter(name -> !known.contains(name)).forEach(name -> noteMissingKey(zone, name));
@@ -125,29 +124,60 @@ record MigrationPlanner(
         noteSecondaryOfCluster(zone);
       } else if (usable.isEmpty()) {
         skip(zone, "all primary servers of the zone need a TSIG key that is not available");
-      } else if (zone.primaries().isEmpty() && !access().reachesView(usable.get())) {
+      } else if (zone.isPrivate() && privacyProblem.isPresent()) {
+        skip(zone, "the zone must be private, which the cluster refuses: " + privacyProblem.get());
+      } else if (zone.primaries().isEmpty() && access.route(usable.get()).isEmpty()) {
+        skip(zone, UNREACHABLE_VIEW);
+      } else if (cluster
+          .wronglyPublic(zone)
+          .filter(it -> it.getPrimariesCount() == 0)
+          .isPresent()) {
         skip(
             zone,
-            "match-clients does not assign all nodes to this view, so they would transfer other"
-                + " data: add a TSIG key to this view's match-clients and allow-transfer, exclude"
-                + " the key from earlier views with !key NAME, and repeat with --key NAME");
+            "the old server restricts queries, but the cluster has a public primary zone with this name: run swarmctl zone set ZONE --private, and repeat the import");
       } else {
         zones.add(usable.get());
-        noteViewByAddress(usable.get());
+        noteViewByAddress(usable.get(), access);
       }
     }
     return zones;
   }
 
+  /// Checks that all nodes support private zones. An older node would create a public zone.
+  private Optional<String> privacyProblem() throws InterruptedException {
+    try {
+      if (server.zones().stream().anyMatch(LegacyZone::isPrivate)) {
+        var request = ZonePrivacyRequest.newBuilder().setCheckOnly(true).build();
+        session.cluster().call(admin -> admin.setZonePrivacy(request));
+      }
+      return Optional.empty();
+    } catch (CommandFailure e) {
+      e.rethrowIfUnreachable();
+      return Optional.of(String.join("; ", e.lines()));
+    }
+  }
+
   /// The plan knows only the nodes' listen addresses, which can differ from their source addresses.
-  private void noteViewByAddress(LegacyZone zone) {
-    if (zone.primaries().isEmpty() && !access().viewSources(zone).equals(AddressSet.ALL)) {
+  private void noteViewByAddress(LegacyZone zone, LegacyTransferAccess access) {
+    if (zone.primaries().isEmpty()
+        && !access.route(zone).orElseThrow().sources().equals(AddressSet.ALL)) {
       var text =
           "BIND selects the view by source address, and this plan assumes that the nodes send from "
               + cluster.hosts()
               + ": check transfers.source-addresses and any NAT, or select the view by TSIG key";
       server.remarks().add(zone.place(), text);
     }
+  }
+
+  private static MigrationStep makePrivate(LegacyZone zone) {
+    var request = ZonePrivacyRequest.newBuilder().setOrigin(zone.origin()).setPrivate(true).build();
+    return MigrationStep.of(
+            "make the existing zone " + zone.origin() + " private",
+            admin -> {
+              admin.setZonePrivacy(request);
+              return "";
+            })
+        .asPrerequisite();
   }
 
   private void skip(LegacyZone zone, String reason) {
@@ -178,19 +208,22 @@ record MigrationPlanner(
                 + " is not available: this zone's settings that need the key are skipped");
   }
 
-  /// Returns the address at which the nodes contact the old server. A loopback address from the
-  /// configuration is used only if all nodes also have loopback addresses.
-  private RemoteServer address() {
-    return from.or(() ->
-            server.addresses().stream()
-                .filter(address -> !address.ip().isAnyLocalAddress())
-                .filter(address ->
-                    !address.host().isWithin(LOOPBACK) || cluster.hosts().isWithin(LOOPBACK))
-                .findFirst())
-        .orElseThrow(() ->
-            CommandFailure.usage(
-                "the configuration has no address at which the nodes can reach the"
-                    + " old server: specify one, for example --from 192.0.2.1"));
+  /// Returns the addresses at which the nodes can contact the old server. A loopback address from
+  /// the configuration is used only if all nodes also have loopback addresses.
+  private List<RemoteServer> addresses() {
+    var listening =
+        server.addresses().stream()
+            .filter(address -> !address.ip().isAnyLocalAddress())
+            .filter(address ->
+                !address.host().isWithin(LOOPBACK) || cluster.hosts().isWithin(LOOPBACK));
+    var addresses = from.map(List::of).orElseGet(listening::toList);
+    if (addresses.isEmpty()
+        && server.zones().stream().anyMatch(zone -> zone.primaries().isEmpty())) {
+      throw CommandFailure.usage(
+          "the configuration has no address at which the nodes can reach the"
+              + " old server: specify one, for example --from 192.0.2.1");
+    }
+    return addresses;
   }
 
   private static MigrationStep step(SecondarySetting setting) {

@@ -70,6 +70,11 @@ record MigrationReport(CommandSession session, String file, MigrationPlan plan) 
           plan.legacySnippet().text().lines().toList());
       print("  then run: " + plan.legacySnippet().reloadCommand());
     }
+    if (!plan.unboundConfig().isEmpty()) {
+      section(
+          "The old server also resolves names, which SwarmDNS does not. Point its clients at Unbound with:",
+          plan.unboundConfig().lines().toList());
+    }
   }
 
   private Map<String, Set<Omission>> skippedGrants(Effect effect) {
@@ -142,6 +147,7 @@ record MigrationReport(CommandSession session, String file, MigrationPlan plan) 
         .field(
             "at_old_server",
             plan.inaccessibleZones().isEmpty() ? null : plan.legacySnippet().text())
+        .field("unbound_config", plan.unboundConfig().isEmpty() ? null : plan.unboundConfig())
         .field("problems", problems)
         .endObject()
         .end();

@@ -6,7 +6,12 @@ import java.util.List;
 /// One step of an import, made of one or more idempotent admin calls.
 ///
 /// @param text the description shown to the user
-record MigrationStep(String text, List<Task> tasks) {
+/// @param isPrerequisite whether the later steps could give too much access if this step fails
+record MigrationStep(String text, List<Task> tasks, boolean isPrerequisite) {
+  MigrationStep(String text, List<Task> tasks) {
+    this(text, tasks, false);
+  }
+
   /// One admin call of a step.
   ///
   /// @param subject the zone or action to name in an error message
@@ -15,5 +20,9 @@ record MigrationStep(String text, List<Task> tasks) {
 
   static MigrationStep of(String text, Rpc<String> call) {
     return new MigrationStep(text, List.of(new Task(text, call)));
+  }
+
+  MigrationStep asPrerequisite() {
+    return new MigrationStep(text, tasks, true);
   }
 }

@@ -11,11 +11,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Prevents imported grants from allowing too much. The risk arises because a grant for a zone also
-/// applies to all zones below that zone.
+/// applies to all public zones below that zone.
 ///
 /// A client that is allowed for a parent zone but not for a child zone gets an exception, which
 /// denies access to the child zone. An exception overrides every grant, however. If the exception
 /// would also block a client that should have access, the parent zone's grant is narrowed instead.
+///
+/// An exception also expresses an ACL that rejects one TSIG key from otherwise allowed addresses.
 ///
 /// @param exceptions the clients to deny, each with the zones for which they are denied
 /// @param wanted for each zone, the clients that still get a grant
@@ -23,24 +25,16 @@ record SubzoneExceptions(
     Map<GrantCondition, List<String>> exceptions, Map<String, Requesters> wanted) {
   /// Computes the exceptions and the narrowed grants.
   ///
-  /// @param wanted for each imported zone, the clients that the old server allows
-  /// @param restricted the clients with grants for certain records, which no exception may block
-  /// @param others the cluster's other zones; access to them must not change
   /// @param granted the zones that need no new grant
-  static SubzoneExceptions of(
-      Map<String, Requesters> wanted,
-      Map<String, Requesters> restricted,
-      Set<String> others,
-      Set<String> granted,
-      AddressSet nodes,
-      GrantPlan.Notes notes) {
-    return new Search(wanted, restricted, others, granted, Requesters.from(nodes), notes).compute();
+  static SubzoneExceptions of(GrantPlan plan, Set<String> granted) {
+    return new Search(plan, granted).compute();
   }
 
   private static final class Search {
     private final Map<String, Requesters> wanted;
     private final Map<String, Requesters> restricted;
     private final Set<String> others;
+    private final Set<String> privateZones;
     private final Set<String> granted;
     private final Requesters nodes;
     private final GrantPlan.Notes notes;
@@ -50,19 +44,14 @@ record SubzoneExceptions(
     /// For each name, all zones below that name.
     private final Map<String, List<String>> below = new HashMap<>();
 
-    Search(
-        Map<String, Requesters> wanted,
-        Map<String, Requesters> restricted,
-        Set<String> others,
-        Set<String> granted,
-        Requesters nodes,
-        GrantPlan.Notes notes) {
-      this.wanted = wanted;
-      this.restricted = restricted;
-      this.others = others;
+    Search(GrantPlan plan, Set<String> granted) {
+      wanted = plan.wanted();
+      restricted = plan.restricted();
+      others = plan.others();
+      privateZones = plan.privateZones();
       this.granted = granted;
-      this.nodes = nodes;
-      this.notes = notes;
+      nodes = Requesters.from(plan.nodes());
+      notes = plan.notes();
       remaining = new TreeMap<>(wanted);
       Stream.concat(wanted.keySet().stream(), others.stream())
           .forEach(zone ->
@@ -72,16 +61,28 @@ record SubzoneExceptions(
     }
 
     SubzoneExceptions compute() {
+      wanted.forEach(this::exceptKeys);
       wanted.forEach((zone, requesters) ->
-          ZoneHierarchy.ancestors(zone)
+          covering(zone)
               .filter(wanted::containsKey)
               .forEach(above -> compare(above, zone, requesters)));
       for (var zone : others) {
-        ZoneHierarchy.ancestors(zone)
-            .filter(remaining::containsKey)
-            .forEach(above -> narrow(above, zone));
+        covering(zone).filter(remaining::containsKey).forEach(above -> narrow(above, zone));
       }
       return new SubzoneExceptions(exceptions, remaining);
+    }
+
+    /// Returns the other names whose grants would apply to a zone.
+    private Stream<String> covering(String zone) {
+      return privateZones.contains(zone) ? Stream.empty() : ZoneHierarchy.ancestors(zone);
+    }
+
+    private void exceptKeys(String zone, Requesters allowed) {
+      var rejected = Requesters.from(allowed.others()).minus(allowed);
+      if (!rejected.isNobody() && !isAllowed(zone, rejected) && !hasOthers(zone)) {
+        except(GrantCondition.of(rejected, AddressSet.NONE), zone);
+        remaining.put(zone, allowed.or(rejected));
+      }
     }
 
     private Requesters allowed(String zone) {
@@ -103,8 +104,12 @@ record SubzoneExceptions(
               .reduce(Requesters.NOBODY, Requesters::or);
       if (!tooMany.isWithin(refused) || isAllowed(zone, refused) || hasOthers(zone)) {
         narrow(above, zone);
-        return;
+      } else {
+        except(conditions, zone);
       }
+    }
+
+    private void except(List<GrantCondition> conditions, String zone) {
       for (var condition : conditions) {
         var zones = exceptions.computeIfAbsent(condition, _ -> new ArrayList<>());
         if (!zones.contains(zone)) {

@@ -7,7 +7,6 @@ import io.swarmdns.proto.PutKeysReply.Outcome;
 import io.swarmdns.proto.PutKeysRequest;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -15,11 +14,11 @@ import java.util.stream.Collectors;
 record TsigKeyPlan(CommandSession session, Set<String> existing, ImportNotes remarks) {
   /// Returns one step that adds the missing keys, or no step if the cluster has all of the keys.
   List<MigrationStep> steps(List<LegacyTsigKey> keys) {
-    var missing = keys.stream().filter(key -> !existing.contains(name(key))).toList();
+    var missing = keys.stream().filter(key -> !existing.contains(key.name())).toList();
     if (missing.isEmpty()) {
       return List.of();
     }
-    var names = missing.stream().map(TsigKeyPlan::name).toList();
+    var names = missing.stream().map(LegacyTsigKey::name).toList();
     return List.of(
         MigrationStep.of(
             "add the TSIG key" + (names.size() == 1 ? " " : "s ") + ZoneHierarchy.abbreviate(names),
@@ -28,10 +27,6 @@ record TsigKeyPlan(CommandSession session, Set<String> existing, ImportNotes rem
                     .filter(outcome -> !outcome.getRefused().isEmpty())
                     .map(outcome -> outcome.getKey().getName() + " " + outcome.getRefused())
                     .collect(Collectors.joining("; "))));
-  }
-
-  static String name(LegacyTsigKey key) {
-    return key.key().getName().toLowerCase(Locale.ROOT);
   }
 
   private static PutKeysRequest request(List<LegacyTsigKey> keys) {
@@ -48,7 +43,7 @@ record TsigKeyPlan(CommandSession session, Set<String> existing, ImportNotes rem
   /// the existing one. This changes nothing in the cluster, and the cluster does not have to reveal
   /// a secret.
   Set<String> conflictingKeys(List<LegacyTsigKey> all) throws InterruptedException {
-    var keys = all.stream().filter(key -> existing.contains(name(key))).toList();
+    var keys = all.stream().filter(key -> existing.contains(key.name())).toList();
     if (keys.isEmpty()) {
       return Set.of();
     }
@@ -60,7 +55,7 @@ record TsigKeyPlan(CommandSession session, Set<String> existing, ImportNotes rem
         remarks.add(
             keys.get(i).place(),
             text(outcomes.get(i)) + "; settings that need the old server's key are skipped");
-        different.add(name(keys.get(i)));
+        different.add(keys.get(i).name());
       }
     }
     return different;

@@ -3,6 +3,7 @@ package io.swarmdns.ctl.config.plan;
 import io.swarmdns.ctl.config.AddressSet;
 import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.config.UpdateAcl;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
 import java.util.ArrayList;
@@ -21,6 +22,9 @@ record UpdateGrantPlan(Collection<String> known, AddressSet nodes, GrantPlan.Not
       for (var part : zone.updates().restricted()) {
         if (affectsSubzones(zone.origin(), part.records())) {
           notes.add(zone.origin(), "an update rule would also apply to a zone below this zone");
+          if (part.records().getException()) {
+            break; // the later grants rely on the exception
+          }
           continue;
         }
         GrantCondition.noteInexact(part.requesters(), zone.origin(), notes);
@@ -35,7 +39,7 @@ record UpdateGrantPlan(Collection<String> known, AddressSet nodes, GrantPlan.Not
   private boolean affectsSubzones(String origin, Grant records) {
     return known.stream()
         .filter(zone -> ZoneHierarchy.ancestors(zone).anyMatch(origin::equals))
-        .anyMatch(zone -> affects(zone, records));
+        .anyMatch(zone -> affects(ZoneOrigins.origin(zone), records));
   }
 
   private static boolean affects(String zone, Grant records) {

@@ -15,13 +15,9 @@ import java.util.Optional;
 /// Plans the server from which each imported zone is transferred. A primary zone of the old server
 /// is transferred from the old server. A secondary zone is transferred from that zone's own primary
 /// servers.
-///
-/// @param legacyAddress the old server's address; empty if no zone is transferred from the old
-///   server
 record ZoneTransferPlan(
     CommandSession session,
     ExistingClusterState cluster,
-    Optional<RemoteServer> legacyAddress,
     LegacyTransferAccess access,
     ImportNotes remarks) {
   /// Returns one step for each set of primary servers, and one step for each catalog zone.
@@ -44,9 +40,13 @@ record ZoneTransferPlan(
 
   private ZonePrimaries source(LegacyZone zone) {
     if (zone.primaries().isEmpty()) {
-      var key = access.keyFor(zone).orElse(access.key());
-      return new ZonePrimaries(
-          List.of(legacyAddress.orElseThrow().address()), key, Optional.empty());
+      var route = access.route(zone).orElseThrow();
+      if (!access.nodes().isWithin(zone.mayQuery().addressesFor(route.key()))) {
+        remarks.add(
+            zone.place(),
+            "the nodes must query the SOA record before a transfer: on the old server, allow them to query these zones");
+      }
+      return new ZonePrimaries(List.of(route.address().address()), route.key(), Optional.empty());
     }
     var peers = zone.primaries();
     remarks.add(
@@ -69,6 +69,11 @@ record ZoneTransferPlan(
     if (existing == null) {
       return !ExistingClusterState.awaitsFirstTransfer(session, zone.origin());
     }
+    if (existing.getPrivate() && !zone.isPrivate()) {
+      remarks.add(
+          zone.place(),
+          "zones that are private in the cluster stay private; to publish one, run: swarmctl zone set ZONE --public");
+    }
     if (!existing.getPrimariesList().containsAll(source.addresses())) {
       remarks.add(
           zone.place(),
@@ -79,14 +84,15 @@ record ZoneTransferPlan(
   }
 
   private static MigrationStep step(ZonePrimaries source, List<LegacyZone> zones) {
-    var names = zones.stream().map(LegacyZone::origin).toList();
+    var names =
+        zones.stream().map(zone -> zone.origin() + (zone.isPrivate() ? " (private)" : "")).toList();
     var tasks =
-        names.stream()
-            .map(name ->
+        zones.stream()
+            .map(zone ->
                 new MigrationStep.Task(
-                    name,
+                    zone.origin(),
                     admin -> {
-                      admin.followPrimaries(source.request(name));
+                      admin.followPrimaries(source.request(zone));
                       return "";
                     }))
             .toList();
@@ -97,9 +103,7 @@ record ZoneTransferPlan(
   private static MigrationStep catalog(LegacyZone zone, ZonePrimaries source) {
     var request =
         FollowCatalogRequest.newBuilder()
-            .setSource(
-                FollowPrimariesRequest.newBuilder(source.request(zone.origin()))
-                    .setMustBeNew(false))
+            .setSource(FollowPrimariesRequest.newBuilder(source.request(zone)).setMustBeNew(false))
             .build();
     return MigrationStep.of(
         "transfer all member zones of catalog " + zone.origin() + " from " + source.text(),
@@ -114,7 +118,8 @@ record ZoneTransferPlan(
   List<String> inaccessibleZones(List<LegacyZone> zones) {
     return zones.stream()
         .filter(zone -> zone.primaries().isEmpty())
-        .filter(zone -> access.keyFor(zone).isEmpty() || !access.notifiesCluster(zone))
+        .filter(zone ->
+            !access.allows(zone, access.route(zone).orElseThrow()) || !access.notifiesCluster(zone))
         .map(LegacyZone::origin)
         .toList();
   }
@@ -141,10 +146,11 @@ record ZoneTransferPlan(
       return other.key().equals(first.key()) && other.trust().equals(first.trust());
     }
 
-    FollowPrimariesRequest request(String origin) {
+    FollowPrimariesRequest request(LegacyZone zone) {
       var request =
           FollowPrimariesRequest.newBuilder()
-              .setOrigin(origin)
+              .setOrigin(zone.origin())
+              .setPrivate(zone.isPrivate())
               .addAllAddresses(addresses)
               .setKey(key)
               .setMustBeNew(true);

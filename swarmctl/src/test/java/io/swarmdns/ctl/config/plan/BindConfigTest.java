@@ -153,7 +153,7 @@ class BindConfigTest {
   }
 
   @Test
-  void aViewMustBeSelectedExplicitly() throws IOException {
+  void oneViewCanBeSelectedAsTheDefaultView() throws IOException {
     config.with(
         "named.conf",
         """
@@ -169,10 +169,6 @@ class BindConfigTest {
           zone "only.example" { in-view "internal"; };
         };
         """);
-    assertTrue(
-        config
-            .errorMessage("named.conf")
-            .startsWith("named.conf:7: only one view can be imported"));
     var server = config.read("named.conf", "External");
     assertEquals(
         "192.0.2.53",
@@ -180,12 +176,11 @@ class BindConfigTest {
     assertEquals(
         "10.0.0.1",
         ConfigFixture.describe(ConfigFixture.zone(server, "only.example.").mayTransfer()));
-    config.with("one.conf", "view v { match-clients { 10.0.0.0/8; }; zone z { type master; }; };");
-    assertTrue(config.errorMessage("one.conf").contains("--view v"));
+    assertEquals(List.of(), server.views());
   }
 
   @Test
-  void zonesWithRestrictedQueriesAreSkipped() throws IOException {
+  void zonesWithRestrictedQueriesArePrivate() throws IOException {
     config.with(
         "named.conf",
         """
@@ -193,7 +188,11 @@ class BindConfigTest {
         zone "in.example" { type primary; file "in"; };
         zone "out.example" { type primary; file "out"; allow-query { any; }; };
         """);
-    assertEquals(List.of("out.example."), ConfigFixture.names(config.read("named.conf")));
+    var server = config.read("named.conf");
+    var internal = ConfigFixture.zone(server, "in.example.");
+    assertTrue(internal.isPrivate());
+    assertEquals("10.0.0.0/8", ConfigFixture.describe(internal.mayQuery()));
+    assertFalse(ConfigFixture.zone(server, "out.example.").isPrivate());
   }
 
   @Test
@@ -210,7 +209,7 @@ class BindConfigTest {
             grant * self * A;
             grant admin zonesub;
             grant some wildcard *.w.z.example. A;
-            deny bad subdomain z.example.;
+            deny EXAMPLE.COM krb5-self .;
             grant late subdomain z.example. ANY;
           };
         };
@@ -237,7 +236,7 @@ class BindConfigTest {
   }
 
   private static boolean isAboutUpdates(String remark) {
-    return remark.contains("(wildcard)") || remark.contains("deny") || remark.contains("local");
+    return remark.contains("(wildcard)") || remark.contains("after it") || remark.contains("local");
   }
 
   @Test

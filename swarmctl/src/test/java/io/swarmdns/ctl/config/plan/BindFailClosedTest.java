@@ -31,7 +31,7 @@ class BindFailClosedTest {
           blackhole       | options { blackhole { 10.0.0.1; }; };                          |
           allow-query-on  | options { allow-query-on { 10.0.0.1; }; };                     |
           allow-query-on  |                                                                | allow-query-on { 10.0.0.1; };
-          allow-query     | options { allow-query { none; any; }; };                       |
+          allow-query     | options { allow-query { 10/8; }; catalog-zones { zone z; }; }; | allow-query { any; };
           allow-new-zones | options { allow-new-zones true; };                             |
           response-policy | options { response-policy { zone rpz; } recursive-only no; };  |
           plugin          | plugin query "filter-aaaa.so" { filter-aaaa-on-v4 yes; };      |
@@ -58,7 +58,7 @@ class BindFailClosedTest {
             options { blackhole { 10.0.0.1; }; allow-query { 10.0.0.0/30; }; };
             zone z { type primary; allow-transfer { 10.0.0.0/31; }; allow-update { any; }; };
             """);
-    var zone = config.readIgnoring(FILE, "blackhole", "allow-query").zones().getFirst();
+    var zone = config.readIgnoring(FILE, "blackhole").zones().getFirst();
     assertEquals("10.0.0.0", ConfigFixture.describe(zone.mayTransfer()));
     assertEquals("10.0.0.0, 10.0.0.2/31", ConfigFixture.describe(zone.updates().unrestricted()));
   }
@@ -186,13 +186,14 @@ class BindFailClosedTest {
   }
 
   @Test
-  void aSharedZoneInheritsTheQueryRestrictionsOfBothViews() throws IOException {
+  void aSharedZoneHasTheQueryRestrictionsOfTheViewThatDefinesIt() throws IOException {
     var config =
         config(
             """
-            view a { match-clients { 10/8; }; zone z { type primary; }; };
+            view a { match-clients { 10/8; }; allow-query { 10/7; }; zone z { type primary; }; };
             view b { allow-query { 192.0.2.0/24; }; zone z { in-view a; }; };
             """);
-    assertEquals(List.of("z."), ConfigFixture.skipped(config.read(FILE, "b"), Effect.ZONE));
+    var zone = config.read(FILE, "b").zones().getFirst();
+    assertEquals("10.0.0.0/7", ConfigFixture.describe(zone.mayQuery()));
   }
 }

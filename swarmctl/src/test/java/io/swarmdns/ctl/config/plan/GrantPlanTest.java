@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -69,12 +70,18 @@ class GrantPlanTest {
         }
       }
       var nodes = random.nextBoolean() ? AddressSet.network("10.0.0.3") : AddressSet.NONE;
-      allowed += check(wanted, others, nodes);
+      var privateZones =
+          ZONES.stream().filter(_ -> random.nextInt(4) == 0).collect(Collectors.toSet());
+      allowed += check(wanted, others, privateZones, nodes);
     }
     assertTrue(allowed > ROUNDS, "the grants must allow a substantial number of requests");
   }
 
-  private static int check(Map<String, Requesters> wanted, Set<String> others, AddressSet nodes) {
+  private static int check(
+      Map<String, Requesters> wanted,
+      Set<String> others,
+      Set<String> privateZones,
+      AddressSet nodes) {
     var notes = new ArrayList<String>();
     var plan =
         new GrantPlan(
@@ -82,6 +89,7 @@ class GrantPlanTest {
             wanted,
             Map.of(),
             others,
+            privateZones,
             nodes,
             (zone, why) -> notes.add(zone + ": " + why));
     var grants = plan.missing(List.of());
@@ -93,12 +101,12 @@ class GrantPlanTest {
       for (var key : KEYS) {
         for (var zone : others) {
           assertFalse(
-              isAllowed(grants, zone, address, key),
+              isAllowed(applying(grants, zone, privateZones), zone, address, key),
               () -> "the grants give access to the existing zone " + zone + ": " + grants);
         }
         for (var zone : wanted.keySet()) {
           boolean might = AddressSet.network(address).isWithin(wanted.get(zone).addressesFor(key));
-          boolean may = isAllowed(grants, zone, address, key);
+          boolean may = isAllowed(applying(grants, zone, privateZones), zone, address, key);
           assertTrue(
               might == may || might && !notes.isEmpty(),
               () ->
@@ -118,6 +126,16 @@ class GrantPlanTest {
     }
     assertEquals(List.of(), plan.missing(grants), "a second import must need no further grants");
     return allowed;
+  }
+
+  /// A grant covers a private zone only by name, whereas an exception covers all zones below it.
+  private static List<Grant> applying(List<Grant> grants, String zone, Set<String> privateZones) {
+    return grants.stream()
+        .filter(grant ->
+            !privateZones.contains(zone)
+                || grant.getException()
+                || grant.getZonesList().contains(zone))
+        .toList();
   }
 
   /// Evaluates the grants in the same way as the cluster does.
@@ -141,7 +159,8 @@ class GrantPlanTest {
     var wanted = Map.of("z.", Requesters.withKey("admin."), "sub.z.", Requesters.NOBODY);
     var restricted = Map.of("sub.z.", Requesters.withKey("acme."));
     var exceptions =
-        new GrantPlan(Verb.UPDATE, wanted, restricted, Set.of(), AddressSet.NONE, (_, _) -> {})
+        new GrantPlan(
+                Verb.UPDATE, wanted, restricted, Set.of(), Set.of(), AddressSet.NONE, (_, _) -> {})
             .missing(List.of()).stream().filter(Grant::getException);
     assertEquals(List.of(List.of("admin.")), exceptions.map(Grant::getKeysList).toList());
   }
@@ -151,7 +170,8 @@ class GrantPlanTest {
     var wanted = new TreeMap<String, Requesters>();
     IntStream.range(0, 2_500).forEach(i -> wanted.put("z" + i + ".", Requesters.withKey("k.")));
     var grants =
-        new GrantPlan(Verb.TRANSFER, wanted, Map.of(), Set.of(), AddressSet.NONE, (_, _) -> {})
+        new GrantPlan(
+                Verb.TRANSFER, wanted, Map.of(), Set.of(), Set.of(), AddressSet.NONE, (_, _) -> {})
             .missing(List.of());
     assertEquals(List.of(1000, 1000, 500), grants.stream().map(Grant::getZonesCount).toList());
   }

@@ -125,7 +125,6 @@ class NsdConfigTest {
       delimiter = '|',
       textBlock =
           """
-          allow-query: 10.0.0.0/8 NOKEY                                  | allow-query         | ZONE
           future-option: yes                                             | future-option       | ZONE
           server: future-option: yes                                     | future-option       | ZONE
           request-xfr: ::1 NOKEY verify: enable: yes verifier: check -v  | verifier            | ZONE
