@@ -142,7 +142,7 @@ public final class CatalogCommand extends CommandGroup {
       footer = {
         "",
         "You can omit --from if the catalog zone is already a secondary zone in this cluster."
-            + " The member zones are created in the catalog's view, and are private if the catalog is.",
+            + " The member zones are in the catalog's view, and are private if it is.",
         "",
         "Examples:",
         "  swarmctl catalog follow catalog.example --from 192.0.2.1 --key transfer.example.org",

@@ -34,7 +34,7 @@ public final class GrantCommands {
   @Command(
       name = "grant",
       description = {
-        "Adds an ACL entry that allows queries of private zones, zone transfers, NOTIFY or dynamic updates."
+        "Adds an ACL entry that allows queries, zone transfers, NOTIFY or dynamic updates."
       },
       footer = {
         "",
@@ -43,7 +43,8 @@ public final class GrantCommands {
             + " only if both conditions hold. Each grant gets a number, which"
             + " swarmctl grants shows and swarmctl revoke takes.",
         "",
-        "A grant or exception applies to one view: the default view, unless you use --view. A grant covers a private zone only if it names exactly that zone or has --include-private. An exception always covers private zones.",
+        "Without --view, an entry applies only to the default view. A grant covers a private zone"
+            + " only if it names exactly that zone or has --include-private; an exception always does.",
         "",
         "An update grant covers all records of its zones, unless you restrict"
             + " it to certain names or types. A grant that is restricted to names"
@@ -65,7 +66,8 @@ public final class GrantCommands {
         index = "0",
         paramLabel = "query|transfer|notify|update",
         description =
-            "Operation to allow. query: queries of private zones (BIND: allow-query). transfer: AXFR and IXFR from this cluster (BIND:"
+            "Operation to allow. query: queries of private zones (BIND: allow-query)."
+                + " transfer: AXFR and IXFR from this cluster (BIND:"
                 + " allow-transfer). notify: NOTIFY to this cluster (BIND: allow-notify)."
                 + " update: dynamic updates, RFC 2136 (BIND: allow-update, update-policy).")
     private GrantVerb verb = GrantVerb.transfer;
@@ -277,11 +279,12 @@ public final class GrantCommands {
   @Command(
       name = "may",
       description =
-          "Tests whether the ACL allows a query, transfer, NOTIFY or dynamic update, and explains why.",
+          "Tests whether the ACL allows a query, transfer, NOTIFY or update, and explains why.",
       footer = {
         "",
         "The command sends no DNS request and changes nothing. The exit code is 0"
-            + " if the request would be allowed, and 3 if it would be denied. Without --view, the address and the key select the view.",
+            + " if the request would be allowed, and 3 if it would be denied."
+            + " Without --view, the address and the key select the view.",
         "",
         "Examples:",
         "  swarmctl may 192.0.2.53 transfer example.org",

@@ -68,7 +68,8 @@ record TransferGrantLookup(
   private void warnUnlessMayQuery(Requester requester) throws InterruptedException {
     if (isPrivate && !isAllowed(Verb.QUERY, requester)) {
       session.warn(
-          "the zone is private, so the server also needs a grant for its SOA queries: swarmctl grant query "
+          "the zone is private, so the server also needs a grant for its SOA queries:"
+              + " swarmctl grant query "
               + origin
               + (requester.key().isEmpty() ? " --from ADDRESS" : " --key " + requester.key()));
     }

@@ -43,7 +43,7 @@ public record AclTestHandler(AdminContext context) {
     var target = new ZoneId(named.origin(), view);
     var decision =
         request.getName().isEmpty()
-            ? testZone(request, resolve(target), requester)
+            ? testZone(request, testedZone(request.getVerb(), target), requester)
             : testRecords(request, target, requester);
     var note =
         view.equals(matched) ? "" : "; note that this address and key do not select view " + view;
@@ -66,6 +66,22 @@ public record AclTestHandler(AdminContext context) {
         .resolve(named.view(), named.origin(), this::exists)
         .or(() -> views().resolve(named.view(), named.origin(), ZoneId::isInDefaultView))
         .orElse(named);
+  }
+
+  /// A query may name a host instead of a zone.
+  private ZoneId testedZone(Verb verb, ZoneId named) {
+    return (verb == Verb.QUERY ? enclosingZone(named) : Optional.<ZoneId>empty())
+        .orElseGet(() -> resolve(named));
+  }
+
+  private Optional<ZoneId> enclosingZone(ZoneId named) {
+    return named
+        .origin()
+        .upwards()
+        .map(named::withOrigin)
+        .map(this::resolve)
+        .filter(this::exists)
+        .findFirst();
   }
 
   private Acl acl() {
@@ -111,14 +127,7 @@ public record AclTestHandler(AdminContext context) {
   private RightDecision testRecords(RightRequest request, ZoneId target, Requester requester) {
     var name = Arguments.zone(request.getName()).origin();
     int type = request.getType().isEmpty() ? Acl.DEFAULT_TYPES : Arguments.type(request.getType());
-    var zone =
-        request.getZone().isEmpty()
-            ? name.upwards()
-                .map(target::withOrigin)
-                .map(this::resolve)
-                .filter(this::exists)
-                .findFirst()
-            : Optional.of(resolve(target));
+    var zone = request.getZone().isEmpty() ? enclosingZone(target) : Optional.of(resolve(target));
     var acl = acl();
     return zone.map(id ->
             reply(
