@@ -238,13 +238,22 @@ class TsigKeysAndGrantsTest {
   }
 
   @Test
+  void grantsThatOlderNodesDoNotUnderstandAreRejected() {
+    var query = Grant.newBuilder().addVerbs(Verb.QUERY);
+    for (var wanted :
+        List.of(query, transfer().setIncludePrivate(true), transfer().addZones("..office"))) {
+      assertFails(Status.Code.FAILED_PRECONDITION, "not every node", () -> grant(wanted));
+    }
+  }
+
+  @Test
   void invalidGrantsAreRejected() throws Exception {
     var invalid = Status.Code.INVALID_ARGUMENT;
     assertFails(invalid, "specify the operation to grant", () -> grant(Grant.newBuilder()));
     assertFails(invalid, "write 192.0.2.0/24", () -> grant(transfer().addNetworks("192.0.2.7/24")));
     assertFails(
         invalid, "is not a valid network", () -> grant(transfer().addNetworks("localhost")));
-    assertFails(invalid, "is not a valid zone name", () -> grant(transfer().addZones("a..b")));
+    assertFails(invalid, "is not a valid zone name", () -> grant(transfer().addZones("a..b.c")));
     assertFails(
         Status.Code.NOT_FOUND, "TSIG key k. not found", () -> grant(transfer().addKeys("k")));
     assertTrue(
