@@ -81,8 +81,8 @@ public final class SteeringRoutes {
                 call -> call.admin().deleteSteeringPolicy(name(call)))
             .withReplyType(Done.getDescriptor()),
         route(
-                "GET explain?name&type&client&region",
-                "Explains which targets a client receives for a steered name",
+                "GET explain?name&type&client&region&key&local&view",
+                "Explains which view, zone and steered targets answer a client",
                 SteeringRoutes::explain)
             .withReplyType(SteeringExplanation.getDescriptor()));
   }
@@ -191,6 +191,9 @@ public final class SteeringRoutes {
                     .setType(call.parameter("type"))
                     .setClient(call.parameter("client"))
                     .setRegion(call.parameter("region"))
+                    .setKey(call.parameter("key"))
+                    .setLocal(call.parameter("local"))
+                    .setView(call.parameter("view"))
                     .build());
     // The name may belong to a parent of the key's zones.
     call.requireZone(ZoneId.parse(explanation.getZone()));
