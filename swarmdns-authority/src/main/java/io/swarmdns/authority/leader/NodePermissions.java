@@ -85,6 +85,7 @@ public final class NodePermissions {
     var zones = request.getChangeset().getZonesList();
     boolean isOwn =
         request.getMove().isEmpty()
+            && !request.hasPrivate()
             && request.getFileAt().equals(node)
             && !zones.isEmpty()
             && zones.stream()

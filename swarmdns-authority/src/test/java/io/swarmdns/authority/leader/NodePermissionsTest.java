@@ -113,6 +113,8 @@ class NodePermissionsTest {
     assertFalse(accepts(GUARDED, "b", edit("example.org.", "b")));
     var move = edit("followed.example.", "b").toBuilder().setMove(ByteString.copyFromUtf8("m"));
     assertFalse(accepts(GUARDED, "b", move.build()));
+    var publication = edit("followed.example.", "b").toBuilder().setPrivate(false);
+    assertFalse(accepts(GUARDED, "b", publication.build()));
 
     var end = SettingsChange.newBuilder().addRemove(FOLLOWED.getKey());
     assertFalse(
