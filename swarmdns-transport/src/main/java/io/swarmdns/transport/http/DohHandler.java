@@ -45,7 +45,8 @@ final class DohHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   private final HttpOptions options;
   private final InetSocketAddress peer;
 
-  /// The number of deferred queries that are not complete yet.
+  /// The number of deferred queries that have no response yet. An HTTP/1.1 client may send its
+  /// next request as soon as it has the response, which can be before the deferred query ends.
   private int pending;
 
   DohHandler(NettyStream socket, HttpOptions options, InetSocketAddress peer) {
@@ -112,7 +113,7 @@ final class DohHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
       return;
     }
     answer.release();
-    if (pending == before) {
+    if (pending == before && !reply.isSent) {
       reply.sendError(HttpResponseStatus.SERVICE_UNAVAILABLE);
     }
   }
@@ -168,6 +169,7 @@ final class DohHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     @Override
     public void write(byte[] message) {
       if (!isSent) {
+        pending--;
         socket.service().count(StreamProtocol.HTTPS.answered);
         answer(Unpooled.wrappedBuffer(message), PRIVATE_CACHES); // it may have been steered
       }
@@ -175,9 +177,9 @@ final class DohHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     @Override
     public void onEnd(DeferredQuery exchange) {
-      pending--;
       socket.connection().onEnd(exchange);
       if (!isSent) {
+        pending--;
         sendError(HttpResponseStatus.SERVICE_UNAVAILABLE);
       }
     }
