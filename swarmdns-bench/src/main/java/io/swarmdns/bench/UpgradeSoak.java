@@ -2,7 +2,7 @@ package io.swarmdns.bench;
 
 import io.swarmdns.bench.cluster.NetworkNamespaces;
 import io.swarmdns.bench.cluster.NodeLauncher;
-import io.swarmdns.bench.faults.SteeringUpgrade;
+import io.swarmdns.bench.faults.FeatureUpgrade;
 import io.swarmdns.bench.faults.UpgradeRun;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -41,7 +41,7 @@ final class UpgradeSoak extends ClusterBenchCommand {
               network,
               ports(),
               FaultsSoak.resetDirectory(bench, "upgrade"));
-      new SteeringUpgrade(run, bench.home().install().resolve("bin/swarmctl")).run();
+      new FeatureUpgrade(run, bench.home().install().resolve("bin/swarmctl")).run();
       return run.run() ? 0 : 1;
     }
   }

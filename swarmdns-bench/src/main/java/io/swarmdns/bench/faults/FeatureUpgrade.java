@@ -11,6 +11,7 @@ import io.swarmdns.bench.cluster.PlacedZones;
 import io.swarmdns.testkit.wire.UdpClient;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,12 +26,12 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/// Tests traffic steering during and after an upgrade. Each of two nodes holds some of the zones,
-/// so the nodes relay queries and changes to each other.
+/// Tests traffic steering, private zones and views during and after an upgrade. Each of two nodes
+/// holds some of the zones, so the nodes relay queries and changes to each other.
 ///
 /// @param upgrade provides the builds and the network
 /// @param swarmctl the command-line client of the new build
-public record SteeringUpgrade(UpgradeRun upgrade, Path swarmctl) {
+public record FeatureUpgrade(UpgradeRun upgrade, Path swarmctl) {
   private static final int GROUPS = 4;
   private static final int ZONES = 4;
   private static final int PAYLOAD_BYTES = 1232;
@@ -48,6 +49,7 @@ public record SteeringUpgrade(UpgradeRun upgrade, Path swarmctl) {
       install(cluster, 0, upgrade.after());
       awaitAnswers(cluster, zones, "www", "192.0.2.2");
       requireRefusals(cluster, zones);
+      requireRefusalsOfViews(cluster, zones);
       install(cluster, 1, upgrade.after());
       Await.until(
           "the pool is created",
@@ -60,6 +62,8 @@ public record SteeringUpgrade(UpgradeRun upgrade, Path swarmctl) {
       awaitAnswers(cluster, zones, "pool", "192.0.2.7");
       awaitAnswers(cluster, zones, "alias", "192.0.2.2");
       System.out.println("RESULT upgrade case=steering passed=1");
+      useViews(cluster, zones);
+      System.out.println("RESULT upgrade case=views passed=1");
     }
   }
 
@@ -87,6 +91,54 @@ public record SteeringUpgrade(UpgradeRun upgrade, Path swarmctl) {
         for (var record : List.of("POOL web", "ALIAS www", "LUA A \"pickrandom({'192.0.2.7'})\"")) {
           requireRefusal(node, "record set " + origin + " new " + record);
         }
+      }
+    }
+  }
+
+  /// An older node would publish a private zone, so no command may create one.
+  private void requireRefusalsOfViews(BenchCluster cluster, PlacedZones zones)
+      throws IOException, InterruptedException {
+    var file =
+        Files.writeString(
+            upgrade.directory().resolve("private.zone"),
+            "@ 60 SOA ns.test. a.test. 1 60 60 60 60\n@ 60 NS ns.test.\n");
+    for (var node : cluster.nodes()) {
+      requireRefusal(node, "view create office --from 10.0.0.0/8");
+      requireRefusal(node, "zone create private.test --private --ns=ns.test.");
+      requireRefusal(node, "zone import private.test " + file + " --private");
+      requireRefusal(
+          node,
+          "zone create private.test --private --primary="
+              + node.home().dns().getHostString()
+              + ":1");
+      requireRefusal(node, "grant query private.test --from 10.0.0.0/8");
+      for (var holder : cluster.nodes()) {
+        requireRefusal(node, "zone set " + zones.at(holder, true).getFirst() + " --private");
+      }
+      if (swarmctl(node, "zone list").contains("private.test")) {
+        throw new IOException("a refused command has created the zone private.test");
+      }
+    }
+  }
+
+  private void useViews(BenchCluster cluster, PlacedZones zones)
+      throws IOException, InterruptedException {
+    var first = cluster.node(0);
+    var _ = swarmctl(first, "view create everyone --from any");
+    for (var origin : zones.origins()) {
+      var _ = swarmctl(first, "zone create " + origin + " --view=everyone --overlay");
+      var _ = swarmctl(first, "record set " + origin + ".everyone www A 192.0.2.8");
+    }
+    awaitAnswers(cluster, zones, "www", "192.0.2.8");
+    for (var origin : zones.origins()) {
+      var _ = swarmctl(first, "zone set " + origin + " --private");
+    }
+    for (var node : cluster.nodes()) {
+      for (var origin : zones.origins()) {
+        Await.until(
+            node.name() + " hides " + origin,
+            BenchCluster.TIMEOUT,
+            () -> queryWithSubnet(node, "www." + origin).isEmpty());
       }
     }
   }
