@@ -16,7 +16,14 @@ public final class PrivacyMark {
   private PrivacyMark() {}
 
   /// Returns the change that makes a public zone private, or a private zone public.
+  ///
+  /// @throws EditRefused if that would publish the names of another private zone
   static List<RRsetChange> toggle(ZoneVersion zone) {
+    if (zone.isPrivate() && AutomaticPtrs.hasPrivateNames(zone)) {
+      throw new EditRefused(
+          "the zone has automatic PTR records with names from a private zone; first run: swarmctl zone ptr %s --off"
+              .formatted(zone.id()));
+    }
     var change = addition(zone.origin());
     return List.of(zone.isPrivate() ? change.inverted() : change);
   }
