@@ -44,6 +44,7 @@ import picocli.CommandLine.Spec;
       CatalogBench.class,
       RefreshBench.class,
       DeletionBench.class,
+      OverlayBench.class,
       SignBench.class,
       SignedBench.class,
       SteerBench.class,

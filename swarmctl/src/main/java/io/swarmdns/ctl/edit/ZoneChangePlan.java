@@ -88,13 +88,16 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
   }
 
   private static String summaryLine(PlanSummary summary) {
-    if (unchanged(summary)) {
+    if (unchanged(summary) && !summary.getFromBase()) {
       return summary.getOrigin() + " no changes";
     }
     long added = summary.getRecordsAdded();
     String counts =
         ": %,d %s added, %,d removed"
             .formatted(added, added == 1 ? "record" : "records", summary.getRecordsRemoved());
+    if (summary.getFromBase()) {
+      return summary.getOrigin() + " compared with its base zone" + counts;
+    }
     long to = Integer.toUnsignedLong(summary.getToSerial());
     if (!summary.getZoneIsNew() && to == 0) {
       return "%s is deleted, along with its %,d records"
@@ -148,6 +151,9 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
         .field("records_removed", summary.getRecordsRemoved())
         .field("changes", lines)
         .field("changes_left_out", summary.getLinesLeftOut());
+    if (summary.getFromBase()) {
+      json.field("from_base", true);
+    }
     if (!summary.getWarning().isEmpty()) {
       json.field("warning", summary.getWarning());
     }

@@ -56,7 +56,8 @@ public final class RecordCommand extends CommandGroup {
         AddRecords.class,
         Rename.class,
         RecordBatchCommand.class,
-        DeleteRecords.class);
+        DeleteRecords.class,
+        RecordResetCommand.class);
   }
 
   @Command(

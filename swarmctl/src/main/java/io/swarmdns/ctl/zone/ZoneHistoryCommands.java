@@ -120,10 +120,13 @@ final class ZoneHistoryCommands {
       description = "Shows the differences between two versions of a zone, identified by serial.",
       footer = {
         "",
+        "An overlay zone without FROM is compared with its base zone, and conflicts are listed.",
+        "",
         "Examples:",
         "  swarmctl zone diff example.org                        # the last change",
         "  swarmctl zone diff example.org 2026112401             # changes since this serial",
         "  swarmctl zone diff example.org 2026112401 2026112403  # changes between two serials",
+        "  swarmctl zone diff example.org --view office          # an overlay's differences",
         "  swarmctl zone import example.org FILE --dry-run       # differences from a file"
       })
   static final class Diff extends SwarmCommand {
@@ -150,7 +153,12 @@ final class ZoneHistoryCommands {
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
       var request =
-          DiffRequest.newBuilder().setOrigin(zone.id()).setFromSerial(from).setToSerial(to).build();
+          DiffRequest.newBuilder()
+              .setOrigin(zone.id())
+              .setPreferBase(from == 0 && to == 0)
+              .setFromSerial(from)
+              .setToSerial(to)
+              .build();
       var plan =
           ZoneChangePlan.show(session, session.cluster().stream(admin -> admin.getDiff(request)));
       plan.throwIfRefused();

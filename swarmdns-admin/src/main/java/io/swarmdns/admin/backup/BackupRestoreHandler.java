@@ -11,6 +11,7 @@ import io.swarmdns.admin.zone.ExportHandler;
 import io.swarmdns.admin.zone.ZoneContent;
 import io.swarmdns.authority.state.RecoverySerials;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.cluster.backup.DrillProcess;
 import io.swarmdns.cluster.backup.ZoneBackupReader;
@@ -27,6 +28,7 @@ import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.proto.TextPiece;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.OverlayBuilder;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.Soa;
@@ -194,7 +196,7 @@ public final class BackupRestoreHandler {
                             TextPiece.newBuilder()
                                 .setDeletedSteering(deleted.neededBy(zone, as))
                                 .build());
-                        ExportHandler.write(content(zone, serial, as), responses);
+                        write(zone, serial, as, responses);
                       });
       if (!found) {
         throw Arguments.notFound("the backups contain no zone " + id + " for the requested time");
@@ -219,6 +221,32 @@ public final class BackupRestoreHandler {
               var change = Soa.change(zone, serial).filter(_ -> serials.controlsSerial(zone));
               ExportHandler.write(ZoneContent.of(zone, change.stream().toList()), responses);
             });
+  }
+
+  /// Sends a restored zone. An overlay gets the current records of its base zone, because the
+  /// import turns every difference from the base zone into an override.
+  private void write(ZoneVersion zone, int serial, ZoneId as, ResponseStream<TextPiece> responses)
+      throws IOException, InterruptedException {
+    if (!zone.isOverlay() || !as.equals(zone.id())) {
+      ExportHandler.write(content(zone, serial, as), responses);
+      return;
+    }
+    var group = context.groups().apply(context.locator().groupOrRoot(as.toString()));
+    var state = group.map(GroupContext::state).filter(it -> it.isOverlay(as));
+    try (var base = state.flatMap(it -> it.lease(zone.keyOwner())).orElse(null)) {
+      if (base == null) {
+        throw Arguments.failedPrecondition(
+            "cannot restore the overlay %s, because this node does not hold it; use a node of its placement group, or first run: swarmctl zone create %<s --overlay"
+                .formatted(as));
+      }
+      var hasher = state.orElseThrow().hasher();
+      var overlay = OverlayBuilder.restore(base.get(), zone, SerialArithmetic.next(serial), hasher);
+      try {
+        ExportHandler.write(ZoneContent.of(overlay, List.of()), responses);
+      } finally {
+        overlay.release();
+      }
+    }
   }
 
   /// Returns the content of a restored zone, under its original name or a new one. The serial is

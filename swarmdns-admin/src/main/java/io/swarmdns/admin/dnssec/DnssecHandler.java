@@ -207,7 +207,17 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
     }
   }
 
+  /// An overlay has no keys of its own.
+  void rejectOverlay(ZoneId zone) {
+    if (localGroup(zone).filter(group -> group.state().isOverlay(zone)).isPresent()) {
+      throw Arguments.failedPrecondition(
+          "%s is an overlay, which is signed with the keys of its base zone; run this command for %s, without --view"
+              .formatted(zone, zone.origin()));
+    }
+  }
+
   private StatusRuntimeException notSignedFailure(ZoneId zone) {
+    rejectOverlay(zone);
     if (context.locator().groupOf(zone).isEmpty()) {
       return ZoneNotFound.failure(context.locator(), zone);
     }

@@ -240,6 +240,7 @@ public record SignZoneHandler(AdminContext context, DnssecHandler signing) {
   }
 
   private void requireSignable(ZoneId zone) {
+    signing.rejectOverlay(zone);
     if (context.clusterSettings().primarySource(zone).isPresent()) {
       context.requireLevel(FeatureLevel.EXTERNAL_KEYS);
     }

@@ -44,7 +44,7 @@ public record ZoneRouting(AdminContext context, OperationTable operations, IntPr
     }
     var edit = request.getChangeset().getZones(0);
     var wanted = edit.hasGroup() ? OptionalInt.of(edit.getGroup()) : OptionalInt.empty();
-    return edit.hasCreate() || edit.hasReplace() || edit.getUndelete()
+    return edit.hasCreate() || edit.hasReplace() || edit.hasOverlay() || edit.getUndelete()
         ? locator.groupForNew(edit.getOrigin(), wanted)
         : locator.groupOrRoot(edit.getOrigin());
   }

@@ -25,8 +25,7 @@ public final class DiffLines {
   ///
   /// @param sign '-' for a removed record, '+' for an added record
   void add(char sign, DomainName owner, int type, int ttlSeconds, byte[] record) {
-    if (lines >= LINES_MAX || text.length() >= CHARS_MAX) {
-      truncated = true;
+    if (isFull()) {
       return;
     }
     text.append(sign);
@@ -48,6 +47,21 @@ public final class DiffLines {
       throw new UncheckedIOException("writing to a StringBuilder cannot fail", e);
     }
     lines++;
+  }
+
+  /// Adds a comment about an RRset, unless a size limit has been reached.
+  ///
+  /// @param prefix a sign, or an empty string if the comment is no change
+  void addComment(String prefix, DomainName owner, int type, String comment) {
+    if (!isFull()) {
+      text.append("%s; %s %s: %s\n".formatted(prefix, owner, RecordTypes.name(type), comment));
+      lines++;
+    }
+  }
+
+  private boolean isFull() {
+    truncated |= lines >= LINES_MAX || text.length() >= CHARS_MAX;
+    return truncated;
   }
 
   /// Returns whether lines were omitted because of the size limits.

@@ -49,6 +49,9 @@ public final class GroupMaintenance {
         cleaners
             .computeIfAbsent(group.store(), _ -> cleaner(group))
             .cleanUp(context.clock().millis());
+        if (group.log().status().isLeader()) {
+          moves.reuniteOverlays(context.node(), group);
+        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

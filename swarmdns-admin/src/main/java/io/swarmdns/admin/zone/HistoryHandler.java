@@ -108,13 +108,21 @@ public record HistoryHandler(ZoneStore store, GroupState state, ZoneLocator loca
 
   private static int rrsetsChanged(HistoryRecord record) {
     var changes = record.getChanges().getChangesList();
-    return (int) changes.stream().filter(change -> !NoteKind.isDerived(change.getType())).count();
+    return (int)
+        changes.stream()
+            .map(change -> change.getType())
+            .filter(type -> !NoteKind.isDerived(type) && !NoteKind.OVERRIDE.has(type))
+            .count();
   }
 
   /// Sends the differences between two serials. Either serial may be the older one.
   public void diff(DiffRequest request, ResponseStream<PlanPiece> responses)
       throws InterruptedException {
     var zone = Arguments.zone(request.getOrigin());
+    if (request.getPreferBase() && state.isOverlay(zone)) {
+      compareWithBase(zone, responses);
+      return;
+    }
     switch (HistoryPath.find(zone, records(zone), request.getFromSerial(), request.getToSerial())) {
       case HistoryPath.None(var refused) -> responses.complete(PlanBuilder.refusal(refused));
       case HistoryPath.Found(int from, int to, var steps) -> {
@@ -130,6 +138,16 @@ public record HistoryHandler(ZoneStore store, GroupState state, ZoneLocator loca
         responses.complete();
       }
     }
+  }
+
+  private void compareWithBase(ZoneId zone, ResponseStream<PlanPiece> responses)
+      throws InterruptedException {
+    var id = ZoneId.of(zone.origin());
+    try (var base = store.lease(id).orElseThrow(() -> ZoneNotFound.failure(locator, id));
+        var overlay = store.lease(zone).orElseThrow(() -> ZoneNotFound.failure(locator, zone))) {
+      new OverlayDiff(base.get(), overlay.get(), store.hasher()).send(responses);
+    }
+    responses.complete();
   }
 
   /// Returns warnings about the changed records, but only if the zone is still at the given serial.

@@ -113,6 +113,11 @@ final class PlanBuilder {
   /// Adds all RRset changes of one owner name. Call this once for each name, in output order.
   void add(List<RRsetChange> ofName) {
     for (var change : ofName) {
+      if (NoteKind.OVERRIDE.has(change.type())) {
+        var sign = change.after() == null ? "-" : "+";
+        lines.addComment(sign, change.owner(), NoteKind.recordType(change.type()), "override");
+        continue;
+      }
       var from = change.before();
       var to = change.after();
       var kept =
@@ -122,6 +127,10 @@ final class PlanBuilder {
       removed += addLines('-', change, from, kept, before, ofName);
       added += addLines('+', change, to, kept, after, ofName);
     }
+  }
+
+  void addComment(DomainName owner, int type, String comment) {
+    lines.addComment("", owner, type, comment);
   }
 
   private long addLines(

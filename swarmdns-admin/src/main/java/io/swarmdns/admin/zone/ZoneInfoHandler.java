@@ -86,7 +86,7 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
   }
 
   private long presignedUntilMillis(ZoneVersion version) {
-    return context.clusterSettings().signedZone(version.id()).isPresent()
+    return context.clusterSettings().signedZone(version.keyOwner()).isPresent()
         ? 0
         : ValidityPeriod.of(version, context.clock().instant())
             .map(period -> 1_000 * period.endSeconds())

@@ -41,8 +41,11 @@ public final class ZoneMoveHandler {
   public Done move(Actor actor, MoveZoneRequest request) throws Exception {
     var zone = actor.requireZone(request.getOrigin());
     var _ = groupHandlers.current().zones().get(zone); // Fails if the zone does not exist.
+    var group = groupHandlers.current().group();
     var refused =
-        Context.current().fork().call(() -> moves.move(actor.author(), zone, request.getGroup()));
+        Context.current()
+            .fork()
+            .call(() -> moves.moveWithOverlays(actor.author(), group, zone, request.getGroup()));
     if (refused.isPresent()) {
       throw SettingsWriter.failure(refused.get());
     }

@@ -1,7 +1,9 @@
 package io.swarmdns.authority.dnssec;
 
 import io.swarmdns.authority.dnssec.hsm.HsmException;
+import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SigningSubmitter;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedZone;
@@ -26,7 +28,9 @@ import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.Soa;
 import io.swarmdns.zone.store.ZoneSigner;
+import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -120,11 +124,12 @@ public final class ClusterSigner implements ZoneSigner {
   public Optional<Signing> of(ZoneVersion zone) {
     return plan(zone)
         .map(plan -> {
-          var digest = Digest.of(wantsDigest(zone.id()), zone);
+          var digest = Digest.of(wantsDigest(zone.keyOwner()), zone);
           if (digest == Digest.LATER) {
             zonemdListener.accept(zone.id());
           }
-          return new DigestSigner(new EditSigner(plan, hasher, chainSource(zone.id())), digest);
+          return new DigestSigner(
+              new EditSigner(plan, hasher, chainSource(zone.keyOwner())), digest);
         });
   }
 
@@ -154,6 +159,11 @@ public final class ClusterSigner implements ZoneSigner {
         : EditSigner.ChainSource.OWN;
   }
 
+  /// Returns false while the zone has the signatures of the signer from which it was imported.
+  boolean hasOwnChain(ZoneId zone) {
+    return chainSource(zone) == EditSigner.ChainSource.OWN;
+  }
+
   private boolean wantsDigest(ZoneId zone) {
     var now = cluster.get();
     return now.signedZone(zone).filter(each -> now.signingPolicy(each).getZonemd()).isPresent();
@@ -170,13 +180,19 @@ public final class ClusterSigner implements ZoneSigner {
   /// HSM failure, the imported data stays unsigned and is therefore rejected as a replacement for a
   /// signed zone.
   ///
+  /// @param store holds the base zone, if the zone is an overlay
   /// @param workers the threads that create the signatures
-  public Optional<ZoneVersion> sign(ZoneVersion text, Executor workers) {
-    if (wantsDigest(text.id())) {
+  public Optional<ZoneVersion> sign(ZoneVersion text, ZoneStore store, Executor workers) {
+    if (wantsDigest(text.keyOwner())) {
       zonemdListener.accept(text.id());
     }
-    try {
-      return plan(text).map(plan -> WholeSigner.sign(text, text.serial(), plan, hasher, workers));
+    boolean reuses = text.isOverlay() && hasOwnChain(text.keyOwner());
+    try (var base = reuses ? store.lease(text.keyOwner()).orElse(null) : null) {
+      return plan(text)
+          .map(plan ->
+              base == null
+                  ? WholeSigner.sign(text, text.serial(), plan, hasher, workers)
+                  : WholeSigner.signOverlay(text, base.get(), plan, hasher, workers));
     } catch (CompletionException e) {
       if (e.getCause() instanceof HsmException) {
         return Optional.empty();
@@ -185,21 +201,37 @@ public final class ClusterSigner implements ZoneSigner {
     }
   }
 
+  /// Builds an overlay again from its base zone, signs it if necessary, and commits it. Blocks.
+  EditOutcome rebuild(ZoneId overlay, SigningSubmitter submitter, Executor workers)
+      throws InterruptedException, IOException {
+    return submitter.rebuildOverlay(
+        overlay,
+        zone -> {
+          var signed = sign(zone, submitter.group().store(), workers);
+          if (signed.isEmpty() && plan(zone).isPresent()) {
+            throw new IllegalStateException("cannot sign " + overlay + ", because the HSM failed");
+          }
+          return signed;
+        },
+        this);
+  }
+
   /// Returns the current keys and parameters for signing a zone; empty if the cluster does not sign
   /// the zone.
   ///
   /// @throws IllegalStateException if this node cannot access the zone's private keys
   Optional<SigningPlan> plan(ZoneVersion zone) {
     var now = cluster.get();
-    return now.signedZone(zone.id())
+    return now.signedZone(zone.keyOwner())
         .filter(signed -> !signed.getStripping())
         .map(signed -> plan(now, zone, signed));
   }
 
   private SigningPlan plan(Settings now, ZoneVersion zone, SignedZone setting) {
-    var keys = opened(now, zone.id(), setting);
+    var keys = opened(now, zone.keyOwner(), setting);
     var policy = now.signingPolicy(setting);
-    var rrsets = keyRRsets(zone.origin(), setting, policy, CdsMetadata.effective(now, zone.id()));
+    var rrsets =
+        keyRRsets(zone.origin(), setting, policy, CdsMetadata.effective(now, zone.keyOwner()));
     var apex = OfflineKsks.withoutUnsigned(setting, rrsets, clock.millis());
     return new SigningPlan(
         apex,

@@ -117,7 +117,9 @@ public record DnskeyCheck(
             records(apex, RrType.CDS),
             serialAt(zone.serial(), history, sinceMillis));
     var questions = new ArrayList<Callable<KeysAtServer>>();
-    var live = nodes.get();
+    // A node would answer from the view that this node's address selects. Nodes are also judged by
+    // their positions in the log, so they need not be queried.
+    var live = zone.id().isInDefaultView() ? nodes.get() : Map.<String, ServerAddress>of();
     for (var name : new LaggingServers(cluster.get(), zone.id()).holders()) {
       var address = live.get(name);
       if (address != null) {

@@ -41,12 +41,17 @@ record KeyMaintenance(
   /// @param zone a version on which the caller holds a lease
   /// @param due the result of a scan of `zone`
   /// @return the delay until the next step
-  Duration advance(ZoneVersion zone, SignedZone setting, DueSignatures due, GroupContext group)
+  Duration advance(
+      ZoneVersion zone,
+      SharedKeyOverlays overlays,
+      SignedZone setting,
+      DueSignatures due,
+      GroupContext group)
       throws InterruptedException {
     var policy = cluster.get().signingPolicy(setting);
     long now = keys.clock().millis();
-    var replaced = group.state().replacedTtls(zone.id());
-    var lowered = LoweredTtls.of(replaced, due.ttlSeconds(), setting, cluster.get(), now);
+    int ttl = Math.max(due.ttlSeconds(), overlays.ttlSeconds());
+    var lowered = LoweredTtls.of(overlays.replacedTtls(), ttl, setting, cluster.get(), now);
     var held = propagation.check(zone, group, setting, lowered, now);
     if (held.equals(setting)) {
       held = propagation.servers().checkOtherSigners(zone.id(), setting, keys.clock());
@@ -58,7 +63,7 @@ record KeyMaintenance(
     var inputs =
         new KeyRollover.Inputs(
             keys.clock().millis(),
-            Math.max(due.ttlSeconds(), lowered.dataSeconds()),
+            Math.max(ttl, lowered.dataSeconds()),
             due.unsettled(),
             lowered.dnskeySeconds());
     var proposed =
@@ -73,8 +78,7 @@ record KeyMaintenance(
       return changeKeys(zone.id(), setting, next);
     }
     return Stream.of(
-            KeyPropagation.untilDue(next, lowered, policy, now),
-            untilNextStep(next, policy, due.ttlSeconds()))
+            KeyPropagation.untilDue(next, lowered, policy, now), untilNextStep(next, policy, ttl))
         .min(Comparator.naturalOrder())
         .orElseThrow();
   }

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -113,10 +114,14 @@ record KeyPropagation(DnskeyCheck servers) {
       throws InterruptedException {
     var nodes = new LaggingServers(servers.cluster().get(), zone.id());
     var lagging = new TreeSet<>(nodes.nodesBehind(group));
-    var history = group.state().history(zone.id()).orElse(List.of());
-    servers.query(zone, history, sinceMillis).stream()
-        .filter(KeysAtServer::getLags)
-        .forEach(server -> lagging.add(server.getServer()));
+    try (var overlays = new SharedKeyOverlays(group, zone.id())) {
+      for (var each : Stream.concat(Stream.of(zone), overlays.versions().stream()).toList()) {
+        var history = group.state().history(each.id()).orElse(List.of());
+        servers.query(each, history, sinceMillis).stream()
+            .filter(KeysAtServer::getLags)
+            .forEach(server -> lagging.add(server.getServer()));
+      }
+    }
     return lagging;
   }
 

@@ -226,8 +226,15 @@ public final class ManualKeyChange {
   private RolloverTiming timing(Settings now, SignedZone state) {
     long nowMillis = keys.clock().millis();
     var policy = now.signingPolicy(state);
-    int ttl = zone.isSigned() ? SignatureEnds.of(zone).ttlSeconds() : 0;
-    var lowered = LoweredTtls.of(group.state().replacedTtls(zoneId), ttl, state, now, nowMillis);
+    int ttl;
+    LoweredTtls lowered;
+    try (var overlays = new SharedKeyOverlays(group, zoneId)) {
+      ttl =
+          zone.isSigned()
+              ? Math.max(SignatureEnds.of(zone).ttlSeconds(), overlays.ttlSeconds())
+              : 0;
+      lowered = LoweredTtls.of(overlays.replacedTtls(), ttl, state, now, nowMillis);
+    }
     var tags = state.getKeysList().stream().map(ZoneKeys::tag).collect(Collectors.toSet());
     var inputs =
         new KeyRollover.Inputs(

@@ -65,6 +65,7 @@ record SigningJob(
 
   static final Duration RETRY = Duration.ofSeconds(10);
 
+  private static final Duration OVERLAY_WAIT = Duration.ofSeconds(1);
   private static final Duration DEFAULT_INTERVAL = Duration.ofHours(1);
 
   /// The longest delay between two signing runs. Key maintenance normally detects unscheduled work
@@ -173,22 +174,25 @@ record SigningJob(
             .get()
             .signedZone(id)
             .filter(signed -> !signed.getImportedChain() && !lacksHsm(signed));
-    try (var lease = group.store().lease(id).orElse(null)) {
+    try (var lease = group.store().lease(id).orElse(null);
+        var overlays = new SharedKeyOverlays(group, id)) {
       if (setting.isEmpty() || lease == null) {
         return Optional.empty();
       }
       var zone = lease.get();
+      var plan = signer.plan(zone).filter(it -> it.isOf(zone) && it.hasKeys(zone));
       var due =
-          signer
-              .plan(zone)
-              .filter(plan -> plan.isOf(zone) && plan.hasKeys(zone))
-              .map(plan -> DueSignatures.in(zone, plan, 1))
-              .filter(scan -> scan.names().isEmpty());
+          plan.map(it -> DueSignatures.in(zone, it, 1)).filter(scan -> scan.names().isEmpty());
       if (due.isEmpty()) {
         return Optional.empty();
       }
+      if (!overlays.areSignedAs(plan.orElseThrow())) {
+        return Optional.of(OVERLAY_WAIT);
+      }
       return Optional.of(
-          min(DEFAULT_INTERVAL, rollovers.advance(zone, setting.get(), due.get(), group)));
+          min(
+              DEFAULT_INTERVAL,
+              rollovers.advance(zone, overlays, setting.get(), due.get(), group)));
     }
   }
 

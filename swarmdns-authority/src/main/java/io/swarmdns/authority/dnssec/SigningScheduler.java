@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// Signing and key maintenance are separate jobs that wake each other, so an unreachable parent
 /// zone or name server never delays the renewal of a signature. The zone whose signatures expire
-/// first is signed first.
+/// first is signed first. Overlay zones have their own [OverlayJob].
 public final class SigningScheduler {
   private static final Logger LOG = LoggerFactory.getLogger(SigningScheduler.class);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -50,6 +50,7 @@ public final class SigningScheduler {
   private final KeyedJob<ZoneId> signing;
   private final KeyedJob<ZoneId> keyMaintenance;
   private final Job intake;
+  private final OverlayJob overlays;
   private final RrsigRenewals renewals = new RrsigRenewals();
 
   /// Zones that have had a change of keys, policy or leader since their last run began.
@@ -76,6 +77,7 @@ public final class SigningScheduler {
     var scheduler = context.scheduler();
     var digests = new ZonemdJob(context);
     signer.onZonemdDeferred(digests::schedule);
+    overlays = new OverlayJob(context, signer, digests::check);
     var writer = new SignedZoneWriter(context.settings());
     var bootstrapping =
         new DnssecBootstrapping(
@@ -123,6 +125,7 @@ public final class SigningScheduler {
 
   private void onSettingsChanged(Set<SettingKey> keys) {
     for (var key : keys) {
+      overlays.onSettingChanged(key);
       // A zone that has moved to another placement group may have a different leader.
       // Metadata selects the CDS and CDNSKEY records, and a private zone has no signaling records.
       if (key.getKind() == Kind.SIGNED_ZONE
@@ -219,6 +222,7 @@ public final class SigningScheduler {
     }
     var result = context.locks().withLock(zone, () -> job.sign(zone, group.get()));
     if (result instanceof SigningJob.UpToDate) {
+      group.get().store().overlays().of(zone).forEach(overlays::wake);
       keyMaintenance.schedule(zone, Duration.ZERO);
     }
     return result.delay();

@@ -24,7 +24,7 @@ public record ZoneResigner(Supplier<Settings> cluster, ZoneKeyGenerator keys, Ex
   /// new attempt.
   private static final int ATTEMPTS_MAX = 3;
 
-  /// Signs the zone again with its current keys.
+  /// Signs the zone and its overlays again with the current keys.
   ///
   /// @param zone a version on which the caller holds a lease
   /// @return the reason for a failure; empty on success
@@ -47,6 +47,11 @@ public record ZoneResigner(Supplier<Settings> cluster, ZoneKeyGenerator keys, Ex
       if (outcome instanceof EditOutcome.Committed) {
         // Adds the ZONEMD record, if the policy requires one. Otherwise this edit changes nothing.
         outcome = submitter.sign(zone.id(), "digest of the zone", List.of(), /* full= */ false);
+      }
+      for (var overlay : group.store().overlays().of(zone.id())) {
+        if (outcome instanceof EditOutcome.Committed && group.state().isOverlay(overlay)) {
+          outcome = signer.rebuild(overlay, submitter, workers);
+        }
       }
       return outcome instanceof EditOutcome.Committed
           ? Optional.empty()

@@ -49,7 +49,7 @@ final class ZonemdJob {
   private boolean matchesPolicy(ZoneVersion zone) {
     boolean hasDigest = OwnerNode.rrset(zone.apex(), RrType.ZONEMD) != 0;
     var now = context.cluster();
-    return now.signedZone(zone.id())
+    return now.signedZone(zone.keyOwner())
         .map(setting ->
             setting.getStripping() || now.signingPolicy(setting).getZonemd() == hasDigest)
         .orElse(true);

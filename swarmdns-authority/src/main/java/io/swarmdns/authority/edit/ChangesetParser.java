@@ -21,6 +21,8 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.Derivation;
 import io.swarmdns.zone.store.InView;
+import io.swarmdns.zone.store.OverlayBuilder;
+import io.swarmdns.zone.store.Placeholders;
 import io.swarmdns.zone.store.Precondition;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -133,9 +135,9 @@ public final class ChangesetParser {
     }
     try {
       var preconditions = preconditions(changeset);
+      boolean isNew = changeset.getZones(0).hasCreate() || changeset.getZones(0).hasOverlay();
       var zone =
-          new ZoneEditRequest.FullZone(
-              content.read(), changeset.getZones(0).hasCreate(), upload, header.getHistoryList());
+          new ZoneEditRequest.FullZone(content.read(), isNew, upload, header.getHistoryList());
       return request(header, ZoneScope.of(header), preconditions, List.of(zone));
     } catch (ChangesetRefused e) {
       throw malformed("", notOneZone);
@@ -290,6 +292,8 @@ public final class ChangesetParser {
           new ZoneEditRequest.Incremental(
               zone, new OperationParser(zone).operations(edit.getOperations().getOperationsList()));
       case CREATE -> creation(edit, zone);
+      case OVERLAY ->
+          new ZoneEditRequest.FullZone(emptyOverlay(edit, zone), true, ByteString.EMPTY);
       case REPLACE ->
           new ZoneEditRequest.FullZone(
               version(edit.getReplace().getTextBytes(), zone), false, ByteString.EMPTY);
@@ -298,9 +302,20 @@ public final class ChangesetParser {
       case UNDO -> new ZoneEditRequest.Undo(zone, edit.getUndo());
       // The node that receives an undelete request converts it to a zone creation, so the leader
       // never sees UNDELETE.
-      case UNDELETE, OVERLAY, EDIT_NOT_SET ->
+      case UNDELETE, EDIT_NOT_SET ->
           throw malformed(edit.getOrigin(), "the request specifies no change for the zone");
     };
+  }
+
+  /// Returns an overlay without overrides, which [OverlayRequests] completes from its base zone.
+  private ZoneVersion emptyOverlay(ZoneEdit edit, ZoneId zone) throws ChangesetRefused {
+    if (zone.isInDefaultView() || !edit.getOverlay()) {
+      throw malformed(zone.toString(), "an overlay must be in a view, and 'overlay' must be true");
+    }
+    var text = "@ 0 SOA %1$s %1$s 1 0 0 0 0\n@ 0 NS %1$s\n".formatted(Placeholders.NAME);
+    var version = version(ByteString.copyFromUtf8(text), zone);
+    OverlayBuilder.mark(version);
+    return version;
   }
 
   private ZoneEditRequest creation(ZoneEdit edit, ZoneId zone) throws ChangesetRefused {

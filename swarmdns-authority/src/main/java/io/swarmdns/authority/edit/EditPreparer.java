@@ -86,6 +86,7 @@ final class EditPreparer {
 
   private Result encode(EditRequest request, Proposal proposal) {
     Result result = null;
+    var pending = proposal;
     try {
       var refused =
           new PrivacyRules(state)
@@ -96,12 +97,18 @@ final class EditPreparer {
       }
       var changeset = translator.toLogMessage(request, proposal);
       var tooLarge = checkSize(changeset);
+      if (tooLarge.isPresent() && !proposal.derivedZones().isEmpty()) {
+        // The overlays follow in later log entries.
+        pending = proposedVersions.withoutDerivedSteps(proposal);
+        changeset = translator.toLogMessage(request, pending);
+        tooLarge = checkSize(changeset);
+      }
       result =
-          tooLarge.isPresent() ? new Invalid(tooLarge.get()) : new Accepted(changeset, proposal);
+          tooLarge.isPresent() ? new Invalid(tooLarge.get()) : new Accepted(changeset, pending);
       return result;
     } finally {
       if (!(result instanceof Accepted)) {
-        proposedVersions.withdraw(proposal);
+        proposedVersions.withdraw(pending);
       }
     }
   }

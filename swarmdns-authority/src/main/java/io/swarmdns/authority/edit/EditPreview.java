@@ -26,7 +26,7 @@ public record EditPreview(ChangesetParser parser, GroupState state, ZoneStore st
       Changeset changeset, String author, ZoneScope scope, Consumer<Proposal> reader) {
     EditRequest request;
     try {
-      request = parser.parse(changeset, author, scope);
+      request = new OverlayRequests(state).complete(parser.parse(changeset, author, scope));
     } catch (ChangesetRefused e) {
       return Optional.of(e.refused());
     }

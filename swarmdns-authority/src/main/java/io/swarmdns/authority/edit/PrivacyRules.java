@@ -4,9 +4,7 @@ import io.swarmdns.authority.state.GroupView;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
-import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.PrivacyMark;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -44,9 +42,7 @@ public record PrivacyRules(GroupView state) {
 
   /// An overlay becomes private without a request if its base is private.
   private static boolean isPrivateOverlay(@Nullable ZoneVersion zone) {
-    return zone != null
-        && zone.isPrivate()
-        && zone.notes().at(zone.origin()).containsKey(NoteKind.OVERLAY.on(RrType.SOA));
+    return zone != null && zone.isPrivate() && zone.isOverlay();
   }
 
   /// Whether the zone is private before or after the edit.

@@ -68,6 +68,7 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
                   ? ZoneChange.Unsigning.NOT_OURS
                   : ZoneChange.Unsigning.ALLOWED);
       case ZoneEditRequest.FullZone whole -> {
+        new OverlayRequests(state).check(request.source(), whole);
         new SteeringDerivations(state, edit).checkWholeZone(request.source());
         yield fullZoneChange(whole);
       }
@@ -248,8 +249,9 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
             .setNode(request.node())
             .setComment(request.comment())
             .setAutomatic(request.source() instanceof EditSource.Automatic);
+    var derived = proposal.derivedZones();
     for (var result : proposal.resultsInViews()) {
-      var message = ZoneMessages.message(result);
+      var message = ZoneMessages.message(result).setDerived(derived.contains(result.zone()));
       if (state.isFromFile(result.zone())) {
         message.clearBefore(); // the zone is not in the replicated log yet
       }

@@ -80,7 +80,7 @@ final class HeapGuard {
   /// @param fullVoter supplies the name of another voter that has reported a full heap, if any
   Optional<Refused> rejection(SubmitRequest request, Supplier<Optional<String>> fullVoter) {
     for (var zone : request.getChangeset().getZonesList()) {
-      if (zone.hasCreate() || (request.getBulk() && !zone.hasRemove())) {
+      if (zone.hasCreate() || zone.hasOverlay() || (request.getBulk() && !zone.hasRemove())) {
         var node = isFull(MEASURE_NANOS) ? Optional.of("the leader") : fullVoter.get();
         return node.map(name -> "the Java heap of " + name + " is nearly full")
             .map(problem ->

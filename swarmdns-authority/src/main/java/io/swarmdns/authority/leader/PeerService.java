@@ -7,6 +7,7 @@ import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.ChangesetRefused;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.Editor;
+import io.swarmdns.authority.edit.OverlayRequests;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.channel.GrpcError;
@@ -165,7 +166,11 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
       return uploader.submitInline(request);
     }
     try {
-      var outcome = editor.submit(uploader.signIfNeeded(request, parser.parse(request)));
+      var edit = parser.parse(request);
+      if (OverlayRequests.createsOneOverlay(edit)) {
+        return uploader.uploadOverlay(request, edit);
+      }
+      var outcome = editor.submit(uploader.signIfNeeded(request, edit));
       if (request.getLive()) {
         var _ = outcome.thenRun(broadcaster::request);
       }

@@ -7,6 +7,7 @@ import io.swarmdns.authority.edit.ChangesetRefused;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.edit.Editor;
+import io.swarmdns.authority.edit.OverlayRequests;
 import io.swarmdns.authority.edit.PrivacyRules;
 import io.swarmdns.authority.edit.ZoneEditRequest;
 import io.swarmdns.authority.state.AutomaticChanges;
@@ -167,7 +168,7 @@ public final class Uploader {
   /// Submits an edit that contains the whole stream of one zone and is small enough for one log
   /// entry.
   CompletableFuture<EditOutcome> submitInline(SubmitRequest request) {
-    if (isSigned(request)) {
+    if (mayGrow(request)) {
       return uploadInParts(request);
     }
     Executor executor = request.getBulk() ? Runnable::run : workers;
@@ -194,13 +195,28 @@ public final class Uploader {
     return ((ZoneEditRequest.FullZone) upload.zones().getFirst()).version();
   }
 
-  private boolean isSigned(SubmitRequest request) {
+  /// Whether the leader signs the zone, or may complete it from a base zone.
+  private boolean mayGrow(SubmitRequest request) {
+    if (needsNoSigning(request) || request.getChangeset().getZonesCount() != 1) {
+      return false;
+    }
     try {
-      return !needsNoSigning(request)
-          && request.getChangeset().getZonesCount() == 1
-          && state.isSignedHere(ZoneId.parse(request.getChangeset().getZones(0).getOrigin()));
+      var zone = ZoneId.parse(request.getChangeset().getZones(0).getOrigin());
+      return state.isSignedHere(zone) || !zone.isInDefaultView();
     } catch (IllegalArgumentException e) {
       return false; // the parser rejects the invalid name later
+    }
+  }
+
+  /// Creates an overlay, which is as large as its base zone. Takes ownership of the edit's version.
+  CompletableFuture<EditOutcome> uploadOverlay(SubmitRequest request, EditRequest edit) {
+    try (var stream = ByteString.newOutput()) {
+      CanonicalZoneWriter.write(version(edit), stream);
+      return uploadInParts(request.toBuilder().setStream(stream.toByteString()).build());
+    } catch (IOException e) {
+      return CompletableFuture.completedFuture(unreadable(e));
+    } finally {
+      edit.release();
     }
   }
 
@@ -258,10 +274,11 @@ public final class Uploader {
       }
     }
     var reach = edit.scope().all() ? Reach.ANY : Reach.PUBLIC_ONLY;
-    return new PrivacyRules(state)
-        .markWholeZones(request, edit)
-        .withVersions(text -> AutomaticChanges.carryOver(state, text, reach))
-        .withVersions(state::signed);
+    var carried =
+        new PrivacyRules(state)
+            .markWholeZones(request, edit)
+            .withVersions(text -> AutomaticChanges.carryOver(state, text, reach));
+    return new OverlayRequests(state).complete(carried).withVersions(state::signed);
   }
 
   /// The sender assigns or detaches a deleted zone's keys in the log of group 0 before it creates
@@ -351,7 +368,10 @@ public final class Uploader {
     var upload = header.getChangeset().getRequestId();
     var zone = version(edit);
     boolean isCompleted =
-        state.isSignedHere(zone.id()) || SourceRecord.anyIn(zone) || zone.isPrivate();
+        state.isSignedHere(zone.id())
+            || SourceRecord.anyIn(zone)
+            || zone.isPrivate()
+            || zone.isOverlay();
     if (!isCompleted || needsNoSigning(header)) {
       return sendParts(upload, stream.open());
     }

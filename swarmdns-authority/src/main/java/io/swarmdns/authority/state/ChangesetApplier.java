@@ -174,7 +174,10 @@ final class ChangesetApplier {
       var serials = new ArrayList<ZoneSerial>();
       for (var zone : changeset.getZonesList()) {
         var step = withSummaries(zone, historyRecord(changeset, zone, timeMillis));
-        serials.add(record(zone, step, settings));
+        var serial = record(zone, step, settings);
+        if (!zone.getDerived()) { // The client may not be allowed to know of the overlay.
+          serials.add(serial);
+        }
       }
       result = new ApplyResult.Done(index, serials);
     }

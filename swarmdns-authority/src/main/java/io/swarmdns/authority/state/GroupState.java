@@ -143,6 +143,7 @@ public final class GroupState extends GroupView implements LogStateMachine {
     super(store);
     this.proposedVersions = proposedVersions;
     applier = new ChangesetApplier(store, proposedVersions, zones, uploads);
+    store.overlays().pauseWhile(zone -> beingSigned().contains(zone) || settings.isMoveCopy(zone));
   }
 
   /// Registers a listener for all log entries that are applied from now on.

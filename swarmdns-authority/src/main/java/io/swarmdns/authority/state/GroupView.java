@@ -6,6 +6,7 @@ import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.RRsetChange;
 import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.SignedZone;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
@@ -157,14 +158,25 @@ public abstract sealed class GroupView permits GroupState {
         .isPresent();
   }
 
+  /// Whether this group has the zone, and the zone is an overlay.
+  public boolean isOverlay(ZoneId id) {
+    var zone = id.isInDefaultView() ? null : store.current().get(id);
+    return zone != null && zone.current().isOverlay();
+  }
+
+  /// An overlay has the signing state of its base zone.
+  private Optional<SignedZone> signedZone(ZoneId id) {
+    return cluster.get().signedZone(isOverlay(id) ? ZoneId.of(id.origin()) : id);
+  }
+
   /// Whether the cluster signs the zone itself.
   public boolean isSignedHere(ZoneId id) {
-    return cluster.get().signedZone(id).filter(zone -> !zone.getStripping()).isPresent();
+    return signedZone(id).filter(zone -> !zone.getStripping()).isPresent();
   }
 
   /// Like [#isSignedHere], but also true until the cluster has removed its DNSSEC records.
   public boolean ownsDnssecRecords(ZoneId zone) {
-    return cluster.get().signedZone(zone).isPresent();
+    return signedZone(zone).isPresent();
   }
 
   public DeletedZoneKeys deletedZoneKeys(ZoneId zone) {

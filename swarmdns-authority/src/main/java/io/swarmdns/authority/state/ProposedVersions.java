@@ -55,6 +55,11 @@ public final class ProposedVersions {
     store.withdraw(newest);
   }
 
+  /// See [ZoneStore#withoutDerivedSteps].
+  public synchronized Proposal withoutDerivedSteps(Proposal newest) {
+    return store.withoutDerivedSteps(newest);
+  }
+
   /// Keeps the proposals of the next log entry until that entry is committed.
   ///
   /// @return false if this node is no longer the leader, in which case the proposals are discarded

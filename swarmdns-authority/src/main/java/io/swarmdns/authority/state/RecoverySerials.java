@@ -68,7 +68,7 @@ public record RecoverySerials(Settings cluster, Instant now) {
   /// Whether the zone's serial is set by the cluster, not by a primary server or external signer.
   public boolean controlsSerial(ZoneVersion zone) {
     var id = zone.id();
-    boolean isSignedExternally = zone.isSigned() && cluster.signedZone(id).isEmpty();
+    boolean isSignedExternally = zone.isSigned() && cluster.signedZone(zone.keyOwner()).isEmpty();
     return !isSignedExternally && !SnapshotStreams.hasPrimarySerial(id, cluster, cluster);
   }
 

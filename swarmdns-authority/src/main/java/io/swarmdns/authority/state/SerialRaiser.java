@@ -136,7 +136,8 @@ final class SerialRaiser implements SnapshotPartSink {
       var before = ZoneMessages.stamp(message.getState());
       var id = ZoneMessages.zone(message.getOrigin());
       boolean ownsSerial = !hasPrimarySerial.test(id);
-      if (ownsSerial && apex.signed() && !isSignedHere.test(id)) {
+      var keyOwner = message.getOverlay() ? ZoneId.of(id.origin()) : id;
+      if (ownsSerial && apex.signed() && !isSignedHere.test(keyOwner)) {
         skippedSigned.add(id);
       } else if (ownsSerial && apex.soa().isPresent()) {
         int serial = options.serials().next(id, before.serial());

@@ -110,6 +110,7 @@ record SnapshotWriter(
         SnapshotPart.newBuilder()
             .setZone(
                 SnapshotZone.newBuilder()
+                    .setOverlay(version.isOverlay())
                     .setOrigin(ZoneMessages.zone(version.id()))
                     .setState(ZoneMessages.state(zone.stamp)))
             .build());

@@ -55,7 +55,7 @@ public final class LoadedZoneText implements AutoCloseable {
     if (base.isNew()
         && otherSerial[0]
         && !base.isSignedHere()
-        && loaded.version().filter(ZoneVersion::isSigned).isPresent()) {
+        && loaded.version().filter(it -> it.isSigned() && !it.isOverlay()).isPresent()) {
       // The imported zone is signed externally, so keep the serial from the zone file. Continuing
       // the deleted zone's serial numbers would invalidate the SOA signature.
       loaded.version().get().release();

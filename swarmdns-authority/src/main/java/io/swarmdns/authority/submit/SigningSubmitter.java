@@ -14,10 +14,12 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.sign.WholeSigner;
+import io.swarmdns.zone.store.OverlayBuilder;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.ZoneSigner;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -68,12 +70,7 @@ public record SigningSubmitter(GroupContext group, RandomGenerator random) {
         int serial = group.store().nextSerial(base.serial());
         var signed = WholeSigner.sign(base, serial, plan.get(), group.store().hasher(), workers);
         try {
-          var problems = signer.problems(signed);
-          if (!problems.isEmpty()) {
-            throw new IllegalStateException(
-                "the signed zone fails validation: " + String.join("; ", problems));
-          }
-          return replace(base, signed);
+          return replace(base, validated(signed, signer), Resigning.FULL_SIGNING_COMMENT);
         } finally {
           signed.release();
         }
@@ -81,6 +78,46 @@ public record SigningSubmitter(GroupContext group, RandomGenerator random) {
     } finally {
       group.state().beingSigned().remove(zone.id());
     }
+  }
+
+  /// Builds an overlay again from its base zone and its overrides. In the meantime, the overlay
+  /// accepts no edits and does not follow its base zone.
+  ///
+  /// @param sign returns a signed copy; empty if the cluster does not sign the base zone
+  /// @param signer validates the result before it is published
+  public EditOutcome rebuildOverlay(
+      ZoneId id, Function<ZoneVersion, Optional<ZoneVersion>> sign, ZoneSigner signer)
+      throws InterruptedException, IOException {
+    var store = group.store();
+    var built = new ArrayList<ZoneVersion>();
+    group.state().beingSigned().add(id);
+    try {
+      awaitEarlierEdits();
+      try (var base = store.lease(id.origin()).orElse(null);
+          var overlay = store.lease(id).orElse(null)) {
+        if (base == null || overlay == null) {
+          return EditOutcome.rejected(
+              Refused.Kind.NO_SUCH_ZONE, "the zone has been moved or deleted");
+        }
+        int serial = store.nextSerial(overlay.get().serial());
+        built.add(new OverlayBuilder(base.get(), overlay.get(), store.hasher()).build(serial));
+        sign.apply(built.getFirst()).ifPresent(built::add);
+        var next = built.size() == 1 ? built.getFirst() : validated(built.getLast(), signer);
+        return replace(overlay.get(), next, "rebuilt from the base zone");
+      }
+    } finally {
+      built.forEach(ZoneVersion::release);
+      group.state().beingSigned().remove(id);
+    }
+  }
+
+  private static ZoneVersion validated(ZoneVersion zone, ZoneSigner signer) {
+    var problems = signer.problems(zone);
+    if (!problems.isEmpty()) {
+      throw new IllegalStateException(
+          "the signed zone fails validation: " + String.join("; ", problems));
+    }
+    return zone;
   }
 
   /// Waits until earlier edits have been applied, by committing an empty change after them.
@@ -94,10 +131,10 @@ public record SigningSubmitter(GroupContext group, RandomGenerator random) {
   ///
   /// @param base the version that was signed, which must still be the current version
   /// @param signed the signed version, which the caller must retain during the call
-  private EditOutcome replace(ZoneVersion base, ZoneVersion signed)
+  private EditOutcome replace(ZoneVersion base, ZoneVersion signed, String comment)
       throws InterruptedException, IOException {
     var zone = ZoneEdit.newBuilder().setReplace(ZoneText.getDefaultInstance());
-    var edit = request(Resigning.FULL_SIGNING_COMMENT, base.id(), zone);
+    var edit = request(comment, base.id(), zone);
     var unmoved = edit.getChangesetBuilder().addPreconditionsBuilder();
     unmoved.setOrigin(base.id().toString()).setSerialIs(base.serial());
     edit.getSigningBuilder().setAnew(true);

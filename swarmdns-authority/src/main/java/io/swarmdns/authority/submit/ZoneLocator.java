@@ -61,8 +61,11 @@ public record ZoneLocator(Supplier<Settings> settings, ZoneStore rootStore) {
     if (known.isPresent()) {
       return known.getAsInt();
     }
-    return wanted.orElseGet(() ->
-        GroupPlacement.groupFor(settings.get(), parseOrigin(origin).orElseThrow().toString()));
+    // An overlay must be in the group of the default view's zone, and other zones may be.
+    var zone = parseOrigin(origin).orElseThrow();
+    var base = groupOf(ZoneId.of(zone.origin()));
+    return wanted.orElseGet(
+        () -> base.orElseGet(() -> GroupPlacement.groupFor(settings.get(), zone.toString())));
   }
 
   /// Returns the placement group of a zone. For an unknown zone, returns group 0, so that the

@@ -105,6 +105,45 @@ public final class ZoneMove {
             Refused.Kind.STALE, zone, "another request is also moving the zone: retry later", ""));
   }
 
+  /// Like [#move], but moves the zone's overlays afterwards. An overlay can only be moved to the
+  /// group of its base zone.
+  ///
+  /// @param from the zone's current placement group
+  public Optional<Refused> moveWithOverlays(
+      String author, GroupContext from, ZoneId zone, int target) throws InterruptedException {
+    var base = ZoneId.of(zone.origin());
+    if (from.state().isOverlay(zone) && placed(base).getGroup() != target) {
+      return Optional.of(
+          Refusals.of(
+              Refused.Kind.INVALID,
+              zone,
+              "an overlay stays in the placement group of its base zone",
+              "move both with: swarmctl zone move " + base));
+    }
+    var refused = move(author, zone, target);
+    for (var overlay : from.store().overlays().of(zone)) {
+      if (refused.isEmpty() && from.state().isOverlay(overlay)) {
+        refused = move(author, overlay, target);
+      }
+    }
+    return refused;
+  }
+
+  /// Moves the overlays that an interrupted move of their base zones has left in a group.
+  public void reuniteOverlays(String author, GroupContext group) throws InterruptedException {
+    for (var overlay : group.store().overlays().all()) {
+      var base = ZoneId.of(overlay.origin());
+      int target = placed(base).getGroup();
+      boolean hasBase = target != 0 || context.rootGroup().state().has(base);
+      if (hasBase
+          && target != group.number()
+          && group.state().isOverlay(overlay)
+          && placed(overlay).getGroup() == group.number()) {
+        var _ = move(author, overlay, target); // After a failure, the next call tries again.
+      }
+    }
+  }
+
   /// Resumes a move that appears to have been abandoned.
   public Optional<Refused> resume(String author, ZoneId zone) throws InterruptedException {
     var now = placed(zone);

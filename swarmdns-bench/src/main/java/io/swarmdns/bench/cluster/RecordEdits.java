@@ -52,6 +52,12 @@ public final class RecordEdits {
     return request(changeset, Wait.COMMITTED);
   }
 
+  /// Returns a request that creates an overlay of the default view's zone.
+  public static EditRequest createOverlay(String id) {
+    var zone = ZoneEdit.newBuilder().setOrigin(id).setOverlay(true);
+    return request(Changeset.newBuilder().addZones(zone), Wait.LIVE);
+  }
+
   /// Returns a request that deletes a zone.
   public static EditRequest remove(String origin) {
     var zone = ZoneEdit.newBuilder().setOrigin(origin).setRemove(true);

@@ -115,7 +115,9 @@ final class LocalGroup implements AutoCloseable {
         .audit(
             new AuditRecorder(auditFiles, location.group(), this::logsAuditFor, context.audit()));
     store.signBy(context.signer());
-    group.state().setTextSigner(text -> context.signer().sign(text, context.shared().workers()));
+    group
+        .state()
+        .setTextSigner(text -> context.signer().sign(text, store, context.shared().workers()));
     contact = new LeaderContact(location.contactFile(), context.shared().clock(), System::nanoTime);
     expiry = new LeaderlessZoneExpiry(store, contact);
     quorum = new QuorumMonitor(location, group, context);

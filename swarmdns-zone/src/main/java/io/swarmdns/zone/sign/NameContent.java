@@ -8,6 +8,7 @@ import io.swarmdns.zone.store.RRsetData;
 import java.io.ByteArrayOutputStream;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -66,6 +67,24 @@ record NameContent(
 
   NameContent unsigned(SortedMap<Integer, RRsetData> other) {
     return new NameContent(owner, other, Map.of(), Map.of(), exists, isApex, isOccluded);
+  }
+
+  /// Returns a copy with the signatures that the same name in another zone has for identical
+  /// RRsets.
+  ///
+  /// @param ownLink the NSEC or NSEC3 RRset that this name must have, by type
+  NameContent withSignaturesOf(NameContent other, Map<Integer, RRsetData> ownLink) {
+    var usable =
+        other.signatures.values().stream()
+            .flatMap(all -> all.records().stream())
+            .filter(signature -> {
+              int type = RRsetData.covered(signature);
+              return Objects.equals(data.get(type), other.data.get(type))
+                  && Objects.equals(ownLink.get(type), other.link.get(type));
+            })
+            .toList();
+    var reused = Map.of(RrType.RRSIG, new RRsetData(0, usable));
+    return new NameContent(owner, data, ownLink, reused, exists, isApex, isOccluded);
   }
 
   boolean isDelegation() {

@@ -5,6 +5,7 @@ import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeRRsets;
+import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.RRsetEdit;
 import io.swarmdns.zone.store.Soa;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -33,6 +35,9 @@ public final class WholeSigner {
   private static final int BATCHES_MAX = 4 * Runtime.getRuntime().availableProcessors();
 
   private final ZoneVersion zone;
+  private final Optional<ZoneVersion> base;
+  private final OwnerLookup lookup;
+  private final NodeRRsets baseRRsets;
   private final int serial;
   private final SigningPlan plan;
   private final DenialChain chain;
@@ -51,14 +56,23 @@ public final class WholeSigner {
   private record SignedName(Unsigned name, List<byte[]> signatures) {}
 
   private WholeSigner(
-      ZoneVersion zone, int serial, SigningPlan plan, ZoneBuilder builder, Executor workers) {
+      ZoneVersion zone,
+      Optional<ZoneVersion> base,
+      int serial,
+      SigningPlan plan,
+      NameHash hasher,
+      Executor workers) {
     this.zone = zone;
+    this.base = base;
+    lookup = new OwnerLookup(hasher);
+    baseRRsets = new NodeRRsets(zone.origin());
     this.serial = serial;
     this.plan = plan;
-    this.builder = builder;
+
     this.workers = workers;
     chain = DenialChain.of(plan.denial(), plan.nsec3(), zone);
     signatures = new NameSignatures(zone.origin(), plan);
+    builder = new ZoneBuilder(zone.id(), hasher);
   }
 
   /// Returns a signed copy of the zone. The caller owns one reference to the result.
@@ -69,10 +83,24 @@ public final class WholeSigner {
   /// @param workers runs the signing tasks, possibly on many threads
   public static ZoneVersion sign(
       ZoneVersion zone, int serial, SigningPlan plan, NameHash hasher, Executor workers) {
-    try (var builder = new ZoneBuilder(zone.id(), hasher)) {
-      var signer = new WholeSigner(zone, serial, plan, builder, workers);
-      signer.run();
-      var notes = signer.signVariants();
+    return new WholeSigner(zone, Optional.empty(), serial, plan, hasher, workers).build();
+  }
+
+  /// Like [#sign], but keeps the serial, and reuses the base zone's fresh signatures of identical
+  /// RRsets.
+  public static ZoneVersion signOverlay(
+      ZoneVersion overlay, ZoneVersion base, SigningPlan plan, NameHash hasher, Executor workers) {
+    // Signatures are matched to keys by their key tags.
+    var keys = plan.keys().get(RrType.DNSKEY);
+    var source =
+        Optional.of(base).filter(_ -> keys != null && !KeyData.hasTagCollision(keys.records()));
+    return new WholeSigner(overlay, source, overlay.serial(), plan, hasher, workers).build();
+  }
+
+  private ZoneVersion build() {
+    try (builder) {
+      run();
+      var notes = signVariants();
       var signed = builder.build();
       signed.rememberUpdated(zone.updated());
       signed.rememberNotes(notes);
@@ -186,7 +214,12 @@ public final class WholeSigner {
   }
 
   private void add(NameContent name, Map<Integer, RRsetData> link) {
-    batch.add(new Unsigned(name, link));
+    long node = base.map(version -> lookup.find(version, name.owner())).orElse(0L);
+    var content =
+        node == 0
+            ? name
+            : name.withSignaturesOf(NameContent.read(name.owner(), node, baseRRsets), link);
+    batch.add(new Unsigned(content, link));
     if (batch.size() == NAMES_PER_BATCH) {
       submitBatch();
     }

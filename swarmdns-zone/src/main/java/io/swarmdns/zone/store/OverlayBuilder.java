@@ -36,6 +36,17 @@ public final class OverlayBuilder {
         zone.notes().with(zone.origin(), OverlayRules.OVERLAY_MARK, OverlayRules.MARK));
   }
 
+  /// Like [#build], for an overlay from a backup, which was built with another hash seed.
+  public static ZoneVersion restore(
+      ZoneVersion base, ZoneVersion saved, int serial, NameHash hasher) {
+    var copy = ImageCompaction.imageOf(saved, hasher);
+    try {
+      return new OverlayBuilder(base, copy, hasher).build(serial);
+    } finally {
+      copy.release();
+    }
+  }
+
   /// Treats the overlay as an imported zone file, in which each difference from the base zone is an
   /// override.
   public OverlayBuilder overridingDifferences() {
@@ -87,9 +98,9 @@ public final class OverlayBuilder {
     try (var builder = new ZoneBuilder(overlay.id(), hasher)) {
       forEachName(owner -> add(builder, owner, rules.at(owner).rrsets(), serial));
       var version = builder.build();
-      var privacy = NoteKind.PRIVATE.on(RrType.SOA);
       var apex = (overlay.isPrivate() ? overlay : base).notes().at(base.origin());
-      version.rememberNotes(notes.with(base.origin(), privacy, apex.get(privacy)));
+      version.rememberNotes(
+          notes.with(base.origin(), PrivacyMark.TYPE, apex.get(PrivacyMark.TYPE)));
       version.rememberUpdated(overlay.updated());
       mark(version);
       return version;

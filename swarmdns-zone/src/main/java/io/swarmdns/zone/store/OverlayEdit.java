@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -91,6 +92,10 @@ final class OverlayEdit {
           "%s: an overlay cannot override DNSSEC records; manage DNSSEC in its base zone %s"
               .formatted(owner, base.id()));
     }
+    if (type == AutomaticPtrs.SOURCES) {
+      throw new EditRefused(
+          "an overlay inherits the automatic PTR records of its base zone; to follow other zones in the view, use a separate reverse zone");
+    }
     affected.add(owner);
     var before = new TreeMap<>(draft.after(owner));
     if (type == OverlayRules.ALL_OVERRIDES) {
@@ -110,6 +115,18 @@ final class OverlayEdit {
         draft.put(owner, NoteKind.OVERRIDE.on(written), isNeeded ? OverlayRules.MARK : null);
       }
     }
+    if (RrType.isPseudo(type) && draft.get(owner, type) != null) {
+      dropInheritedAnswers(owner, type);
+    }
+  }
+
+  /// Removes the inherited records that would otherwise count as derived from a new source record.
+  private void dropInheritedAnswers(DomainName owner, int sourceType) {
+    var data = Objects.requireNonNull(draft.get(owner, sourceType));
+    var source = SourceRecord.of(owner, Map.of(sourceType, data)).orElseThrow();
+    SourceRecord.DERIVED_TYPES.stream()
+        .filter(type -> source.covers(type) && !hasOwn(draft.after(owner), type))
+        .forEach(type -> draft.put(owner, type, null));
   }
 
   /// A rollback or an undo restores the override marks together with the RRsets.

@@ -16,10 +16,13 @@ public final class OverlayRegistry {
   /// The published and the proposed overlays. Modified under the commit lock.
   private final Map<DomainName, TreePSet<ZoneId>> byOrigin = new ConcurrentHashMap<>();
 
+  private final Proposer.Newest newest;
   private volatile Predicate<ZoneId> isPaused = _ -> false;
   private volatile Consumer<ZoneId> outdatedListener = _ -> {};
 
-  OverlayRegistry() {}
+  OverlayRegistry(Proposer.Newest newest) {
+    this.newest = newest;
+  }
 
   /// Returns the overlays of a zone, in the order of their views' names. The list may contain a
   /// zone whose creation was only proposed, so the caller must check [ZoneVersion#isOverlay].
@@ -53,16 +56,18 @@ public final class OverlayRegistry {
     outdatedListener.accept(overlay);
   }
 
-  void add(ZoneId overlay) {
-    byOrigin.merge(overlay.origin(), TreePSet.singleton(overlay), TreePSet::plusAll);
-  }
-
-  void remove(ZoneId zone) {
-    byOrigin.computeIfPresent(zone.origin(), (_, overlays) -> without(overlays, zone));
-  }
-
-  private static @Nullable TreePSet<ZoneId> without(TreePSet<ZoneId> overlays, ZoneId zone) {
-    var rest = overlays.minus(zone);
-    return rest.isEmpty() ? null : rest;
+  /// Lists a zone if its published or its newest version is an overlay. Runs under the commit lock.
+  void update(ZoneId zone, @Nullable ZoneVersion published) {
+    if (zone.isInDefaultView()) {
+      return;
+    }
+    var version = published != null && published.isOverlay() ? published : newest.of(zone);
+    var others = byOrigin.getOrDefault(zone.origin(), TreePSet.empty());
+    var overlays = version != null && version.isOverlay() ? others.plus(zone) : others.minus(zone);
+    if (overlays.isEmpty()) {
+      byOrigin.remove(zone.origin());
+    } else {
+      byOrigin.put(zone.origin(), overlays);
+    }
   }
 }

@@ -77,6 +77,7 @@ public final class OverlayRules {
   /// Returns whether the RRset or note is either inherited or overridden.
   boolean isInheritable(DomainName owner, int type) {
     return !isDnssec(owner, type)
+        && type != AutomaticPtrs.SOURCES
         && !NoteKind.PRIVATE.has(type)
         && !NoteKind.OVERLAY.has(type)
         && !NoteKind.OVERRIDE.has(type);

@@ -12,7 +12,11 @@ public final class Proposal implements Proposed {
   private final List<ZoneStep> steps;
   private final List<InView<ZoneResult>> results;
 
-  Proposal(List<ZoneStep> steps) {
+  /// The overlays that may differ from their base zones after this proposal.
+  private final List<ZoneId> outdated;
+
+  Proposal(List<ZoneStep> steps, List<ZoneId> outdated) {
+    this.outdated = List.copyOf(outdated);
     this.steps = List.copyOf(steps);
     results = steps.stream().map(step -> new InView<>(step.zone(), step.result())).toList();
   }
@@ -46,6 +50,15 @@ public final class Proposal implements Proposed {
   /// Returns the existing zones that this proposal makes private or public.
   public List<ZoneId> privacyChanges() {
     return steps.stream().filter(ZoneStep::changesPrivacy).map(ZoneStep::zone).toList();
+  }
+
+  /// Returns the overlays that change only because they follow their base zones.
+  public List<ZoneId> derivedZones() {
+    return steps.stream().filter(ZoneStep::isDerived).map(ZoneStep::zone).toList();
+  }
+
+  List<ZoneId> outdated() {
+    return outdated;
   }
 
   List<ZoneStep> steps() {

@@ -64,6 +64,21 @@ final class ProposalQueue {
     ZoneStep.discardAll(proposal.steps());
   }
 
+  /// See [ZoneStore#withoutDerivedSteps].
+  Proposal withoutDerivedSteps(Proposal proposal) {
+    if (proposals.peekLast() != proposal) {
+      return proposal;
+    }
+    var outdated = new ArrayList<>(proposal.outdated());
+    outdated.addAll(proposal.derivedZones());
+    var rest =
+        new Proposal(proposal.steps().stream().filter(it -> !it.isDerived()).toList(), outdated);
+    removeSteps(proposals.removeLast(), ArrayDeque::removeLast);
+    ZoneStep.discardAll(proposal.steps().stream().filter(ZoneStep::isDerived).toList());
+    add(rest);
+    return rest;
+  }
+
   private void removeSteps(Proposal proposal, Consumer<ArrayDeque<ZoneStep>> removeOne) {
     for (var step : proposal.steps()) {
       var steps = Objects.requireNonNull(stepsByZone.get(step.zone()));

@@ -37,11 +37,13 @@ final class Proposer {
   private final OwnerLookup lookup;
   private final Preconditions preconditions;
   private final DraftSigner draftSigner;
+  private final OverlayProposer overlays;
 
   /// @param nextSerial computes a zone's next serial from its current serial
   Proposer(
       Workbench workbench,
       ZoneValidator validator,
+      OverlayRegistry registry,
       Newest newest,
       IntUnaryOperator nextSerial,
       Supplier<ZoneSigner> signer) {
@@ -53,6 +55,11 @@ final class Proposer {
     lookup = new OwnerLookup(workbench.hasher());
     preconditions = new Preconditions(lookup);
     draftSigner = new DraftSigner(workbench, lookup, nextSerial);
+    overlays = new OverlayProposer(registry, workbench, lookup, newest, nextSerial, signer);
+  }
+
+  OverlayProposer overlays() {
+    return overlays;
   }
 
   /// Checks the preconditions, validates the changes and adds the resulting steps to `steps`.
@@ -250,10 +257,18 @@ final class Proposer {
       }
       signing = Optional.empty();
     }
+    if (base.isOverlay() && base.isSigned() && signing.isEmpty()) {
+      return Refusal.of(
+          Kind.BUSY,
+          base.origin(),
+          "the overlay is about to be unsigned; retry the change shortly");
+    }
     var draft = draft(base);
+    var overlay = overlays.begin(base, draft, edit);
     var steering = new SteeringEdit(base, draft, edit);
     var ptrs = new AutomaticPtrEdit(base, edit, steering.operations());
-    steering.apply(each -> ptrs.apply(each, resolve));
+    steering.apply(
+        each -> ptrs.apply(each, overlay.isEmpty() ? resolve : _ -> overlay.get().resolve(edit)));
     if (edit instanceof ZoneChange.Authored || edit instanceof ZoneChange.Dynamic) {
       Placeholders.removeIfSuperseded(draft);
     }
@@ -263,6 +278,7 @@ final class Proposer {
       steering.rejectInExternallySignedZone();
     }
     signing.ifPresentOrElse(draft::leaveTo, steering::removeVariantSignatures);
+    overlay.ifPresent(it -> it.finish(edit, nextSerial));
     var changes = draft.changes();
     if (changes.isEmpty()) {
       return null;
@@ -303,6 +319,9 @@ final class Proposer {
     var draft = draft(base);
     boolean isWhole;
     try {
+      if (base.isOverlay() && (overlays.follow(base, change.names(), steps) || !base.isSigned())) {
+        return null;
+      }
       var signing = signer.get().of(base);
       if (signing.isEmpty() || !draftSigner.signZone(base, draft, change, signing.get())) {
         return null;

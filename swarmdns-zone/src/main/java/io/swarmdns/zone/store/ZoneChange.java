@@ -104,6 +104,9 @@ public sealed interface ZoneChange {
   /// signed yet or if `isAnew` is true. Valid signatures are kept, and the serial is unchanged if
   /// there is nothing to do.
   ///
+  /// In an overlay zone, the names are first brought up to date with the base zone. If that changes
+  /// the overlay, nothing else is done.
+  ///
   /// @param names the names whose signatures are checked in addition to those at the apex
   /// @param isAnew whether to process the whole zone, for example to switch between NSEC and NSEC3
   record Sign(DomainName origin, List<DomainName> names, boolean isAnew) implements ZoneChange {

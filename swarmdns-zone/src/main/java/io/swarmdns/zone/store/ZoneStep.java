@@ -12,6 +12,7 @@ final class ZoneStep {
   private final @Nullable List<RRsetChange> changes;
   private final boolean changesPrivacy;
   private @Nullable ZoneVersion next;
+  private boolean isDerived;
 
   private ZoneStep(
       ZoneId zone,
@@ -60,6 +61,16 @@ final class ZoneStep {
   /// Returns the RRset changes of an edit, or null if the step replaces or removes the whole zone.
   @Nullable List<RRsetChange> changes() {
     return changes;
+  }
+
+  /// Marks this as the step of an overlay that only follows its base zone.
+  ZoneStep asDerived() {
+    isDerived = true;
+    return this;
+  }
+
+  boolean isDerived() {
+    return isDerived;
   }
 
   /// Replaces the step's version with an equivalent one that uses a new base image. The caller must

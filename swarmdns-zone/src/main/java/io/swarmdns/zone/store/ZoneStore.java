@@ -7,6 +7,7 @@ import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,6 +36,7 @@ public final class ZoneStore {
   private final Workbench workbench;
 
   private final Proposer proposer;
+  private final OverlayRegistry overlays = new OverlayRegistry(this::newest);
   private final Epochs epochs;
   private final ZoneGroup group = new ZoneGroup(0);
   private final ZonePublisher publisher;
@@ -59,8 +61,9 @@ public final class ZoneStore {
     workbench = new Workbench(hasher);
     this.epochs = epochs;
     this.proposer =
-        new Proposer(workbench, validator, this::newest, this::nextSerial, () -> signer);
+        new Proposer(workbench, validator, overlays, this::newest, this::nextSerial, () -> signer);
     this.publisher = new ZonePublisher(hasher, group, epochs);
+    publisher.subscribe((zone, _, after) -> overlays.update(zone, after));
   }
 
   /// Returns the store's name hash function. Every zone version for this store must be built with
@@ -110,6 +113,10 @@ public final class ZoneStore {
     } finally {
       version.release();
     }
+  }
+
+  public OverlayRegistry overlays() {
+    return overlays;
   }
 
   /// Returns the [Epochs] that keep a zone version's memory valid while it is read.
@@ -175,7 +182,9 @@ public final class ZoneStore {
   /// for too long. These zones are not served, regardless of [#silentFor], until a later call omits
   /// them.
   public void expireZones(Set<ZoneId> zones) {
-    group.expired(zones);
+    var all = new HashSet<>(zones);
+    zones.forEach(zone -> all.addAll(overlays.of(zone))); // Their inherited records are as old.
+    group.expired(all);
     publisher.expiryChanged();
   }
 
@@ -351,7 +360,8 @@ public final class ZoneStore {
   /// @return a [Proposal], which the caller must publish or discard, or a [Refusal]
   public Proposed proposeInViews(
       List<InView<ZoneChange>> changes, List<InView<Precondition>> preconditions) {
-    return withDigests(changes, () -> proposeDigested(changes, preconditions));
+    return withDigests(
+        changes, () -> proposeDigested(changes, preconditions, proposer.overlays()::derive));
   }
 
   /// Like [#proposeInViews], for the zones that [InView#of(ZoneChange)] selects.
@@ -373,7 +383,7 @@ public final class ZoneStore {
         changes,
         () -> {
           synchronized (this) {
-            var proposed = proposeDigested(changes, preconditions);
+            var proposed = proposeDigested(changes, preconditions, _ -> List.of());
             try {
               return reader.apply(proposed);
             } finally {
@@ -418,8 +428,11 @@ public final class ZoneStore {
     }
   }
 
+  /// @param derive appends the steps of overlays, and returns the overlays that stay outdated
   private synchronized Proposed proposeDigested(
-      List<InView<ZoneChange>> changes, List<InView<Precondition>> preconditions) {
+      List<InView<ZoneChange>> changes,
+      List<InView<Precondition>> preconditions,
+      Function<List<ZoneStep>, List<ZoneId>> derive) {
     for (var change : changes) {
       var base = newest(change.zone());
       if (base != null) {
@@ -430,11 +443,15 @@ public final class ZoneStore {
     boolean done = false;
     try {
       var refusal = proposer.propose(changes, preconditions, steps);
+      refusal = refusal == null ? proposer.overlays().refusal(steps) : refusal;
       if (refusal != null) {
         return refusal;
       }
-      var proposal = new Proposal(steps);
+      var outdated = derive.apply(steps);
+      var proposal = new Proposal(steps, outdated);
       proposals.add(proposal);
+      // A new overlay is among them, and must follow the next proposals.
+      outdated.forEach(zone -> overlays.update(zone, currentVersion(zone)));
       done = true;
       return proposal;
     } finally {
@@ -453,6 +470,13 @@ public final class ZoneStore {
     proposals.removeOldest();
     notifyAll(); // wakes commitInTurn()
     events.forEach(publisher::notifyListeners);
+    proposal.outdated().forEach(overlays::reportOutdated);
+  }
+
+  /// Replaces the newest pending proposal with one in which no overlay follows its base zone. The
+  /// overlays are reported as outdated instead. Returns any other proposal unchanged.
+  public synchronized Proposal withoutDerivedSteps(Proposal proposal) {
+    return proposals.withoutDerivedSteps(proposal);
   }
 
   /// Drops the newest pending proposal. Does nothing if the proposal is no longer pending.

@@ -1,0 +1,91 @@
+package io.swarmdns.authority.edit;
+
+import io.swarmdns.authority.edit.ZoneEditRequest.FullZone;
+import io.swarmdns.authority.state.GroupView;
+import io.swarmdns.proto.Refused.Kind;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.OverlayBuilder;
+import io.swarmdns.zone.store.SerialArithmetic;
+import io.swarmdns.zone.store.ZoneVersion;
+
+/// Completes and checks the requests that create an overlay zone or replace one as a whole.
+public record OverlayRequests(GroupView state) {
+  public static boolean createsOneOverlay(EditRequest edit) {
+    return edit.zones().size() == 1
+        && edit.zones().getFirst() instanceof FullZone whole
+        && whole.version().isOverlay();
+  }
+
+  /// Returns a copy of the edit in which each overlay is built from the current base zone. A new
+  /// overlay supplies only its overrides, so an undeleted overlay does not bring back old records
+  /// of the base zone. If a zone file replaces an overlay, each difference becomes an override.
+  public EditRequest complete(EditRequest edit) {
+    return edit.source() instanceof EditSource.User && edit.zones().stream().noneMatch(this::exists)
+        ? edit.withVersions(this::complete)
+        : edit;
+  }
+
+  /// Whether the edit will be rejected, because it creates a zone that exists.
+  private boolean exists(ZoneEditRequest edit) {
+    return edit instanceof FullZone whole && whole.mustBeNew() && state.has(edit.zone());
+  }
+
+  private ZoneVersion complete(ZoneVersion zone) {
+    boolean replacesOverlay = state.isOverlay(zone.id());
+    if (!replacesOverlay && !zone.isOverlay()) {
+      return zone;
+    }
+    try (var base = state.lease(ZoneId.of(zone.origin())).orElse(null)) {
+      if (base == null) {
+        return zone;
+      }
+      var builder = new OverlayBuilder(base.get(), zone, state.hasher());
+      var overlay =
+          replacesOverlay
+              ? builder.overridingDifferences().build(zone.serial())
+              : builder.build(SerialArithmetic.higher(zone.serial(), base.get().serial()));
+      zone.release();
+      return overlay;
+    }
+  }
+
+  /// @throws ChangesetRefused if the zone cannot become or stop being an overlay
+  void check(EditSource source, FullZone edit) throws ChangesetRefused {
+    var zone = edit.version();
+    if (!edit.mustBeNew() && state.isOverlay(zone.id()) && !zone.isOverlay()) {
+      throw new ChangesetRefused(
+          Kind.INVALID,
+          zone.id(),
+          "the zone is an overlay, which follows only its base zone; to replace it with a separate zone, delete it first");
+    }
+    if (zone.isOverlay() && source instanceof EditSource.User && !state.has(zone.id())) {
+      checkBase(zone.id(), zone.keyOwner());
+    }
+  }
+
+  private void checkBase(ZoneId overlay, ZoneId id) throws ChangesetRefused {
+    try (var base = state.lease(id).orElse(null)) {
+      if (base == null) {
+        throw new ChangesetRefused(
+            Kind.INVALID,
+            overlay,
+            "an overlay needs the base zone %s in the default view and in the same placement group; see swarmctl zone list"
+                .formatted(id));
+      }
+      if (state.isFromFile(id)) {
+        throw new ChangesetRefused(
+            Kind.FOLLOWS_FILE,
+            overlay,
+            "the base zone is served directly from a zone file; first run: swarmctl zone release "
+                + id);
+      }
+      if (base.get().isSigned() && !state.isSignedHere(id)) {
+        throw new ChangesetRefused(
+            Kind.INVALID,
+            overlay,
+            "the base zone %s is signed, but not with keys of this cluster, so validating resolvers would reject the overlay; import the keys with swarmctl dnssec import"
+                .formatted(id));
+      }
+    }
+  }
+}
