@@ -91,6 +91,19 @@ final class ViewRequestsIT {
     assertRefused("may " + OUTSIDE + " query www.hidden.test --key host", "to query hidden.test.");
   }
 
+  @Test
+  void anUpdateOfAnOverlayLeavesItsBaseUnchanged() throws IOException {
+    create("overlaid.test", "192.0.2.5", "");
+    ctl("record set overlaid.test mail A 192.0.2.6");
+    ctl("zone create overlaid.test --view office --overlay");
+    ctl("grant update overlaid.test --view office --key office");
+    ctl("grant transfer overlaid.test --view office --key office");
+    var office = from(OUTSIDE, "office");
+    assertEquals("NOERROR", office.update("overlaid.test.", "10.0.4.1", "mail"));
+    assertEquals("NOERROR 10.0.4.1 192.0.2.6", office.transfer("overlaid.test."));
+    assertEquals("NOERROR 192.0.2.5 192.0.2.6", from(OUTSIDE, "all").transfer("overlaid.test."));
+  }
+
   private static List<String> responses(TsigRequester requester, String zone) throws IOException {
     return List.of(
         requester.transfer(zone),
