@@ -35,6 +35,7 @@ final class CommandSuggestions {
       dnssec check: dnssec-verify dnssec-validate
       zone list: list-all-zones
       zone: zones domain domains
+      zone ptr: auto-ptr reverse-generate
       record add: ptr add-record record-create record-new
       record set: replace-rrset record-update record-edit record-change record-replace record-modify record-ttl ttl
       record delete: delete-rrset record-remove record-del
@@ -66,6 +67,9 @@ final class CommandSuggestions {
       grant transfer: allow-transfer provide-xfr activate-tsig-key allow-axfr-ips
       grant update: allow-update update-policy
       grant notify: allow-notify
+      grant query: allow-query queryacl
+      view: views split-horizon
+      view create: view-add view-new match-clients
       secondary: slave slaves secondaries
       secondary add: also-notify
       secondary remove: secondary-delete
@@ -109,9 +113,10 @@ final class CommandSuggestions {
         then, on the new machine: swarmdnsd join
       init cluster-init cluster-create
         to make a node the first member of a new cluster: swarmdnsd init
-      zone-set zone-update zone-modify zone-config
+      zone-update zone-modify zone-config
         to change records: swarmctl record set, or swarmctl zone import
         to allow transfers or updates: swarmctl grant transfer, or swarmctl grant update
+        to restrict queries: swarmctl zone set --private
         to send NOTIFY: swarmctl secondary add
         to change the primary servers: swarmctl zone follow
       """;

@@ -44,9 +44,9 @@ import picocli.CommandLine.Option;
       "  swarmctl zone create example.org --ns ns1=192.0.2.1 --ns ns2=192.0.2.2,2001:db8::2",
       "  swarmctl zone create 192.0.2.0/24 --ns ns1.example.net",
       "  swarmctl zone create example.org --file example.org.zone",
+      "  swarmctl zone create example.org --from 192.0.2.1 --key transfer.example.org",
       "  swarmctl zone create corp.example --private",
-      "  swarmctl zone create example.org --view office --overlay",
-      "  swarmctl zone create example.org --from 192.0.2.1 --key transfer.example.org"
+      "  swarmctl zone create example.org --view office --overlay"
     })
 final class ZoneCreateCommand extends SwarmCommand {
   @Mixin private ZoneArgument zone = new ZoneArgument();

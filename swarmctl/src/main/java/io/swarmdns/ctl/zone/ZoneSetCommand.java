@@ -37,7 +37,8 @@ final class ZoneSetCommand extends SwarmCommand {
   @Override
   protected void checkArguments() {
     if (isPrivate == isPublic) {
-      throw CommandFailure.usage("specify either --private or --public");
+      throw CommandFailure.usage(
+          "specify either --private or --public; to change records, use swarmctl record set");
     }
   }
 
