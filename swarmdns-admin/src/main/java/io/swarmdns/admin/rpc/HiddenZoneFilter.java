@@ -7,6 +7,7 @@ import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.CheckSpec;
 import io.swarmdns.proto.HistoryEntry;
 import io.swarmdns.proto.NotedRRset;
+import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.TextPiece;
@@ -31,7 +32,6 @@ record HiddenZoneFilter(ZoneVisibility visibility) {
           CheckSpec.getDescriptor(),
           HistoryEntry.getDescriptor(),
           NotedRRset.getDescriptor(),
-          Operations.getDescriptor(),
           PlanPiece.getDescriptor(),
           TextPiece.getDescriptor(),
           TextProblem.getDescriptor(),
@@ -41,6 +41,13 @@ record HiddenZoneFilter(ZoneVisibility visibility) {
 
   /// Returns a hidden zone that the request names at any depth.
   Optional<ZoneId> find(Message request) {
+    if (request instanceof Operations operations) {
+      // Automatic PTR records would reveal the names and addresses of the forward zones.
+      return operations.getOperationsList().stream()
+          .filter(Operation::hasPtrSources)
+          .flatMap(operation -> hiddenZones(operation.getPtrSources()))
+          .findFirst();
+    }
     if (CONTENT.contains(request.getDescriptorForType())) {
       return Optional.empty();
     }

@@ -76,6 +76,9 @@ public final class ChangeRoutes {
       if (edit.hasOverlay()) {
         call.requireZone(ZoneId.of(zone.origin())); // The overlay reveals the records of its base.
       }
+      edit.getOperations().getOperationsList().stream()
+          .flatMap(operation -> operation.getPtrSources().getZonesList().stream())
+          .forEach(source -> call.requireZone(ApiNames.zone(source)));
     }
     changeset
         .getPreconditionsList()
