@@ -3,6 +3,7 @@ package io.swarmdns.ctl.admin;
 import com.google.protobuf.ByteString;
 import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.IncludePrivateOption;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.connect.AdminIdentityFile;
@@ -218,7 +219,7 @@ public final class AdminCommand extends CommandGroup {
               .setName(name)
               .setLevel(accessLevel.level)
               .addAllZones(view.zones(zones))
-              .setIncludePrivate(includePrivate)
+              .setIncludePrivate(IncludePrivateOption.checked(session, includePrivate))
               .setSigningRequest(ByteString.copyFrom(Pkcs10Request.of(keys)))
               .build();
       CreateAdminReply reply = session.cluster().callOnce(admin -> admin.createAdmin(request));

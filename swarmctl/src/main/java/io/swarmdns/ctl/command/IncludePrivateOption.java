@@ -13,6 +13,12 @@ public final class IncludePrivateOption {
   /// Returns whether the option is given. Fails if a node does not support private zones, because
   /// an older node would ignore the option.
   public boolean checked(CommandSession session) throws InterruptedException {
+    return checked(session, isGiven);
+  }
+
+  /// Like [#checked(CommandSession)], for a command that declares the option itself.
+  public static boolean checked(CommandSession session, boolean isGiven)
+      throws InterruptedException {
     if (isGiven) {
       var request = ZonePrivacyRequest.newBuilder().setCheckOnly(true).build();
       session.cluster().call(admin -> admin.setZonePrivacy(request));

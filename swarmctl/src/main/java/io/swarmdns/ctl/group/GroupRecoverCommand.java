@@ -12,6 +12,7 @@ import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.GroupNode;
 import io.swarmdns.proto.ListGroupsRequest;
 import io.swarmdns.proto.RecoverGroupRequest;
@@ -94,6 +95,7 @@ final class GroupRecoverCommand extends SwarmCommand {
     // Download the zones before changing anything. The recovered group starts empty and is soon
     // backed up, and that empty backup would then be the newest one.
     var files = download(session, plan.getZonesList());
+    warnOfOverlays(session, files.keySet());
     if (!session.confirmed("Recover placement group " + group + "?", yes)) {
       delete(files.values());
       return ExitCode.FAILED;
@@ -133,6 +135,19 @@ final class GroupRecoverCommand extends SwarmCommand {
       }
     }
     return files;
+  }
+
+  /// A zone file does not show whether it is an overlay, but an overlay is always in the placement
+  /// group of its base.
+  private static void warnOfOverlays(CommandSession session, Collection<String> zones) {
+    for (var zone : zones) {
+      if (!ZoneOrigins.view(zone).isEmpty() && zones.contains(ZoneOrigins.origin(zone))) {
+        session.warn(
+            ("%s is restored as a separate zone; if it was an overlay, then export it, delete it,"
+                    + " run swarmctl zone create %<s --overlay, and import the export")
+                .formatted(zone));
+      }
+    }
   }
 
   private static void delete(Collection<Path> files) throws IOException {

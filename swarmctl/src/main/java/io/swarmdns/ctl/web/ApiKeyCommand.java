@@ -3,6 +3,7 @@ package io.swarmdns.ctl.web;
 import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.DurationConverter;
+import io.swarmdns.ctl.command.IncludePrivateOption;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.outcome.CommandFailure;
@@ -219,7 +220,7 @@ public final class ApiKeyCommand extends CommandGroup {
               .setName(name)
               .setLevel(AdminPolicy.Level.valueOf(accessLevel.name().toUpperCase(Locale.ROOT)))
               .addAllZones(view.zones(zones))
-              .setIncludePrivate(includePrivate)
+              .setIncludePrivate(IncludePrivateOption.checked(session, includePrivate))
               .addAllTypes(types)
               .setExpiresMillis(valid == null ? 0 : Instant.now().plus(valid).toEpochMilli());
       names.forEach(each -> key.addNames(NameArguments.within(each, origins)));
