@@ -31,12 +31,14 @@ import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.DiffRequest;
+import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.HistoryRequest;
 import io.swarmdns.proto.ListZonesRequest;
 import io.swarmdns.proto.MetadataChange;
 import io.swarmdns.proto.PutPoolRequest;
+import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SecondarySetting;
@@ -321,6 +323,64 @@ class HiddenZonesTest {
     node.caller = editor(true, "..office");
     var overlay = ZoneEdit.newBuilder().setOrigin(PRIVATE + ".office").setOverlay(true);
     assertFails(Status.Code.PERMISSION_DENIED, PRIVATE, () -> edit(node, overlay));
+  }
+
+  @Test
+  void aScopeCannotCopyTheNamesOfAHiddenZoneIntoItsReverseZone() throws Exception {
+    var reverse = "10.in-addr.arpa.";
+    assertCommitted(edit(node, createZone(reverse).setPrivate(true)));
+    node.caller = editor(false, reverse);
+
+    assertFails(Status.Code.PERMISSION_DENIED, PRIVATE, () -> edit(node, follow(reverse, PRIVATE)));
+    assertCommitted(edit(node, follow(reverse, PUBLIC)));
+  }
+
+  private static ZoneEdit.Builder follow(String reverse, String forward) {
+    var change = ZoneEdit.newBuilder().setOrigin(reverse);
+    change.getOperationsBuilder().addOperationsBuilder().getPtrSourcesBuilder().addZones(forward);
+    return change;
+  }
+
+  @Test
+  void anRRsetThatAnOverlayHidesIsNotListed() {
+    var overlay = "example.net..office";
+    var hide = ZoneEdit.newBuilder().setOrigin(overlay);
+    hide.getOperationsBuilder().addOperationsBuilder().setRemoveName("www");
+    var read = ReadZoneRequest.newBuilder().setOrigin(overlay).build();
+    assertCommitted(edit(node, setAddress("example.net.", "192.0.2.9")));
+    assertCommitted(edit(node, ZoneEdit.newBuilder().setOrigin(overlay).setOverlay(true)));
+    var before = call(AdminGrpc.getReadZoneMethod(), read);
+    assertCommitted(edit(node, hide));
+    var after = call(AdminGrpc.getReadZoneMethod(), read);
+    assertCommitted(edit(node, remove(overlay)));
+
+    assertTrue(before.contains("owner: \"www."), before);
+    assertFalse(after.contains("owner: \"www."), after);
+  }
+
+  @Test
+  void aRollbackWarnsOnlyIfItPublishesAPrivateVersion() {
+    var zone = "rolled.example.org.";
+    assertCommitted(edit(node, createZone(zone).setPrivate(true)));
+    int privateSerial = AdminRequests.zone(node, zone).getSerial();
+    assertCommitted(edit(node, setAddress(zone, "192.0.2.8")));
+    int publishedSerial = AdminRequests.zone(node, zone).getSerial();
+    publish(zone);
+    assertCommitted(edit(node, setAddress(zone, "192.0.2.9")));
+
+    for (var method : List.of(AdminGrpc.getPlanEditMethod(), AdminGrpc.getEditMethod())) {
+      assertFalse(call(method, rollback(zone, publishedSerial)).contains("was private"));
+      assertTrue(call(method, rollback(zone, privateSerial)).contains("was private"));
+    }
+  }
+
+  private EditRequest rollback(String zone, int serial) {
+    var request = EditRequest.newBuilder();
+    request
+        .getChangesetBuilder()
+        .setRequestId(node.requestId())
+        .addZones(ZoneEdit.newBuilder().setOrigin(zone).setRollBackTo(serial));
+    return request.build();
   }
 
   private void publish(String zone) {

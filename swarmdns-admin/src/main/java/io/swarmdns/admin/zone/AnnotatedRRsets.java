@@ -104,6 +104,7 @@ final class AnnotatedRRsets {
     var types = new TreeSet<Integer>();
     all.keySet().stream()
         .filter(type -> !NoteKind.SPELLING.has(type) && !NoteKind.isDerived(type))
+        .filter(type -> !NoteKind.OVERRIDE.has(type)) // A hidden RRset has only this mark.
         .map(NoteKind::recordType)
         .forEach(types::add);
     for (int type : types) {

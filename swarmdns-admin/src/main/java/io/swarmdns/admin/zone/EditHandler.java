@@ -22,6 +22,7 @@ import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -44,7 +45,8 @@ public record EditHandler(
     }
     var submission = actor.submission(request.getChangeset(), request.getWait()).build();
     if (names.needsReservation(submission)
-        || createdZones(request).anyMatch(this::mayFailValidation)) {
+        || createdZones(request).anyMatch(this::mayFailValidation)
+        || !privacyWarnings(request).isEmpty()) {
       calls.run(responses, () -> submit(submission, request, responses));
       return;
     }
@@ -83,6 +85,13 @@ public record EditHandler(
     return !zone.isInDefaultView() || context.parents().missingDelegation(zone).isPresent();
   }
 
+  private List<String> privacyWarnings(EditRequest request) {
+    var warning = new PrivateHistoryWarning(group.state(), context.clusterSettings());
+    return request.getChangeset().getZonesList().stream()
+        .flatMap(edit -> warning.of(edit).stream())
+        .toList();
+  }
+
   private static Stream<ZoneId> createdZones(EditRequest request) {
     return request.getChangeset().getZonesList().stream()
         .filter(ZoneEdit::hasCreate)
@@ -94,6 +103,7 @@ public record EditHandler(
       throws InterruptedException {
 
     var warnings = new ArrayList<>(names.warnings(submission));
+    warnings.addAll(privacyWarnings(request));
     var outcome = names.submit(submission);
     for (var zone : createdZones(request).toList()) {
       validationWarning(outcome, zone).ifPresent(warnings::add);

@@ -18,6 +18,7 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
+import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.RRsetChange;
@@ -138,7 +139,8 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
   public static void write(ZoneContent content, ResponseStream<TextPiece> responses)
       throws InterruptedException, IOException {
     // Only the cluster can have signed a zone with derived records, and it must sign them again.
-    boolean isSignedHere = SourceRecord.anyIn(content.version());
+    boolean isSignedHere =
+        SourceRecord.anyIn(content.version()) || !AutomaticPtrs.owners(content.version()).isEmpty();
     write(content, new RecordFilter(Optional.empty(), 0, isSignedHere), responses);
   }
 

@@ -66,8 +66,16 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster) {
     }
     for (var edit : changeset.getZonesList()) {
       var zone = Arguments.zone(edit.getOrigin());
-      if (plans.stream().noneMatch(plan -> plan.summary.getOrigin().equals(zone.toString()))) {
+      var found =
+          plans.stream()
+              .filter(plan -> plan.summary.getOrigin().equals(zone.toString()))
+              .findFirst();
+      if (found.isEmpty()) {
         plans.add(emptyPlan(zone));
+      } else {
+        new PrivateHistoryWarning(group.state(), cluster.get())
+            .of(edit)
+            .ifPresent(found.get().summary::setWarning);
       }
     }
     for (var plan : plans) {
