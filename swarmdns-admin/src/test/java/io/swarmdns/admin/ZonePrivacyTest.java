@@ -178,6 +178,22 @@ class ZonePrivacyTest {
   }
 
   @Test
+  void anIxfrDoesNotRevealRecordsThatWereDeletedWhileTheZoneWasPrivate() throws Exception {
+    var zone = "published.";
+    assertCommitted(edit(node, createZone(zone, 0).setPrivate(true)));
+    assertCommitted(edit(node, setAddress(zone, "10.0.0.2")));
+    assertCommitted(edit(node, setAddress(zone, "192.0.2.3")));
+    var id = ZoneId.parse(zone);
+    assertTrue(node.state.changesBetween(id, 2, 3).isPresent());
+
+    cluster.makePublic(zone);
+    assertEquals(Optional.empty(), node.state.changesBetween(id, 2, 3));
+    assertCommitted(edit(node, setAddress(zone, "192.0.2.4")));
+    assertEquals(Optional.empty(), node.state.changesBetween(id, 2, 4));
+    assertTrue(node.state.changesBetween(id, 3, 4).isPresent());
+  }
+
+  @Test
   void aLargeZoneIsPrivateFromItsFirstVersionAndAfterAMove() throws Exception {
     var zone = "large.";
     var text = ZONE + "$GENERATE 1-1500 h$ 300 TXT " + "x".repeat(200) + "\n";

@@ -25,8 +25,8 @@ final class HistoryMerger {
   private HistoryMerger() {}
 
   /// Returns the net changes between the zone versions with two serials. Returns empty if the
-  /// history does not reach back far enough, if the whole zone was replaced in between, or if there
-  /// are too many changes.
+  /// history does not reach back far enough, if the whole zone was replaced or made public in
+  /// between, or if there are too many changes.
   ///
   /// @param changesMax the maximum number of changed RRsets to keep in memory
   static Optional<List<RRsetChange>> between(
@@ -38,7 +38,7 @@ final class HistoryMerger {
       if (merged.expected == null && step.getAfter().getSerial() != toSerial) {
         continue; // newer than the requested version
       }
-      if (!merged.add(step) || merged.changes.size() > changesMax) {
+      if (madePublic(step) || !merged.add(step) || merged.changes.size() > changesMax) {
         return Optional.empty();
       }
       if (step.getBefore().getSerial() == fromSerial) {
@@ -48,6 +48,14 @@ final class HistoryMerger {
       }
     }
     return Optional.empty();
+  }
+
+  /// A difference across such a record would list the records that were deleted while the zone was
+  /// private, for any requester that may transfer public zones and claims an old serial.
+  private static boolean madePublic(HistoryRecord step) {
+    return step.getWasPrivate()
+        && ZoneHistory.keepsRecords(step)
+        && !step.getBefore().equals(step.getAfter());
   }
 
   /// Whether the history record changed the zone's content without changing the serial, as when a
