@@ -23,6 +23,7 @@ import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
+import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
@@ -179,7 +180,7 @@ public final class Uploader {
   private CompletableFuture<EditOutcome> readAndSubmit(SubmitRequest request) {
     try {
       var edit = read(request, () -> zone(request.getStream().newInput()), ByteString.EMPTY);
-      if (needsNoSigning(request) || !SourceRecord.anyIn(version(edit))) {
+      if (needsNoSigning(request) || !hasDerivedData(version(edit))) {
         return editor.submit(edit);
       }
       edit.release();
@@ -189,6 +190,10 @@ public final class Uploader {
     } catch (IOException e) {
       return CompletableFuture.completedFuture(unreadable(e));
     }
+  }
+
+  private static boolean hasDerivedData(ZoneVersion zone) {
+    return SourceRecord.anyIn(zone) || !AutomaticPtrs.sources(zone).isEmpty();
   }
 
   private static ZoneVersion version(EditRequest upload) {
@@ -369,7 +374,7 @@ public final class Uploader {
     var zone = version(edit);
     boolean isCompleted =
         state.isSignedHere(zone.id())
-            || SourceRecord.anyIn(zone)
+            || hasDerivedData(zone)
             || zone.isPrivate()
             || zone.isOverlay();
     if (!isCompleted || needsNoSigning(header)) {

@@ -48,7 +48,8 @@ public final class AutomaticChanges {
       if (next.isSigned() && !state.isSignedHere(next.id())) {
         return next; // The cluster could not sign the derived records.
       }
-      if (current.isPresent()) {
+      // A zone that has become a secondary zone has only the records of its primary server.
+      if (current.isPresent() && state.primarySource(next.id()).isEmpty()) {
         next = AutomaticPtrs.carryOver(next, current.get(), state.store.hasher());
       }
       return Derivations.apply(next, derive(state, next, current), state.store.hasher());

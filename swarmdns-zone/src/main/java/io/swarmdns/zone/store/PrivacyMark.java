@@ -1,6 +1,5 @@
 package io.swarmdns.zone.store;
 
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import java.util.List;
@@ -24,12 +23,12 @@ public final class PrivacyMark {
           "the zone has automatic PTR records with names from a private zone; first run: swarmctl zone ptr %s --off"
               .formatted(zone.id()));
     }
-    var change = addition(zone.origin());
-    return List.of(zone.isPrivate() ? change.inverted() : change);
+    return inversion(zone);
   }
 
-  private static RRsetChange addition(DomainName origin) {
-    return new RRsetChange(origin, TYPE, null, CONTENT);
+  private static List<RRsetChange> inversion(ZoneVersion zone) {
+    var addition = new RRsetChange(zone.origin(), TYPE, null, CONTENT);
+    return List.of(zone.isPrivate() ? addition.inverted() : addition);
   }
 
   /// Returns a private version with the same content.
@@ -47,7 +46,7 @@ public final class PrivacyMark {
 
   /// Returns whether two versions have the same content, regardless of their privacy.
   public static boolean isSameApartFromMark(ZoneVersion a, ZoneVersion b) {
-    var marks = a.isPrivate() == b.isPrivate() ? List.<RRsetChange>of() : toggle(a);
+    var marks = a.isPrivate() == b.isPrivate() ? List.<RRsetChange>of() : inversion(a);
     return DigestSum.after(a.digest(), marks).equals(b.digest());
   }
 }
