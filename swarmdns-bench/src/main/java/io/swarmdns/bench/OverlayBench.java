@@ -103,7 +103,8 @@ final class OverlayBench extends ClusterBenchCommand {
     long[][] nanos = new long[zones.size()][changes];
     for (int i = 0; i < changes; i++) {
       for (int zone = 0; zone < zones.size(); zone++) {
-        var edit = RecordEdits.address(zones.get(zone), "h" + i % records, first + i, Wait.LIVE);
+        var edit =
+            RecordEdits.address(zones.get(zone), "h" + i % records, first + i, Wait.COMMITTED);
         long startNanos = System.nanoTime();
         cluster.edit(edit);
         nanos[zone][i] = System.nanoTime() - startNanos;

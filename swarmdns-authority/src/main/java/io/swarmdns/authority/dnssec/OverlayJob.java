@@ -114,7 +114,7 @@ final class OverlayJob {
     if (group == null) {
       return JobScheduler.NEVER;
     }
-    try (var base = group.store().lease(id.origin()).orElse(null);
+    try (var base = group.store().lease(ZoneId.of(id.origin())).orElse(null);
         var overlay = group.store().lease(id).orElse(null)) {
       if (overlay == null || !overlay.get().isOverlay()) {
         return JobScheduler.NEVER;

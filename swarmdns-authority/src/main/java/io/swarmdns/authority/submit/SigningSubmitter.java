@@ -93,7 +93,7 @@ public record SigningSubmitter(GroupContext group, RandomGenerator random) {
     group.state().beingSigned().add(id);
     try {
       awaitEarlierEdits();
-      try (var base = store.lease(id.origin()).orElse(null);
+      try (var base = store.lease(ZoneId.of(id.origin())).orElse(null);
           var overlay = store.lease(id).orElse(null)) {
         if (base == null || overlay == null) {
           return EditOutcome.rejected(
