@@ -1,0 +1,257 @@
+package io.swarmdns.server.it;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.swarmdns.server.it.RandomViewConfig.Probe;
+import io.swarmdns.server.it.ReferenceBind.Expectation;
+import io.swarmdns.server.it.TransportClients.Transport;
+import io.swarmdns.testkit.peer.Bind;
+import io.swarmdns.testkit.peer.FreePort;
+import io.swarmdns.testkit.time.Poll;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Imports random BIND configurations with views and query ACLs, and compares the answers of BIND
+/// and of a cluster. They must be equal, except that a denied zone is answered from its parent.
+///
+/// Each zone is held by one of two nodes, and the other node relays its queries. One node follows
+/// CNAME records into other zones.
+final class RandomViewsIT {
+  private static final int CONFIGURATIONS = Integer.getInteger("swarmdns.views.configurations", 10);
+  private static final long FIRST_SEED = Long.getLong("swarmdns.views.seed", 1);
+  private static final int PROBES = 60;
+  private static final List<Transport> TRANSPORTS = List.of(Transport.values());
+
+  @TempDir private Path directory;
+  private final List<TestNode> nodes = new ArrayList<>();
+
+  /// The number of compared answers by kind and by transport.
+  private final Map<String, Integer> counts = new TreeMap<>();
+
+  private TestCluster cluster;
+  private TransportClients clients;
+
+  @BeforeEach
+  void start() throws Exception {
+    clients = new TransportClients();
+    cluster = new TestCluster().inProcess();
+    Bind.PROGRAM.assumeInstalled();
+    var first = add("n1", "zone");
+    first.init();
+    first.start();
+    cluster.await("n1 is ready", first::isReady);
+    var second = add("n2", "server");
+    second.join(cluster.token(first)).mustSucceed();
+    second.start();
+    cluster.awaitReady(nodes);
+    ctl("group", "spread", "2", "--copies", "1");
+  }
+
+  private TestNode add(String name, String aliases) throws IOException {
+    var node = cluster.add(name);
+    var listen = "listen: {addresses: [";
+    var second = listen + "\"" + address(node, 1) + ":" + node.dns().getPort() + "\", ";
+    Files.writeString(
+        node.configuration(), Files.readString(node.configuration()).replace(listen, second));
+    node.configure(
+        """
+        tls: {enabled: true, addresses: ["%1$s:8853", "%2$s:8853"]}
+        doh: {enabled: true, addresses: ["%1$s:8443", "%2$s:8443"], tls: always}
+        doq: {enabled: true, addresses: ["%1$s:8853", "%2$s:8853"]}
+        tcp: {idle-timeout: 1h}
+        rate-limit: {enabled: false}
+        answers: {aliases: %3$s}
+        """
+            .formatted(address(node, 0), address(node, 1), aliases));
+    nodes.add(node);
+    return node;
+  }
+
+  private static String address(TestNode node, int local) {
+    return node.address() + (local == 0 ? "" : "0");
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    clients.close();
+    cluster.close();
+  }
+
+  private String ctl(String... arguments) {
+    return nodes.getFirst().ctl(arguments).mustSucceed();
+  }
+
+  @Test
+  void theClusterAnswersAsBindDoes() throws Exception {
+    for (long seed = FIRST_SEED; seed < FIRST_SEED + CONFIGURATIONS; seed++) {
+      var home = Files.createDirectory(directory.resolve("seed" + seed));
+      var config = new RandomViewConfig(seed, home);
+      var file = home.resolve("named.conf");
+      try {
+        compare(config, importAndQueryBind(config, file));
+        clear();
+      } catch (AssertionError | Exception e) {
+        var text = Files.exists(file) ? Files.readString(file) : "";
+        throw new AssertionError("seed " + seed + ": " + e.getMessage() + "\n" + text, e);
+      }
+    }
+    System.out.println(CONFIGURATIONS + " configurations: " + counts);
+    var kinds = List.of("equal", "refused", "from the parent", "CNAME to another zone");
+    assertTrue(CONFIGURATIONS < 10 || counts.keySet().containsAll(kinds), counts::toString);
+  }
+
+  /// BIND listens only on addresses that an interface has. It therefore runs once for each list of
+  /// local addresses, with 127.0.0.1 in that list. Each import adds the views that it can reach.
+  private Map<Probe, Expectation> importAndQueryBind(RandomViewConfig config, Path file)
+      throws Exception {
+    var probes = Stream.generate(config::probe).limit(PROBES).toList();
+    var expected = new LinkedHashMap<Probe, Expectation>();
+    for (int local = 0; local < (config.hasDestinations() ? 2 : 1); local++) {
+      var locals = List.of(addresses(0), addresses(1));
+      locals.get(local).add("127.0.0.1");
+      int port = FreePort.choose();
+      try (var bind = new ReferenceBind(Files.writeString(file, config.text(port, locals)), port)) {
+        var result =
+            nodes.get(local).ctl("import-config", file.toString(), "--yes", "--timeout", "2m");
+        assertTrue(
+            result.code() == 0 || result.text().contains("nothing was imported"), result.text());
+        assertFalse(
+            result.text().matches("(?s).*may query \\S+ on the old server.*"), result.text());
+        assertTrue(
+            config.hasDestinations() || !result.text().contains("Skipped zones"), result.text());
+        for (var probe : probes) {
+          if (probe.local() == local || !config.hasDestinations()) {
+            expected.put(probe, bind.expect(probe));
+          }
+        }
+      }
+    }
+    return expected;
+  }
+
+  private List<String> addresses(int local) {
+    return nodes.stream()
+        .map(node -> address(node, local))
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  private void compare(RandomViewConfig config, Map<Probe, Expectation> expected) throws Exception {
+    // The first round waits until the import has reached both nodes. Afterwards, only a relay's
+    // timeout is a reason to repeat a query.
+    for (var node : nodes) {
+      for (var each : expected.entrySet()) {
+        var _ =
+            awaitAnswer(
+                node,
+                Transport.UDP,
+                each.getKey(),
+                each.getValue(),
+                each.getValue().answers()::contains);
+      }
+    }
+    for (var node : nodes) {
+      for (var each : expected.entrySet()) {
+        var transport = config.pick(TRANSPORTS);
+        var expectation = each.getValue();
+        var answer =
+            awaitAnswer(
+                node, transport, each.getKey(), expectation, it -> !it.rcode().equals("SERVFAIL"));
+        assertTrue(
+            expectation.answers().contains(answer),
+            () -> describe(node, transport, each.getKey(), expectation, answer));
+        counts.merge(expectation.kind(), 1, Integer::sum);
+        counts.merge(transport.name(), 1, Integer::sum);
+      }
+    }
+  }
+
+  private ProbeAnswer awaitAnswer(
+      TestNode node,
+      Transport transport,
+      Probe probe,
+      Expectation expectation,
+      Predicate<ProbeAnswer> isFinal)
+      throws Exception {
+    var answers = new ArrayList<ProbeAnswer>();
+    Poll.until(
+        () ->
+            "the answer is right: "
+                + describe(node, transport, probe, expectation, answers.getLast()),
+        Poll.TIMEOUT,
+        () -> {
+          answers.add(
+              ProbeAnswer.of(
+                  probe,
+                  query ->
+                      clients.send(
+                          transport, probe.source(), address(node, probe.local()), query)));
+          return isFinal.test(answers.getLast());
+        });
+    return answers.getLast();
+  }
+
+  private String describe(
+      TestNode node,
+      Transport transport,
+      Probe probe,
+      Expectation expectation,
+      ProbeAnswer answer) {
+    return "%s at %s over %s\nexpected %s\nbut got %s\n%s%s"
+        .formatted(
+            probe, node.name(), transport, expectation, answer, ctl("zone", "list"), ctl("grants"));
+  }
+
+  /// Deletes the grants, zones and views.
+  private void clear() {
+    var grants = list("grants", "grants").stream().map(grant -> text(grant, "number")).toList();
+    if (!grants.isEmpty()) {
+      ctl(Stream.concat(Stream.of("revoke"), grants.stream()).toArray(String[]::new));
+    }
+    var views = list("views", "view", "list");
+    for (var view : views) {
+      var references = view.getAsJsonArray("references").asList();
+      var options = references.stream().map(zone -> "--remove-reference=" + zone.getAsString());
+      if (!references.isEmpty()) {
+        ctl(
+            Stream.concat(Stream.of("view", "set", text(view, "name")), options)
+                .toArray(String[]::new));
+      }
+    }
+    var zones = list("zones", "zone", "list").stream().map(zone -> text(zone, "origin")).toList();
+    if (!zones.isEmpty()) {
+      ctl(Stream.concat(Stream.of("zone", "release"), zones.stream()).toArray(String[]::new));
+    }
+    zones.forEach(zone -> ctl("zone", "delete", zone, "--yes"));
+    views.forEach(view -> ctl("view", "delete", text(view, "name")));
+  }
+
+  private static String text(JsonObject object, String field) {
+    return object.get(field).getAsString();
+  }
+
+  /// Returns the elements of the array that a command prints.
+  private List<JsonObject> list(String array, String... command) {
+    var text =
+        ctl(Stream.concat(Stream.of(command), Stream.of("-o", "json")).toArray(String[]::new));
+    return JsonParser.parseString(text).getAsJsonObject().getAsJsonArray(array).asList().stream()
+        .map(JsonElement::getAsJsonObject)
+        .toList();
+  }
+}
