@@ -216,7 +216,7 @@ final class RandomViewConfig {
     return pick(List.of("", "www.CHILD A 203.0.113." + number + "\n", delegation, delegation + ds));
   }
 
-  /// What the TSIG keys in an address match list may be used for.
+  /// The permitted uses of TSIG keys in an address match list.
   private enum KeyUse {
     NONE,
     ALLOW,

@@ -71,7 +71,7 @@ record BindZoneReader(
     }
     reportUntranslated(found, scope);
     // A secondary zone that BIND signs is transferred from BIND, because the zone's primary servers
-    // lack the signatures. So is a zone that BIND transfers from another of its own views.
+    // lack the signatures. The same applies to a zone that BIND transfers between its views.
     boolean isFromBind =
         PRIMARY.contains(type) || isSigned(scope) || (hasViews && isOwnSecondary(scope));
     var primaries = isFromBind ? List.<RemoteServer>of() : primaries(scope);
