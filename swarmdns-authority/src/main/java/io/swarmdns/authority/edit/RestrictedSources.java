@@ -1,6 +1,7 @@
 package io.swarmdns.authority.edit;
 
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.SourceRecord;
@@ -34,7 +35,21 @@ final class RestrictedSources {
       }
     }
     all.addAll(0, cleared);
+    all.replaceAll(operation -> limitPtrSources(scope, operation));
     return all;
+  }
+
+  /// A forward zone that becomes private must not reveal its names to an author who cannot read it.
+  private static EditOperation limitPtrSources(ZoneScope scope, EditOperation operation) {
+    if (!(operation instanceof EditOperation.SetRRset set) || set.type() != AutomaticPtrs.SOURCES) {
+      return operation;
+    }
+    var records = new ArrayList<>(set.records());
+    records.replaceAll(record -> {
+      var source = AutomaticPtrs.source(record);
+      return scope.allowsPrivate(source) ? record : AutomaticPtrs.publicOnly(source);
+    });
+    return new EditOperation.SetRRset(set.owner(), set.type(), set.ttlSeconds(), records);
   }
 
   /// Returns the type of the records that the operation writes, or 0 if it writes none.

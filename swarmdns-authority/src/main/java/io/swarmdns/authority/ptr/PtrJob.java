@@ -123,6 +123,10 @@ public final class PtrJob {
   }
 
   private Optional<ForwardZone> current(ZoneId source, Optional<ForwardZone> known) {
+    if (context.locator().groupOf(source).isEmpty()
+        && (known.isPresent() || !read.containsKey(source))) {
+      context.rootGroup().catchUp(); // A lagging node must not take a new zone for a deleted one.
+    }
     var number = context.locator().groupOf(source);
     if (number.isEmpty()) {
       return Optional.empty();
@@ -173,7 +177,7 @@ public final class PtrJob {
         forwardRead.schedule(source, Duration.ZERO);
       } else {
         forward
-            .filter(it -> AutomaticPtrs.obstacle(zone, source, it.isPrivate()).isEmpty())
+            .filter(it -> AutomaticPtrs.accepts(zone, source, it.isPrivate()))
             .ifPresent(update::add);
       }
     }

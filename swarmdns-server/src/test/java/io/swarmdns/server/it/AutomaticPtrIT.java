@@ -33,6 +33,7 @@ final class AutomaticPtrIT {
   void start(@TempDir Path temporary) throws Exception {
     directory = temporary;
     cluster = new TestCluster().inProcess();
+    cluster.configure(ApiClient.CONFIGURATION);
     node = cluster.found("n1");
   }
 
@@ -139,6 +140,23 @@ final class AutomaticPtrIT {
     ctl("zone ptr " + closed + " --from c.test");
     awaitPtr("2.0." + closed, "two.c.test.");
     assertRefused("zone set " + closed + " --public", "names from a private zone");
+  }
+
+  @Test
+  void aZoneThatBecomesPrivateIsNoLongerFollowedForAnEditorWhoCannotReadIt() throws Exception {
+    String reverse = "3.10.in-addr.arpa.";
+    load("e.test", "one A 10.3.0.1\n");
+    load(reverse + " --private", "");
+    ctl("grant query " + reverse + " --from 127.0.0.0/8");
+    ApiClient.of(cluster, node, "editor", "--zone", reverse, "--zone", "test.")
+        .expect(
+            200,
+            "POST changesets {'zones':[{'origin':'%s','operations':{'operations':[{'ptr_sources':{'zones':['e.test.']}}]}}]}"
+                .formatted(reverse));
+    awaitPtr("1.0." + reverse, "one.e.test.");
+
+    ctl("zone set e.test --private");
+    awaitPtr("1.0." + reverse);
   }
 
   @Test

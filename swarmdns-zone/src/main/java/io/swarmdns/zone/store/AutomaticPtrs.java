@@ -26,6 +26,9 @@ public final class AutomaticPtrs {
   /// Marks an RRset with a name from a private zone. Only a private zone can have such an RRset.
   public static final RRsetData PRIVATE_NAMES = new RRsetData(0, List.of(new byte[] {2}));
 
+  /// Follows the ID of a forward zone that is followed only while it is public.
+  private static final String PUBLIC_ONLY = " public";
+
   private AutomaticPtrs() {}
 
   /// Returns the forward zones that a reverse zone follows.
@@ -36,7 +39,23 @@ public final class AutomaticPtrs {
 
   /// Decodes one record of the [#SOURCES] note.
   public static ZoneId source(byte[] record) {
-    return ZoneId.parse(new String(record, US_ASCII));
+    return ZoneId.parse(new String(record, US_ASCII).replace(PUBLIC_ONLY, ""));
+  }
+
+  /// Encodes a forward zone whose names the author could no longer read if it became private.
+  public static byte[] publicOnly(ZoneId source) {
+    return (source + PUBLIC_ONLY).getBytes(US_ASCII);
+  }
+
+  private static boolean isPublicOnly(ZoneVersion reverse, ZoneId source) {
+    var note = reverse.notes().at(reverse.origin()).get(SOURCES);
+    return note != null && note.contains(SOURCES, publicOnly(source));
+  }
+
+  /// Returns whether the names of one of its forward zones may now appear in a reverse zone.
+  public static boolean accepts(ZoneVersion reverse, ZoneId source, boolean isSourcePrivate) {
+    return obstacle(reverse, source, isSourcePrivate).isEmpty()
+        && !(isSourcePrivate && isPublicOnly(reverse, source));
   }
 
   /// Returns the operation that replaces the forward zones of a reverse zone.
