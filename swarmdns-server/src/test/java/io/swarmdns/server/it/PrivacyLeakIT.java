@@ -85,7 +85,7 @@ final class PrivacyLeakIT {
           "www.split.test.",
           "2.113." + REVERSE);
 
-  /// What the internal client must get for each name.
+  /// The names and types for which the internal client must get a marker.
   private static final Map<String, Integer> INTERNAL_ANSWERS =
       Map.of(
           "www." + PUBLIC,
