@@ -292,7 +292,7 @@ class ZonesTest {
     assertFails(
         Status.Code.INVALID_ARGUMENT,
         "is not a valid zone name",
-        () -> node.admin().getZone(ZoneRequest.newBuilder().setOrigin("a..b").build()));
+        () -> node.admin().getZone(ZoneRequest.newBuilder().setOrigin("a..b.c").build()));
   }
 
   @Test

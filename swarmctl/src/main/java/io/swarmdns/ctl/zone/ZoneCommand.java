@@ -357,7 +357,7 @@ public final class ZoneCommand extends CommandGroup {
     static final Columns<ZoneInfo> DETAILS =
         COLUMNS
             .withDetail(
-                "PTR RECORDS FROM",
+                "PTR SOURCES",
                 "ptr_sources",
                 zone -> Cells.orNull(String.join(",", zone.getPtrSourcesList())))
             .withDetail("DIGEST", "digest", zone -> digest(zone))

@@ -285,7 +285,9 @@ class ZoneStreamTest {
   @ParameterizedTest
   @CsvSource({
     "the zone name is not in lower case, 535741524d5a4f4e000103014500",
-    "format version, 535741524d5a4f4e000403016500",
+    "format version, 535741524d5a4f4e000503016500",
+    "the name of the view is empty, 535741524d5a4f4e00040301650000",
+    "the name of the view is invalid, 535741524d5a4f4e0004030165000141",
     "the magic number is wrong, 535741524d5a4f4f000103016500",
     "invalid zone name:, 535741524d5a4f4e000103026500",
     "outside the zone or not in lower case,"

@@ -43,6 +43,7 @@ class ZoneIdTest {
     var inDefault = ZoneId.of(inView.origin());
     assertNotEquals(inDefault, inView);
     assertTrue(inDefault.compareTo(inView) < 0);
+    assertEquals(inView, ZoneId.parse("Example.ORG..Office"));
     assertEquals("org..office", inView.withOrigin(DomainName.parse("org")).toString());
     assertThrows(IllegalArgumentException.class, inView::requireDefaultView);
     assertThrows(IllegalArgumentException.class, () -> ZoneId.ofOrigin("example.org..office"));
@@ -50,7 +51,7 @@ class ZoneIdTest {
 
   @Test
   void malformedIdsAreRejected() {
-    for (var text : List.of("", "..", "a..", "a...b", "a..b.c", "a..b.", "a..B", "a..b c")) {
+    for (var text : List.of("", "..", "a..", "a...b", "a..b.c", "a..b.", "a..b c")) {
       assertThrows(IllegalArgumentException.class, () -> ZoneId.parse(text), text);
     }
     for (byte[] bytes : List.of(new byte[0], new byte[] {1, 'a'}, new byte[] {0, 0})) {
