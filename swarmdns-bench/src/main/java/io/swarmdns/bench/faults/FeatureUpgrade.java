@@ -108,9 +108,7 @@ public record FeatureUpgrade(UpgradeRun upgrade, Path swarmctl) {
       requireRefusal(node, "zone import private.test " + file + " --private");
       requireRefusal(
           node,
-          "zone create private.test --private --from="
-              + node.home().dns().getHostString()
-              + ":1");
+          "zone create private.test --private --from=" + node.home().dns().getHostString() + ":1");
       requireRefusal(node, "grant query private.test --from 10.0.0.0/8");
       for (var holder : cluster.nodes()) {
         requireRefusal(node, "zone set " + zones.at(holder, true).getFirst() + " --private");

@@ -45,8 +45,8 @@ final class DohHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   private final HttpOptions options;
   private final InetSocketAddress peer;
 
-  /// The number of deferred queries that have no response yet. An HTTP/1.1 client may send its
-  /// next request as soon as it has the response, which can be before the deferred query ends.
+  /// The number of deferred queries that have no response yet. An HTTP/1.1 client may send its next
+  /// request as soon as it has the response, which can be before the deferred query ends.
   private int pending;
 
   DohHandler(NettyStream socket, HttpOptions options, InetSocketAddress peer) {
