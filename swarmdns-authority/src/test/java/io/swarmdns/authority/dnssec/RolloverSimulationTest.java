@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -27,6 +28,7 @@ class RolloverSimulationTest {
   }
 
   @Test
+  @Tag("long")
   void theSameSeedGivesTheSameTrace() throws InterruptedException {
     assertEquals(trace(1), trace(1));
   }

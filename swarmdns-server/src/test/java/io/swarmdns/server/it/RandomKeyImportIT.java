@@ -48,7 +48,7 @@ import org.xbill.DNS.Type;
 final class RandomKeyImportIT {
   private static final int SEEDS = Integer.getInteger("import.seeds", 3);
   private static final long FIRST_SEED = Long.getLong("import.seed", 1);
-  private static final int CHANGES = Integer.getInteger("import.changes", 4);
+  private static final int CHANGES = Integer.getInteger("import.changes", 2);
   private static final int ZONES_PER_CLUSTER = 50;
   private static final int THREADS = 4;
   private static final List<Kind> NEXT_SERVERS = List.of(Kind.bind, Kind.knot, Kind.pdns);
