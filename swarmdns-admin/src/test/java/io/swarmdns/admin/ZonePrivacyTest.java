@@ -373,6 +373,7 @@ class ZonePrivacyTest {
     try (var holder = new LoopbackSecondary(0, Optional.empty());
         var other = new LoopbackSecondary(0, Optional.empty())) {
       holder.serve(zone, 1);
+      other.lags = true; // A NOTIFY must not give it the zone.
       for (var server : List.of(holder, other)) {
         node.admin()
             .addSecondary(
