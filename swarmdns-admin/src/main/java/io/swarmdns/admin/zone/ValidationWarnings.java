@@ -6,7 +6,6 @@ import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.Delegations;
 import io.swarmdns.zone.store.DerivedData;
-import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.OwnerLookup;
 import java.util.Arrays;
 import java.util.List;
@@ -64,8 +63,7 @@ public record ValidationWarnings(AdminContext context) {
 
   private boolean isOverlay(ZoneId id) {
     try (var zone = context.state().leaseInAnyGroup(id).orElse(null)) {
-      return zone != null
-          && zone.get().notes().at(id.origin()).containsKey(NoteKind.OVERLAY.on(RrType.SOA));
+      return zone != null && zone.get().isOverlay();
     }
   }
 

@@ -4,11 +4,9 @@ import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupView;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.input.ReverseNames;
-import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.EditOperation;
-import io.swarmdns.zone.store.NoteKind;
 import java.util.List;
 import java.util.Optional;
 
@@ -53,7 +51,7 @@ record PtrSourceChecks(GroupView state, ZoneId zone) {
         return Optional.of(
             "a zone that is signed externally cannot have automatic PTR records, because the cluster could not sign them");
       }
-      if (version.notes().at(zone.origin()).containsKey(NoteKind.OVERLAY.on(RrType.SOA))) {
+      if (version.isOverlay()) {
         return Optional.of(
             "an overlay inherits the automatic PTR records of its base; for other names, create a separate reverse zone in the view");
       }

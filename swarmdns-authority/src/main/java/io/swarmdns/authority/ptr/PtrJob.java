@@ -8,10 +8,8 @@ import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
 import io.swarmdns.authority.submit.DerivationSubmitter;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.zone.input.ReverseNames;
-import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.AutomaticPtrs;
-import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -105,7 +103,7 @@ public final class PtrJob {
     return zone != null
         && !zone.notes().isEmpty()
         && ReverseNames.isReverse("0." + zone.origin())
-        && !zone.notes().at(zone.origin()).containsKey(NoteKind.OVERLAY.on(RrType.SOA));
+        && !zone.isOverlay();
   }
 
   private Duration read(ZoneId source) {
