@@ -207,7 +207,7 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
     }
   }
 
-  /// An overlay has no keys of its own.
+  /// Rejects a DNSSEC command for an overlay, which uses the keys of its base zone.
   void rejectOverlay(ZoneId zone) {
     if (localGroup(zone).filter(group -> group.state().isOverlay(zone)).isPresent()) {
       throw Arguments.failedPrecondition(

@@ -97,8 +97,7 @@ public final class PtrJob {
     }
   }
 
-  /// Returns whether a zone may have automatic PTR records of its own. An overlay only inherits
-  /// them.
+  /// Returns whether this job may have to update a zone. Overlays inherit their PTR records.
   private static boolean isAffected(@Nullable ZoneVersion zone) {
     return zone != null
         && !zone.notes().isEmpty()

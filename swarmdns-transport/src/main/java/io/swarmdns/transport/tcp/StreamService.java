@@ -128,7 +128,7 @@ public final class StreamService {
     staged.add(query, query.readerIndex(), query.readableBytes(), client, port, local);
   }
 
-  /// Returns whether another client might get different responses than those of the last [#answer].
+  /// Returns whether the responses of the last [#answer] may depend on the client.
   public boolean dependsOnClient() {
     return staged.batch().dependsOnClient();
   }

@@ -100,7 +100,7 @@ final class ProxyHeaderFuzzTest {
     String fixed = HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, 16));
     assertEquals(isValid(fixed, bytes.length), result == Result.VALID, fixed);
     if (result == Result.TRUNCATED) {
-      assertTrue(bytes.length < ProxyHeader.BYTES_MAX, "a stream would wait for ever");
+      assertTrue(bytes.length < ProxyHeader.BYTES_MAX, "a stream would wait forever");
     } else if (result == Result.VALID) {
       checkClient(bytes);
       int length = header.length();
