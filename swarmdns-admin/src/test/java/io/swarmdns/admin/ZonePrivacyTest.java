@@ -44,6 +44,7 @@ import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZonePrivacyRequest;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.proto.ZoneText;
+import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
@@ -379,6 +380,10 @@ class ZonePrivacyTest {
             .addSecondary(
                 SecondarySetting.newBuilder().setAddress(server.address()).addZones(zone).build());
       }
+      var request = ZoneRequest.newBuilder().setOrigin(zone).build();
+      Poll.until(
+          "the NOTIFY service has loaded both servers",
+          () -> node.admin().getZoneAtSecondaries(request).getSecondariesCount() == 2);
       assertEquals(List.of(holder.address()), cluster.makePrivate(zone).getSecondariesList());
     }
   }
