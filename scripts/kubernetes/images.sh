@@ -21,7 +21,7 @@ new_image() {
   rm -rf image
   mkdir -p image/blobs/sha256
   echo '{"imageLayoutVersion": "1.0.0"}' > image/oci-layout
-  add_layer < "$BASE_LAYER"
+  add_shared_layer base cat "$BASE_LAYER"
 }
 
 # add_blob TYPE: stores the standard input as a blob and prints its descriptor.
@@ -35,9 +35,27 @@ add_blob() {
 
 add_layer() { add_blob layer.v1.tar >> image/layers; }
 
+nodes_have_layer() {
+  local node digest
+  digest=$(jq -r .digest "$1")
+  for node in "${NODES[@]}"; do
+    [ -f "$node/lib/containerd/io.containerd.content.v1.content/blobs/${digest/://}" ] || return 1
+  done
+}
+
+# add_shared_layer KEY COMMAND...: adds the command's output as a layer. If all nodes already have the layer with
+# this key, the image only refers to it.
+add_shared_layer() {
+  local descriptor=layer-$1.json
+  if [ ! -e "$descriptor" ] || ! nodes_have_layer "$descriptor"; then
+    "${@:2}" | add_blob layer.v1.tar > "$descriptor"
+  fi
+  cat "$descriptor" >> image/layers
+}
+
 # import_image CONFIGURATION-JSON NAME:TAG...
 import_image() {
-  local node blob missing
+  local node pid imports=()
   jq --slurp --argjson config "$1" --arg architecture "$(dpkg --print-architecture)" \
     '{os: "linux", $architecture, $config, rootfs: {type: "layers", diff_ids: map(.digest)}}' image/layers |
     add_blob config.v1+json |
@@ -46,12 +64,12 @@ import_image() {
     jq '{schemaVersion: 2, manifests: [. + {annotations: {"io.containerd.image.name":
       "docker.io/library/\($ARGS.positional[])"}}]}' --args "${@:2}" > image/index.json
   for node in "${NODES[@]}"; do
-    missing=()
-    for blob in image/blobs/sha256/*; do
-      [ -e "$node/lib/containerd/io.containerd.content.v1.content/${blob#image/}" ] || missing+=("${blob#image/}")
-    done
-    tar -c -b 1 -C image oci-layout index.json "${missing[@]}" |
-      ctr --address "$PWD/$node/containerd.sock" --namespace k8s.io images import - > /dev/null
+    tar -c -b 1 -C image oci-layout index.json blobs |
+      ctr --address "$PWD/$node/containerd.sock" --namespace k8s.io images import - > /dev/null &
+    imports+=($!)
+  done
+  for pid in "${imports[@]}"; do
+    wait "$pid" || fail "cannot import $2; see containerd.log of each node in $PWD"
   done
   rm -rf image
 }
@@ -62,10 +80,10 @@ load_pause_image() {
 }
 
 # Follows symbolic links, because packaged JDKs link to files outside their directory.
-add_runtime_layer() {
+archive_runtime() {
   (cd "$1" && find -L bin conf lib release ! -type l ! -name src.zip | sort) |
     tar -c -C "$1" --dereference --hard-dereference --no-recursion --owner=0 --group=0 \
-      --transform='s,^,opt/swarmdns/runtime/,' --files-from=- | add_layer
+      --transform='s,^,opt/swarmdns/runtime/,' --files-from=-
 }
 
 # Preserves modification times, which the AOT caches depend on.
@@ -85,11 +103,12 @@ add_distribution_layer() {
 
 # load_swarmdns_image DISTRIBUTION TAG...: the image must match the final stage of the Dockerfile.
 load_swarmdns_image() {
-  local distribution=$1 runtime=$1/runtime
+  local distribution=$1 runtime=$1/runtime key
   shift
   [ -d "$runtime" ] || runtime=$(jdk_home) || fail "$distribution has no Java runtime; set JAVA_HOME to a JDK"
   new_image
-  add_runtime_layer "$runtime"
+  key=$(stat -L -c %s-%Y "$runtime/lib/modules")
+  add_shared_layer "runtime-$key" archive_runtime "$runtime"
   add_distribution_layer "$distribution"
   import_image '{
     "User": "5353:5353",
