@@ -46,7 +46,8 @@ COPY --from=build --chown=5353:5353 /swarmdns/config/swarmdns.yaml /etc/swarmdns
 RUN [ -z "$FAST_START" ] || [ -e /opt/swarmdns/cache ] || /opt/swarmdns/bin/swarmdnsd prepare
 ENV PATH=/opt/swarmdns/bin:$PATH \
     SWARMDNS_NODE_DATA_DIRECTORY=/var/lib/swarmdns/data
-USER swarmdns
+# Kubernetes can verify runAsNonRoot only for a numeric user.
+USER 5353:5353
 VOLUME /var/lib/swarmdns
 EXPOSE 53/udp 53/tcp 7530 7531 7532
 ENTRYPOINT ["swarmdnsd"]

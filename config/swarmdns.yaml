@@ -4,7 +4,7 @@
 # against this file's directory. The environment variable shown with each key overrides the
 # key; separate list elements with commas. After editing, run: swarmdnsd check-config FILE
 
-# Name and data directory of this node.
+# Name, data directory and shutdown of this node.
 node:
   # Name of this node in logs and metrics. Empty: the host name.
   # [text of at most 255 characters] SWARMDNS_NODE_NAME
@@ -16,6 +16,12 @@ node:
   # /var/lib/swarmdns/data.
   # [path] SWARMDNS_NODE_DATA_DIRECTORY
   #data-directory: data
+
+  # How long the node keeps working after SIGTERM while /ready and /serving return 503, so that
+  # load balancers stop sending queries first. The service manager must wait 30 seconds longer
+  # than this.
+  # [duration in ms, s, m, h or d, from 0s to 600s] SWARMDNS_NODE_SHUTDOWN_DELAY
+  #shutdown-delay: 0s
 
 # Unencrypted DNS over UDP and TCP.
 listen:
@@ -371,8 +377,8 @@ swarm:
   # [lan or wan] SWARMDNS_SWARM_PROFILE
   #profile: lan
 
-  # Additional nodes to contact, as address:port, where port is their swarm.port. The node also
-  # contacts the peers that it knows from joining and from earlier runs.
+  # Additional nodes to contact, as address:port, where port is their swarm.port + 1. The node
+  # also contacts the peers that it knows from joining and from earlier runs.
   # [list of: text of at most 255 characters] SWARMDNS_SWARM_SEEDS
   #seeds: []
 
@@ -416,6 +422,13 @@ swarm:
     # because the loss of all disks looks the same as a first installation.
     # [true or false] SWARMDNS_SWARM_BOOTSTRAP_FOUND
     #found: true
+
+    # File with the number of nodes that an orchestrator such as Kubernetes runs, counted from
+    # the start of peers. Later peers are removed from the cluster once they are gone. Only the
+    # founders vote, and a removed node rejoins when it starts. Changes to the file take effect
+    # immediately. Empty: nodes are removed only by swarmctl node remove.
+    # [path, or empty for none] SWARMDNS_SWARM_BOOTSTRAP_SIZE_FILE
+    #size-file: ""
 
 # Queries that this node cannot answer are relayed to another node of the cluster. These
 # settings have no effect on a standalone node.

@@ -7,12 +7,14 @@ import io.swarmdns.server.cli.CheckZoneCommand;
 import io.swarmdns.server.cli.DrillCommand;
 import io.swarmdns.server.cli.InitCommand;
 import io.swarmdns.server.cli.JoinCommand;
+import io.swarmdns.server.cli.KubernetesZoneCommand;
 import io.swarmdns.server.cli.PrepareAotCommand;
 import io.swarmdns.server.cli.RecoverCommand;
 import io.swarmdns.server.cli.RestoreCommand;
 import io.swarmdns.server.cli.RunCommand;
 import io.swarmdns.server.cli.SampleConfigCommand;
 import io.swarmdns.server.daemon.FailureText;
+import io.swarmdns.server.daemon.HostNameCache;
 import io.swarmdns.server.daemon.Node;
 import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.system.ExceptionText;
@@ -40,6 +42,7 @@ import picocli.CommandLine.Spec;
       RecoverCommand.class,
       RestoreCommand.class,
       DrillCommand.class,
+      KubernetesZoneCommand.class,
       CheckConfigCommand.class,
       CheckZoneCommand.class,
       SampleConfigCommand.class,
@@ -71,6 +74,7 @@ final class Main implements Callable<Integer> {
 
   /// Runs one command and exits with its code.
   public static void main(String[] args) {
+    HostNameCache.shorten();
     System.exit(execute(args));
   }
 

@@ -76,11 +76,20 @@ public record AdminIdentityFile(
     if (!path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       return;
     }
+    // A mounted Kubernetes Secret is read-only and belongs to root, so a pod can read it only
+    // through its group.
+    boolean isMounted = Files.getAttribute(path, "unix:uid").equals(0) && !Files.isWritable(path);
     for (PosixFilePermission permission : Files.getPosixFilePermissions(path)) {
+      if (isMounted && permission == PosixFilePermission.GROUP_READ) {
+        continue;
+      }
       if (permission.name().startsWith("GROUP") || permission.name().startsWith("OTHERS")) {
         throw invalid(
             path,
-            "contains a private key but is accessible to other users; run: chmod 600 " + path);
+            "contains a private key but is accessible to other users; "
+                + (isMounted
+                    ? "give it the mode 0440 (defaultMode for a Kubernetes Secret)"
+                    : "run: chmod 600 " + path));
       }
     }
   }

@@ -5,7 +5,7 @@ import io.netty.bootstrap.Bootstrap;
 import io.swarmdns.admin.node.NodeHandler;
 import io.swarmdns.admin.node.NodeRemovalCheck;
 import io.swarmdns.admin.rpc.AdminContext;
-import io.swarmdns.authority.placement.GroupPlacement;
+import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.identity.Admission;
@@ -23,7 +23,6 @@ import io.swarmdns.zone.store.Refusal;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -90,6 +89,11 @@ public record BootstrapEnrolment(AdminContext context, BootstrapPlan plan, Enrol
       // be enrolled before it.
       return Optional.of(new Deferred("the contacted cluster member is still starting"));
     }
+    if (plan.isRemovable(node) && now.featureLevel() < FeatureLevel.DNSSEC_SAFETY) {
+      return Optional.of(
+          new Deferred(
+              "some members do not support non-voting primary nodes; upgrade all members first"));
+    }
     if (now.isRevoked(enrolment)) {
       return Optional.of(
           new Deferred("the joining node's key was revoked; restart the joining node"));
@@ -104,12 +108,7 @@ public record BootstrapEnrolment(AdminContext context, BootstrapPlan plan, Enrol
     }
     // The old member's disk may only be unmounted rather than lost, and a revocation cannot be
     // undone. So apply the same checks as for removing a node.
-    var groups =
-        IntStream.rangeClosed(0, GroupPlacement.GROUPS_MAX)
-            .mapToObj(context.groups())
-            .flatMap(Optional::stream)
-            .toList();
-    return new NodeRemovalCheck(() -> groups, context.nodes())
+    return NodeRemovalCheck.of(context)
         .blocker(node, now)
         .map(reason ->
             new Deferred(
@@ -137,6 +136,7 @@ public record BootstrapEnrolment(AdminContext context, BootstrapPlan plan, Enrol
     var enrolled =
         EnrolledNode.newBuilder()
             .setRole(role)
+            .setNonVoting(plan.isRemovable(node))
             .setEnrolment(ByteString.fromHex(enrolment))
             .setEnrolledMillis(context.clock().millis());
     return Optional.of(change.addSet(Setting.newBuilder().setKey(key).setNode(enrolled)));

@@ -1,6 +1,8 @@
 package io.swarmdns.admin.node;
 
+import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.NodeTable;
+import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.state.Settings;
@@ -12,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Checks whether the cluster still needs a node, either because its vote is required for a quorum,
@@ -20,6 +23,17 @@ import java.util.stream.Stream;
 /// @param localGroups the placement groups that this node holds, including group 0
 public record NodeRemovalCheck(
     Supplier<? extends Collection<GroupContext>> localGroups, NodeTable nodes) {
+
+  /// Returns a check of all placement groups that this node holds.
+  public static NodeRemovalCheck of(AdminContext context) {
+    return new NodeRemovalCheck(
+        () ->
+            IntStream.rangeClosed(0, GroupPlacement.GROUPS_MAX)
+                .mapToObj(context.groups())
+                .flatMap(Optional::stream)
+                .toList(),
+        context.nodes());
+  }
 
   /// Returns the reason why the live nodes still need the given node; empty if the node can be
   /// removed.

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.admin.TestNode;
+import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.gossip.identity.BootstrapPeer;
 import io.swarmdns.gossip.identity.BootstrapPlan;
 import io.swarmdns.gossip.identity.EnrolmentHandler;
 import io.swarmdns.gossip.log.LogMember;
@@ -50,7 +52,7 @@ class BootstrapEnrolmentTest {
   }
 
   private EnrolmentHandler.Verdict admit(String name) {
-    var plan = new BootstrapPlan(List.of(), List.of(), directory, true);
+    var plan = new BootstrapPlan(List.of(), List.of(), directory, true, Optional.empty());
     return new BootstrapEnrolment(node.context, plan, node.service.enrolment())
         .admit(name, Role.WITNESS, KEY);
   }
@@ -121,5 +123,24 @@ class BootstrapEnrolmentTest {
     return EditRequest.newBuilder()
         .setChangeset(Changeset.newBuilder().setRequestId(node.requestId()).addZones(zone))
         .build();
+  }
+
+  @Test
+  void underAnOrchestratorOnlyFoundersAreEnrolledWithAVote() throws Exception {
+    node.set(
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
+            .setFeatureLevel(FeatureLevel.CURRENT)
+            .build());
+    var peers = List.of(BootstrapPeer.parse("founder", 1), BootstrapPeer.parse("extra", 1));
+    var plan =
+        new BootstrapPlan(peers, peers.subList(0, 1), directory, true, Optional.of(directory));
+    var enrolment = new BootstrapEnrolment(node.context, plan, node.service.enrolment());
+
+    assertInstanceOf(EnrolmentHandler.Granted.class, enrolment.admit("founder", Role.PRIMARY, KEY));
+    assertInstanceOf(
+        EnrolmentHandler.Granted.class, enrolment.admit("extra", Role.PRIMARY, "cd".repeat(16)));
+    assertFalse(node.enrolled("founder").getNonVoting());
+    assertTrue(node.enrolled("extra").getNonVoting());
   }
 }

@@ -28,7 +28,8 @@ import java.util.function.Predicate;
 /// (rendezvous hashing, Thaler and Ravishankar 1998). A new node therefore takes its share of
 /// groups from all other nodes, a removed node's groups are spread over all other nodes, and the
 /// remaining assignments do not change. Every backup node holds every group. If a group has fewer
-/// than three primary nodes, witnesses are added as voters.
+/// than three primary nodes, witnesses are added as voters. The first three copies go to nodes that
+/// can vote, so the group survives the loss of all non-voting nodes.
 ///
 /// The decision is a pure function: the same input produces the same change.
 public final class GroupPlacement {
@@ -160,22 +161,33 @@ public final class GroupPlacement {
     var chosen = new ArrayList<NodePlacement>();
     var primaries = new ArrayList<>(nodesWithRole(Role.PRIMARY, usable));
     while (chosen.size() < settings.copies() && !primaries.isEmpty()) {
-      var next = farthest(group, primaries, chosen);
+      var voting = primaries.stream().filter(this::canVote).toList();
+      boolean needsVoter = chosen.size() < VOTERS_MIN && !voting.isEmpty();
+      var next = farthest(group, needsVoter ? voting : primaries, chosen);
       chosen.add(next);
       primaries.remove(next);
     }
-    if (chosen.isEmpty()) {
+    long voters = chosen.stream().filter(this::canVote).count();
+    if (voters == 0) {
       return Set.of();
     }
     var nodes = new LinkedHashSet<String>();
     chosen.forEach(place -> nodes.add(place.node()));
-    if (chosen.size() < VOTERS_MIN) {
+    if (voters < VOTERS_MIN) {
       nodesWithRole(Role.WITNESS, usable).stream()
-          .limit(VOTERS_MIN - chosen.size())
+          .limit(VOTERS_MIN - voters)
           .forEach(place -> nodes.add(place.node()));
     }
     nodesWithRole(Role.BACKUP, usable).forEach(place -> nodes.add(place.node()));
     return nodes;
+  }
+
+  private boolean canVote(NodePlacement place) {
+    return settings
+        .get(Kind.NODE, place.node())
+        .map(Setting::getNode)
+        .map(GroupRoster::canVote)
+        .orElse(true);
   }
 
   /// Selects the node that adds the most geographic diversity to the nodes already chosen. Prefers

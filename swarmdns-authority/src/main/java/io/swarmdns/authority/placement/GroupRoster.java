@@ -51,13 +51,18 @@ public record GroupRoster(
     return new GroupRoster(nodes, voters, followsAddresses);
   }
 
+  /// Returns whether the node may become a voter.
+  static boolean canVote(EnrolledNode node) {
+    return node.getRole() != Role.BACKUP && !node.getNonVoting();
+  }
+
   /// Returns the target number of voters for a placement group. The target must be reachable
   /// without the leaving nodes, because a leaving node keeps its vote until the remaining nodes
   /// provide that many voters.
   private static int placedVoters(
       Settings settings, PlacedGroup placed, Collection<EnrolledNode> staying) {
     int wanted = Math.min(PLACED_VOTERS, settings.wantedVoters());
-    int eligible = (int) staying.stream().filter(node -> node.getRole() != Role.BACKUP).count();
+    int eligible = (int) staying.stream().filter(GroupRoster::canVote).count();
     if (eligible >= wanted) {
       return wanted;
     }

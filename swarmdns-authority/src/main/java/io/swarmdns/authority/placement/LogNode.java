@@ -7,6 +7,7 @@ import io.swarmdns.proto.Role;
 /// @param node the node's name
 /// @param peerId the node's current ID in the replicated log; empty if the node is not a member and
 ///   has not been seen in gossip since the leader's process started
+/// @param role the role in elections; a non-voting primary node counts as a backup node
 /// @param region the node's region; empty if the node has not been seen in gossip since the
 ///   leader's process started
 /// @param aliveForMillis how long the node has been continuously alive according to gossip; 0 if it

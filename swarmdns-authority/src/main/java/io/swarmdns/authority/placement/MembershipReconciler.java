@@ -148,7 +148,7 @@ public final class MembershipReconciler {
     return new LogNode(
         name,
         peerId,
-        enrolment.getRole(),
+        GroupRoster.canVote(enrolment) ? enrolment.getRole() : Role.BACKUP,
         last == null ? "" : last.region(),
         live == null ? 0 : Math.max(1, now - live.aliveSinceMillis()),
         silent,

@@ -41,7 +41,7 @@ public final class FeatureLevel {
 
   /// From this level on, the signing state of a zone can hold explicit DNSKEY flags and the
   /// parent's DS records, and the keys of a deleted zone are kept apart from those of a new zone.
-  /// Zones can also be steered, private, or in a view.
+  /// Zones can also be steered, private, or in a view, and primary nodes can be non-voting.
   public static final int DNSSEC_SAFETY = 10;
 
   /// The highest feature level that this build supports.

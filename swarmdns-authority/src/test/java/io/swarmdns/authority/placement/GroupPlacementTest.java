@@ -377,4 +377,29 @@ class GroupPlacementTest {
     holders.forEach(this::gone);
     assertFalse(step());
   }
+
+  @Test
+  void nonVotingNodesGetOnlyTheCopiesBeyondTheThird() {
+    for (var name : List.of("x", "y")) {
+      node(name, Role.PRIMARY, "region of " + name);
+      change(
+          SettingsChange.newBuilder()
+              .addSet(
+                  Setting.newBuilder()
+                      .setKey(Settings.key(Kind.NODE, name))
+                      .setNode(
+                          EnrolledNode.newBuilder().setRole(Role.PRIMARY).setNonVoting(true))));
+    }
+    spread(GROUPS, 4);
+    assertFalse(step(), "a non-voting node must not create a group's log");
+
+    var voters = Set.of("a", "b", "c");
+    voters.forEach(name -> node(name, Role.PRIMARY, "north"));
+    assertTrue(step());
+    assertEquals(GROUPS, settings().groups().size());
+    for (var group : settings().groups().values()) {
+      assertEquals(voters, Set.copyOf(group.getNodesList().subList(0, 3)));
+      assertEquals(4, group.getNodesCount());
+    }
+  }
 }

@@ -2,6 +2,7 @@ package io.swarmdns.cluster.node;
 
 import io.swarmdns.gossip.identity.IdentityDirectory;
 import io.swarmdns.gossip.identity.IdentityException;
+import io.swarmdns.system.FileTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -76,7 +77,28 @@ public record ClusterFiles(Path dataDirectory) {
   /// Moves the log and identity of a standalone node to [#standaloneFiles], so that the node can
   /// join another cluster.
   public void moveStandaloneFiles() throws IOException {
-    var aside = Files.createDirectories(standaloneFiles().dataDirectory());
+    moveMembership(standaloneFiles().dataDirectory());
+  }
+
+  /// Moves the log and identity of a removed node to the subdirectory `removed`, so that the node
+  /// can join again. The files of an earlier removal are deleted, so that repeated scaling cannot
+  /// fill the disk.
+  ///
+  /// @return the directory with the moved files
+  public Path moveRemovedFiles() throws IOException {
+    var removed = dataDirectory.resolve("removed");
+    if (Files.exists(
+        new ClusterFiles(removed).identity().path())) { // the earlier move was completed
+      FileTrees.delete(removed);
+    }
+    Files.deleteIfExists(members());
+    identity().deleteIssuerKey();
+    moveMembership(removed);
+    return removed;
+  }
+
+  private void moveMembership(Path aside) throws IOException {
+    Files.createDirectories(aside);
     for (var part : List.of(log(), incarnation(), leaderContact(), groups(), identity().path())) {
       if (Files.exists(part)) { // the identity moves last, so an interrupted move can be repeated
         Files.move(part, aside.resolve(part.getFileName()));
@@ -178,7 +200,7 @@ public record ClusterFiles(Path dataDirectory) {
 
   /// A marker file that is written when the node is removed from the cluster. The node does not
   /// start while this file exists.
-  Path removedMarker() {
+  public Path removedMarker() {
     return dataDirectory.resolve("identity").resolve("removed");
   }
 

@@ -3,14 +3,16 @@ package io.swarmdns.cluster.node;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.gossip.identity.Admission;
+import io.swarmdns.gossip.identity.BootstrapPlan;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.membership.DetectionProfile;
 import io.swarmdns.gossip.membership.MembershipSettings;
+import io.swarmdns.gossip.membership.SwimMembership;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.Phase;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Builds the initial gossip metadata of a node, and the list of seeds that the node contacts
 /// first.
@@ -26,12 +28,25 @@ record GossipAnnouncement(
         memberFile);
   }
 
-  /// Returns the peer addresses of the nodes that existed when this node joined, and of the
-  /// configured seeds.
+  /// Returns the peer addresses of the nodes that existed when this node joined, of the bootstrap
+  /// founders, and of the configured seeds. The founders' host names stay valid even if all nodes
+  /// have new addresses.
   List<HostPort> seeds() {
-    var seeds = new ArrayList<HostPort>(admission.peers());
-    options.seeds().stream().filter(seed -> !seeds.contains(seed)).forEach(seeds::add);
-    return seeds;
+    var founders =
+        options.bootstrap().stream()
+            .flatMap(plan -> plan.founders().stream())
+            .filter(peer -> !peer.id().equals(name))
+            .map(peer -> new HostPort(peer.address().host(), peer.address().port() + 1));
+    // An orchestrator soon reassigns the addresses from the time of joining to other programs.
+    boolean isOrchestrated = options.bootstrap().flatMap(BootstrapPlan::sizeFile).isPresent();
+    var atJoin =
+        isOrchestrated && !SwimMembership.lastKnown(memberFile).isEmpty()
+            ? Stream.<HostPort>empty()
+            : admission.peers().stream();
+    return Stream.of(atJoin, founders, options.seeds().stream())
+        .flatMap(each -> each)
+        .distinct()
+        .toList();
   }
 
   private NodeMetadata metadata(String peerId) {

@@ -10,15 +10,12 @@ import io.swarmdns.proto.GroupPart;
 import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.FileTrees;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.ZoneStore;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -342,36 +339,13 @@ final class LocalGroups implements LocalCopies, AutoCloseable {
             .toList();
     try (var groups = Files.list(directory)) {
       for (var group : groups.filter(path -> !kept.contains(path)).toList()) {
-        delete(group);
+        FileTrees.delete(group);
       }
     } catch (IOException e) {
       LOG.warn(
           "cannot delete the files of a placement group that this node no longer holds: {}",
           ExceptionText.of(e));
     }
-  }
-
-  private static void delete(Path directory) throws IOException {
-    Files.walkFileTree(
-        directory,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            Files.delete(file);
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult postVisitDirectory(Path path, @Nullable IOException failure)
-              throws IOException {
-            if (failure != null) {
-              throw failure;
-            }
-            Files.delete(path);
-            return FileVisitResult.CONTINUE;
-          }
-        });
   }
 
   Optional<LocalGroup> get(int number) {

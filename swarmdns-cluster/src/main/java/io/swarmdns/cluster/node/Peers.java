@@ -97,7 +97,15 @@ public final class Peers {
   }
 
   private void recordStatus(Member member, boolean alive) {
-    lastSeen.put(member.name(), new PeerStatus(member.metadata(), alive, clock.millis()));
+    var before =
+        lastSeen.put(member.name(), new PeerStatus(member.metadata(), alive, clock.millis()));
+    if (before != null
+        && !before.metadata().getSwarmHost().equals(member.metadata().getSwarmHost())) {
+      // Gossip closes only the channel to the peer port, and the number of channels is limited.
+      var old = before.metadata();
+      channels.disconnect(
+          Optional.of(member.name()), new HostPort(old.getSwarmHost(), old.getControlPort()));
+    }
   }
 
   /// Returns the current status of this node, or the last known status of another node.

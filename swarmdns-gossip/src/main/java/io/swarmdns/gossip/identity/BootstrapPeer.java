@@ -1,6 +1,7 @@
 package io.swarmdns.gossip.identity;
 
 import io.swarmdns.proto.Role;
+import java.net.InetSocketAddress;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -56,5 +57,11 @@ public record BootstrapPeer(Optional<String> name, HostPort address, Role role) 
   /// if the entry has no name.
   public String id() {
     return name.orElseGet(address::toString);
+  }
+
+  /// Returns whether the host is a name that currently has an address. Blocks.
+  public boolean hasResolvableName() {
+    return !IP_ADDRESS.matcher(address.host()).matches()
+        && !new InetSocketAddress(address.host(), address.port()).isUnresolved();
   }
 }

@@ -1,6 +1,9 @@
 package io.swarmdns.gossip.identity;
 
 import io.swarmdns.proto.Role;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -14,14 +17,54 @@ import java.util.Optional;
 /// @param founders the peers that must all be reachable and without cluster data before a cluster
 ///   is founded; includes at least one primary node
 /// @param mayFound whether founding a new cluster is allowed
+/// @param sizeFile the file in which an orchestrator states how many of the peers it runs; empty if
+///   the operator removes nodes manually
 public record BootstrapPlan(
-    List<BootstrapPeer> peers, List<BootstrapPeer> founders, Path secretFile, boolean mayFound) {
+    List<BootstrapPeer> peers,
+    List<BootstrapPeer> founders,
+    Path secretFile,
+    boolean mayFound,
+    Optional<Path> sizeFile) {
   /// The number of voters in a new cluster.
   private static final int VOTERS = 3;
+
+  private static final int SIZE_FILE_BYTES_MAX = 1024;
 
   public BootstrapPlan {
     peers = List.copyOf(peers);
     founders = founders.stream().sorted(Comparator.comparing(BootstrapPeer::id)).toList();
+  }
+
+  /// Returns a copy of this plan that allows founding.
+  public BootstrapPlan withFounding() {
+    return new BootstrapPlan(peers, founders, secretFile, true, sizeFile);
+  }
+
+  /// Returns whether an orchestrator may delete the named node at any time. Such a node must not
+  /// vote.
+  public boolean isRemovable(String node) {
+    return sizeFile.isPresent() && peer(node).filter(peer -> !founders.contains(peer)).isPresent();
+  }
+
+  /// Reads the size file, and returns the peers that the orchestrator does not run.
+  ///
+  /// @throws IOException if the file is unreadable, or its number would exclude a founder
+  public List<BootstrapPeer> surplusPeers() throws IOException {
+    if (sizeFile.isEmpty()) {
+      return List.of();
+    }
+    int min = founders.stream().mapToInt(peers::indexOf).max().orElseThrow() + 1;
+    String text;
+    try (var in = Files.newInputStream(sizeFile.get())) {
+      text = new String(in.readNBytes(SIZE_FILE_BYTES_MAX), StandardCharsets.UTF_8).strip();
+    }
+    int size = text.matches("[0-9]{1,3}") ? Integer.parseInt(text) : 0;
+    if (size < min || size > peers.size()) {
+      throw new IOException(
+          "%s must contain only a number from %d to %d, in ASCII"
+              .formatted(sizeFile.get(), min, peers.size()));
+    }
+    return peers.subList(size, peers.size());
   }
 
   /// Returns the entry with the given [BootstrapPeer#id].

@@ -16,7 +16,8 @@ class BootstrapDecisionTest {
   private static final BootstrapPeer N2 = BootstrapPeer.parse("n2", 7530);
   private static final BootstrapPeer N3 = BootstrapPeer.parse("n3/backup", 7530);
   private static final BootstrapPlan PLAN =
-      new BootstrapPlan(List.of(N1, N2, N3), List.of(N2, N1), Path.of("secret"), true);
+      new BootstrapPlan(
+          List.of(N1, N2, N3), List.of(N2, N1), Path.of("secret"), true, Optional.empty());
   private static final BootstrapDecision FIRST = new BootstrapDecision(PLAN, N1);
   private static final PeerState EMPTY_N2 = waiting("n2", "key", PLAN.founderList());
   private static final PeerState SILENT = new PeerState.Unreachable("no answer");
@@ -76,7 +77,9 @@ class BootstrapDecisionTest {
   void foundFalsePreventsFoundingButNotJoining() {
     var cautious =
         new BootstrapDecision(
-            new BootstrapPlan(PLAN.peers(), PLAN.founders(), PLAN.secretFile(), false), N1);
+            new BootstrapPlan(
+                PLAN.peers(), PLAN.founders(), PLAN.secretFile(), false, Optional.empty()),
+            N1);
     assertWaits("swarm.bootstrap.found is false", twice(cautious, EMPTY_N2, SILENT));
     assertEquals(
         new BootstrapDecision.Join("aa", List.of(N3.address())),

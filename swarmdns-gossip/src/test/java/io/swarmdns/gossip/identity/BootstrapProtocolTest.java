@@ -94,7 +94,7 @@ class BootstrapProtocolTest {
 
     @Override
     public BootstrapPlan plan() {
-      return new BootstrapPlan(peers, peers, memberFile(), true);
+      return new BootstrapPlan(peers, peers, memberFile(), true, Optional.empty());
     }
 
     @Override
@@ -130,7 +130,10 @@ class BootstrapProtocolTest {
     var self = BootstrapPeer.parse("n2", 1);
     var listener =
         new BootstrapListener(
-            ANY_PORT, new BootstrapPlan(List.of(self), List.of(self), secret().file(), true), self);
+            ANY_PORT,
+            new BootstrapPlan(
+                List.of(self), List.of(self), secret().file(), true, Optional.empty()),
+            self);
     open.add(listener);
     return listener;
   }

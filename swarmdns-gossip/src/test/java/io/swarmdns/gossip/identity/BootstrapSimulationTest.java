@@ -96,7 +96,11 @@ class BootstrapSimulationTest {
       }
       plan =
           new BootstrapPlan(
-              peers, peers.subList(0, 1 + random.nextInt(count)), Path.of("secret"), true);
+              peers,
+              peers.subList(0, 1 + random.nextInt(count)),
+              Path.of("secret"),
+              true,
+              Optional.empty());
       peers.forEach(peer -> nodes.add(new Node(new BootstrapDecision(plan, peer))));
       isCut = new boolean[count][count];
     }

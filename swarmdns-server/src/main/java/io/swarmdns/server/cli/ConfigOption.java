@@ -37,6 +37,10 @@ final class ConfigOption {
     return Configuration.read(file, System.getenv());
   }
 
+  Path file() {
+    return file;
+  }
+
   /// Returns whether the selected file is the configuration of this machine's system service.
   boolean isServiceConfig() {
     return file.equals(DEFAULT) && Files.exists(file);

@@ -17,6 +17,7 @@ import io.swarmdns.server.config.LogSection;
 import io.swarmdns.server.daemon.Node;
 import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.server.log.Logging;
+import io.swarmdns.system.FileTrees;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -36,7 +37,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -101,7 +101,7 @@ public final class PrepareAotCommand implements Callable<Integer> {
       runNode(configuration, port); // reads the zone image that the first run wrote
       runCluster(directory, zones);
     } finally {
-      delete(directory);
+      FileTrees.delete(directory);
     }
     return 0;
   }
@@ -299,13 +299,5 @@ public final class PrepareAotCommand implements Callable<Integer> {
 
   private static String wire(String label) {
     return (char) label.length() + label;
-  }
-
-  private static void delete(Path directory) throws IOException {
-    try (var files = Files.walk(directory)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
   }
 }

@@ -18,16 +18,19 @@ import io.swarmdns.cluster.node.ClusterFounder;
 import io.swarmdns.gossip.identity.NodeName;
 import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.server.config.Configuration;
+import io.swarmdns.server.daemon.Bootstrap;
 import io.swarmdns.server.daemon.DataDirectory;
 import io.swarmdns.server.daemon.LocalHostAddress;
 import io.swarmdns.server.daemon.NodeOptions;
 import io.swarmdns.server.daemon.ServerVersion;
+import io.swarmdns.server.log.Logging;
 import io.swarmdns.zone.name.ZoneId;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -132,6 +135,12 @@ public final class RestoreCommand implements Callable<Integer> {
               + " backups of several clusters, as they do after an earlier restore.")
   private String cluster = "";
 
+  @Option(
+      names = "--bootstrap",
+      description =
+          "For nodes with swarm.bootstrap; run the command on every node. The first founder restores the cluster, but only if all founders are empty and no peer is a member. The other nodes wait until it runs, and then join. A member is left unchanged.")
+  private boolean bootstrap;
+
   @Mixin private final NodeNameOption name = new NodeNameOption();
 
   @Option(
@@ -156,22 +165,73 @@ public final class RestoreCommand implements Callable<Integer> {
           spec.commandLine(),
           "--keep-revocations requires --until and cannot be used with --files");
     }
+    if (bootstrap
+        && (files != null || spec.commandLine().getParseResult().hasMatchedOption("--name"))) {
+      throw new ParameterException(
+          spec.commandLine(), "--bootstrap cannot be used with --files or --name");
+    }
     var configuration = config.read();
-    var opened = IdentityFile.read(Files.readString(key), passphrase());
-    var saved = selectCluster(SavedSwarm.in(from, opened));
     var out = spec.commandLine().getOut();
+    if (bootstrap) {
+      restoreOrJoin(configuration, out);
+      return 0;
+    }
+    var saved = findBackups();
     if (files != null) {
       restoreFiles(saved.vault(), saved.identity(), files, out);
       return 0;
     }
+    var _ = name.orDefault(configuration); // reject an invalid name before stopping the service
+    var data = configuration.node().dataDirectory().toAbsolutePath().normalize();
+    var clusterFiles = new ClusterFiles(data);
+    clusterFiles.requireNotMember();
+    try (var service = SystemdService.pause(config, configuration, out);
+        var _ = DataDirectory.lockPrivate(data)) {
+      restoreCluster(
+          configuration,
+          saved,
+          data.resolveSibling("swarm-root.key"),
+          data.resolveSibling("admin.pem"));
+      LocalHostAddress.ofDefaultRoute().ifPresent(clusterFiles::saveAddress);
+      out.println(service.nextStep());
+    }
+    return 0;
+  }
+
+  private SavedSwarm findBackups() throws IOException {
+    return selectCluster(
+        SavedSwarm.in(from, IdentityFile.read(Files.readString(key), passphrase())));
+  }
+
+  private void restoreOrJoin(Configuration configuration, PrintWriter out)
+      throws IOException, InterruptedException {
+    if (new ClusterFiles(configuration.node().dataDirectory()).isMember()) {
+      out.println("nothing was restored: this node is already a cluster member");
+      return;
+    }
+    Logging.configure(configuration.log().level(), configuration.log().format());
+    try (var _ = SystemdService.pause(config, configuration, out)) {
+      Bootstrap.restoring(
+              configuration,
+              config.file(),
+              (rootKey, admin) -> restoreCluster(configuration, findBackups(), rootKey, admin))
+          .run();
+    } finally {
+      Logging.close();
+    }
+  }
+
+  /// Creates the cluster in the data directory, which the caller has locked.
+  private void restoreCluster(
+      Configuration configuration, SavedSwarm saved, Path rootKey, Path admin)
+      throws IOException, GeneralSecurityException {
+    var out = spec.commandLine().getOut();
     String node = name.orDefault(configuration);
-    new ClusterFiles(configuration.node().dataDirectory()).requireNotMember();
+    var data = configuration.node().dataDirectory();
     var refused = new ArrayList<String>();
     long now = System.currentTimeMillis();
-    try (var service = SystemdService.pause(config, configuration, out);
-        var directory = DataDirectory.lockPrivate(configuration.node().dataDirectory());
-        var backup =
-            ClusterRestore.open(saved.vault(), saved.identity(), untilMillis(), now, refused)) {
+    try (var backup =
+        ClusterRestore.open(saved.vault(), saved.identity(), untilMillis(), now, refused)) {
       refused.forEach(sentence -> out.println("skipped: " + sentence));
       out.printf("restoring %d zones (%d bytes) ...%n", backup.zones(), backup.bytes());
       backup
@@ -188,10 +248,7 @@ public final class RestoreCommand implements Callable<Integer> {
         requireAllRevocations(backup);
         backup.keepRevocations();
       }
-      var beside = configuration.node().dataDirectory().toAbsolutePath().normalize();
-      var rootKey = beside.resolveSibling("swarm-root.key");
-      var admin = beside.resolveSibling("admin.pem");
-      var files = new ClusterFiles(directory.path());
+      var files = new ClusterFiles(data);
       var initialState =
           new ClusterFounder.InitialState(
               new NodeOptions(configuration).cluster(files),
@@ -206,35 +263,36 @@ public final class RestoreCommand implements Callable<Integer> {
                 return withProgress(backup, out);
               });
       String founded = ClusterFounder.found(files, node, rootKey, admin, Optional.of(initialState));
-      config.writeMemberMarker(node, founded, directory.path());
-      LocalHostAddress.ofDefaultRoute().ifPresent(files::saveAddress);
+      config.writeMemberMarker(node, founded, data);
+
       var omissions = new ArrayList<>(backup.omissions());
-      out.printf(
-          "restored %d audit entries%n", backup.restoreAudit(directory.path(), omissions::add));
+      out.printf("restored %d audit entries%n", backup.restoreAudit(data, omissions::add));
       unreadZoneFiles(configuration).ifPresent(omissions::add);
       omissions.forEach(omission -> out.println("not restored: " + omission));
       out.println("created cluster " + founded + " with this machine as node " + node);
       out.println("  root key:       " + rootKey + "  (move it to a safe place off this machine)");
       out.println("  administrator:  " + admin + "  (for swarmctl --identity)");
-      printSignedZones(backup.signedZones(), out);
-      if (backup.hasDnssecKeys()) {
-        out.println(
-            "warning: zones that were signed or had a key rollover after this backup lack their current DNSSEC keys,"
-                + " so validating resolvers reject them until you replace their DS records; compare each zone"
-                + " with its parent: swarmctl dnssec check ZONE --ds \"$(dig +short DS ZONE)\"");
-      }
-      printRevocations(backup, out);
-      if (until != null && backup.producesCatalogs()) {
-        out.println(
-            "warning: the restored catalogs do not list zones that were created after the --until"
-                + " time, so secondary servers will delete those zones when this node starts");
-      }
-      out.println(service.nextStep());
+      printWarnings(backup, out);
       out.println(
           "the existing backup recipients can decrypt the new"
               + " cluster's backups with the same keys");
     }
-    return 0;
+  }
+
+  private void printWarnings(ClusterRestore backup, PrintWriter out) {
+    printSignedZones(backup.signedZones(), out);
+    if (backup.hasDnssecKeys()) {
+      out.println(
+          "warning: zones that were signed or had a key rollover after this backup lack their current DNSSEC keys,"
+              + " so validating resolvers reject them until you replace their DS records; compare each zone"
+              + " with its parent: swarmctl dnssec check ZONE --ds \"$(dig +short DS ZONE)\"");
+    }
+    printRevocations(backup, out);
+    if (until != null && backup.producesCatalogs()) {
+      out.println(
+          "warning: the restored catalogs do not list zones that were created after the --until"
+              + " time, so secondary servers will delete those zones when this node starts");
+    }
   }
 
   /// Returns a notice if the zone directory contains files that the restored node will ignore. A

@@ -6,6 +6,7 @@ import io.swarmdns.server.config.ConfigurationException;
 import io.swarmdns.server.daemon.Bootstrap;
 import io.swarmdns.server.daemon.ConfigFileChecks;
 import io.swarmdns.server.daemon.Node;
+import io.swarmdns.server.daemon.ReusedVolume;
 import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.server.daemon.Signals;
 import io.swarmdns.server.log.Logging;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Option;
           + " creates or joins a cluster.",
       "",
       "SIGTERM or SIGINT stops the node after it has answered the queries in flight, within"
-          + " 30 seconds. A second such signal stops the node immediately. SIGHUP reloads the zone"
+          + " 30 seconds plus node.shutdown-delay. A second such signal stops the node immediately. SIGHUP reloads the zone"
           + " files, the TLS certificate and the settings that can change at run time. The node"
           + " logs any other changed settings, which require a restart.",
       "",
@@ -71,6 +72,7 @@ public final class RunCommand implements Callable<Integer> {
       LOG.warn("{}", problem);
     }
     ConfigFileChecks.ambiguousAddresses(configuration).forEach(LOG::warn);
+    signals.allowShutdownDelay(configuration.node().shutdownDelay());
     try {
       if (bootstrap(configuration, signals)) {
         runUntilTerminated(configuration, signals);
@@ -87,6 +89,7 @@ public final class RunCommand implements Callable<Integer> {
   private boolean bootstrap(Configuration configuration, Signals signals)
       throws IOException, InterruptedException {
     try {
+      ReusedVolume.prepare(configuration, config);
       var bootstrap = Bootstrap.ifNeeded(configuration, config);
       if (bootstrap.isPresent()) {
         bootstrap.get().run();
@@ -121,6 +124,7 @@ public final class RunCommand implements Callable<Integer> {
       // Clear the interrupt flag, because closing the node must wait for queries in flight.
       Thread.interrupted();
       LOG.info("received {}, shutting down", signals.termination());
+      node.delayShutdown();
     }
     LOG.info("ended");
   }

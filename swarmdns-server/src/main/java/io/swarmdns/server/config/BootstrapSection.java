@@ -68,6 +68,18 @@ public record BootstrapSection(Optional<BootstrapPlan> plan) {
           because the loss of all disks looks the same as a first installation.\
           """);
 
+  private static final ConfigKey<Optional<Path>> SIZE_FILE =
+      SECTION.key(
+          "size-file",
+          ValueTypes.optionalPath(),
+          "",
+          """
+          File with the number of nodes that an orchestrator such as Kubernetes runs, counted from
+          the start of peers. Later peers are removed from the cluster once they are gone. Only the
+          founders vote, and a removed node rejoins when it starts. Changes to the file take effect
+          immediately. Empty: nodes are removed only by swarmctl node remove.\
+          """);
+
   private static String checked(String entry) {
     var _ = BootstrapPeer.parse(entry, 1);
     return entry;
@@ -78,7 +90,12 @@ public record BootstrapSection(Optional<BootstrapPlan> plan) {
         values
             .optionalPath(SECRET_FILE)
             .map(file ->
-                new BootstrapPlan(peers(values), founders(values), file, values.get(FOUND))));
+                new BootstrapPlan(
+                    peers(values),
+                    founders(values),
+                    file,
+                    values.get(FOUND),
+                    values.optionalPath(SIZE_FILE))));
   }
 
   private static List<BootstrapPeer> peers(ConfigValues values) {
@@ -102,7 +119,10 @@ public record BootstrapSection(Optional<BootstrapPlan> plan) {
     var peers = peers(values);
     boolean hasSecret = values.get(SECRET_FILE).isPresent();
     if (peers.isEmpty()) {
-      return hasSecret || !values.get(FOUNDERS).isEmpty() || !values.get(FOUND)
+      return hasSecret
+              || !values.get(FOUNDERS).isEmpty()
+              || !values.get(FOUND)
+              || values.get(SIZE_FILE).isPresent()
           ? problem(
               values,
               PEERS,
@@ -123,6 +143,11 @@ public record BootstrapSection(Optional<BootstrapPlan> plan) {
           PEERS,
           "lists the same name or address twice",
           "list each node once, as NAME=HOST");
+    }
+    if (values.get(SIZE_FILE).isPresent()
+        && peers.stream().anyMatch(peer -> peer.name().isEmpty())) {
+      return problem(
+          values, SIZE_FILE, "requires a name for every peer", "list each node as NAME=HOST");
     }
     for (var founder : values.get(FOUNDERS)) {
       if (peers.stream().noneMatch(peer -> hasName(peer, founder))) {

@@ -86,8 +86,8 @@ public record ClusterSection(
           ValueTypes.listOf(ValueTypes.text(255), 0, 64),
           List.of(),
           """
-          Additional nodes to contact, as address:port, where port is their swarm.port. The node
-          also contacts the peers that it knows from joining and from earlier runs.\
+          Additional nodes to contact, as address:port, where port is their swarm.port + 1. The
+          node also contacts the peers that it knows from joining and from earlier runs.\
           """);
   private static final ConfigKey<String> ADMIN_SOCKET =
       SECTION.key(

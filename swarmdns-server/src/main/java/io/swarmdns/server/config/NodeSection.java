@@ -1,11 +1,12 @@
 package io.swarmdns.server.config;
 
 import java.nio.file.Path;
+import java.time.Duration;
 
-/// The `node` section: the node's name and data directory.
-public record NodeSection(String name, Path dataDirectory) {
+/// The `node` section: the node's name, data directory and shutdown delay.
+public record NodeSection(String name, Path dataDirectory, Duration shutdownDelay) {
   static final ConfigSection SECTION =
-      new ConfigSection("node", "Name and data directory of this node.");
+      new ConfigSection("node", "Name, data directory and shutdown of this node.");
 
   private static final ConfigKey<String> NAME =
       SECTION.key(
@@ -25,8 +26,21 @@ public record NodeSection(String name, Path dataDirectory) {
           /var/lib/swarmdns/data.\
           """);
 
+  private static final ConfigKey<Duration> SHUTDOWN_DELAY =
+      SECTION.key(
+          "shutdown-delay",
+          ValueTypes.duration(Duration.ZERO, Duration.ofMinutes(10)),
+          "0s",
+          """
+          How long the node keeps working after SIGTERM while /ready and /serving return 503, so
+          that load balancers stop sending queries first. The service manager must wait 30 seconds
+          longer than this.\
+          """);
+
   static NodeSection of(ConfigValues values) {
     return new NodeSection(
-        values.get(NAME), values.path(DATA_DIRECTORY, SystemPaths::dataDirectory));
+        values.get(NAME),
+        values.path(DATA_DIRECTORY, SystemPaths::dataDirectory),
+        values.get(SHUTDOWN_DELAY));
   }
 }

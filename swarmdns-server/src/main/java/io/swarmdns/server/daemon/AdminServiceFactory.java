@@ -1,6 +1,7 @@
 package io.swarmdns.server.daemon;
 
 import io.swarmdns.admin.AdminService;
+import io.swarmdns.admin.node.ScaleDownJob;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.AdminContext.IssuerStore;
 import io.swarmdns.admin.rpc.GossipNodeState;
@@ -56,9 +57,10 @@ record AdminServiceFactory(
     }
   }
 
+  /// Creates the service, and starts the job that removes nodes on behalf of an orchestrator.
   AdminService create(ClusterContext context) {
     var trust = context.trust();
-    return new AdminService(
+    var admin =
         new AdminContext(
             context.name(),
             trust.identity().root(),
@@ -92,7 +94,9 @@ record AdminServiceFactory(
             context.workers(),
             context.timer(),
             context.clock(),
-            context.random()));
+            context.random());
+    context.options().bootstrap().ifPresent(plan -> new ScaleDownJob(admin, plan).start());
+    return new AdminService(admin);
   }
 
   static ControlServices controlServices(AdminService admin, ClusterContext context) {

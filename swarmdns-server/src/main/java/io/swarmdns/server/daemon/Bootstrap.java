@@ -55,14 +55,24 @@ public final class Bootstrap {
   private final String name;
   private final BootstrapPeer self;
   private final BootstrapDecision decision;
+  private final Optional<Restore> restore;
 
   private Map<BootstrapPeer, PeerState> previous = Map.of();
+
+  /// Creates a cluster from backups. The caller has locked the data directory.
+  @FunctionalInterface
+  public interface Restore {
+    void run(Path rootKey, Path adminIdentity) throws IOException, GeneralSecurityException;
+  }
 
   /// Validates the bootstrap configuration without changing any file.
   ///
   /// @param file the configuration file
   /// @throws IOException if this node is not among the peers, or has no valid secret
-  private Bootstrap(Configuration configuration, Path file, BootstrapPlan plan) throws IOException {
+  private Bootstrap(
+      Configuration configuration, Path file, BootstrapPlan plan, Optional<Restore> restore)
+      throws IOException {
+    this.restore = restore;
     this.configuration = configuration;
     this.plan = plan;
     secret = new BootstrapSecret(plan.secretFile());
@@ -80,8 +90,22 @@ public final class Bootstrap {
       throws IOException {
     var plan = configuration.bootstrap().plan();
     return plan.isPresent() && new ClusterFiles(configuration.node().dataDirectory()).isStandalone()
-        ? Optional.of(new Bootstrap(configuration, file, plan.get()))
+        ? Optional.of(new Bootstrap(configuration, file, plan.get(), Optional.empty()))
         : Optional.empty();
+  }
+
+  /// Returns a bootstrap procedure that restores a cluster instead of founding an empty one.
+  /// Existing backups and `found: false` do not prevent the restore, but all other conditions for
+  /// founding apply.
+  public static Bootstrap restoring(Configuration configuration, Path file, Restore restore)
+      throws IOException {
+    var plan =
+        configuration
+            .bootstrap()
+            .plan()
+            .orElseThrow(
+                () -> new IOException("--bootstrap requires swarm.bootstrap.peers in " + file));
+    return new Bootstrap(configuration, file, plan.withFounding(), Optional.of(restore));
   }
 
   private BootstrapPeer ownEntry() throws IOException {
@@ -177,7 +201,7 @@ public final class Bootstrap {
     // Skip the check for earlier backups if a cluster is running, so that an unreachable vault
     // cannot delay joining.
     boolean hasCluster = current.values().stream().anyMatch(PeerState.Member.class::isInstance);
-    var evidence = hasCluster ? Optional.<String>empty() : state.evidence();
+    var evidence = hasCluster ? Optional.<String>empty() : evidence();
     listener.announce(decision.objection(evidence, current));
     var step = decision.next(evidence, previous, current);
     previous = current;
@@ -189,6 +213,10 @@ public final class Bootstrap {
         yield Optional.empty();
       }
     };
+  }
+
+  private Optional<String> evidence() {
+    return restore.isPresent() ? state.localEvidence() : state.evidence();
   }
 
   private Optional<String> join(BootstrapDecision.Join cluster, BootstrapListener listener)
@@ -214,6 +242,11 @@ public final class Bootstrap {
   private void foundCluster() throws IOException {
     state.beginFounding();
     try {
+      if (restore.isPresent()) {
+        restore.get().run(state.rootKey(), state.adminIdentity());
+        state.endFounding();
+        return;
+      }
       String cluster =
           ClusterFounder.bootstrap(
               files,

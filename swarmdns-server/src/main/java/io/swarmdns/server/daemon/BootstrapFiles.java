@@ -3,6 +3,7 @@ package io.swarmdns.server.daemon;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.OwnVault;
 import io.swarmdns.backup.vault.VaultPlace;
+import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.gossip.identity.PrivateFiles;
 import io.swarmdns.server.config.Configuration;
 import java.io.IOException;
@@ -38,6 +39,18 @@ final class BootstrapFiles {
   /// Returns the file to which the founding node writes the root key.
   Path rootKey() {
     return outputDirectory().resolve("swarm-root.key");
+  }
+
+  /// Returns a warning while the root key that bootstrap has created is still on this node. Unlike
+  /// the output of `swarmdnsd init`, the log line about the key is easy to miss.
+  Optional<NodeWarning> rootKeyWarning() {
+    return Files.exists(founded()) && Files.exists(rootKey())
+        ? Optional.of(
+            new NodeWarning(
+                "root key",
+                "the cluster's root key is still in " + rootKey(),
+                "Copy the file to a safe place outside the cluster, then delete it on the node"))
+        : Optional.empty();
   }
 
   /// Returns the file to which the founding node writes the first administrator's identity.
@@ -76,7 +89,11 @@ final class BootstrapFiles {
   /// Records that this node has created the cluster, by renaming the marker file `founding` to
   /// `founded`. The script `config/compose/node.sh` checks for `founded`.
   void endFounding() throws IOException {
-    Files.move(founding(), directory(data).resolve("founded"), StandardCopyOption.ATOMIC_MOVE);
+    Files.move(founding(), founded(), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private Path founded() {
+    return directory(data).resolve("founded");
   }
 
   private Path enrolling() {
@@ -90,6 +107,12 @@ final class BootstrapFiles {
   /// Returns a description of the evidence that a cluster has existed before; empty if there is
   /// none.
   Optional<String> evidence() {
+    return localEvidence()
+        .or(() -> backupLocations.stream().flatMap(place -> backupsIn(place).stream()).findFirst());
+  }
+
+  /// Like [#evidence], but ignores the backup locations.
+  Optional<String> localEvidence() {
     var traces =
         Files.exists(founding())
             ? List.of(enrolling(), marker.file())
@@ -101,8 +124,7 @@ final class BootstrapFiles {
             "the file "
                 + file
                 + " shows that a cluster already exists; start that cluster's nodes,"
-                + " or move the file away if the cluster no longer exists")
-        .or(() -> backupLocations.stream().flatMap(place -> backupsIn(place).stream()).findFirst());
+                + " or move the file away if the cluster no longer exists");
   }
 
   private Optional<String> backupsIn(VaultPlace place) {
@@ -116,7 +138,7 @@ final class BootstrapFiles {
           : Optional.of(
               place
                   + " holds backups of an earlier cluster; start that"
-                  + " cluster's nodes, or use swarmdnsd restore");
+                  + " cluster's nodes, or use swarmdnsd restore (with Helm: restore.enabled)");
     } catch (IOException e) {
       return Optional.of("cannot check " + place + " for earlier backups: " + FailureText.of(e));
     }

@@ -86,15 +86,17 @@ public final class ConfigFileChecks {
         .signing()
         .hsm()
         .ifPresent(options -> check("signing.device-library", device, () -> Hsm.check(options)));
-    var secret = new ArrayList<String>();
+    var bootstrap = new ArrayList<String>();
     configuration
         .bootstrap()
         .plan()
-        .ifPresent(plan ->
-            check(
-                "swarm.bootstrap.secret-file",
-                secret,
-                new BootstrapSecret(plan.secretFile())::check));
+        .ifPresent(plan -> {
+          check(
+              "swarm.bootstrap.secret-file",
+              bootstrap,
+              new BootstrapSecret(plan.secretFile())::check);
+          check("swarm.bootstrap.size-file", bootstrap, plan::surplusPeers);
+        });
     var unsaved =
         configuration.backup().include().stream()
             .flatMap(included ->
@@ -103,7 +105,8 @@ public final class ConfigFileChecks {
                     // Included commands are not run here, because they can have side effects.
                     : Stream.<Omission>empty())
             .map(omission -> "backup.include: " + omission + ", so backups would omit it");
-    return Stream.of(device.stream(), secret.stream(), ambiguousAddresses(configuration), unsaved)
+    return Stream.of(
+            device.stream(), bootstrap.stream(), ambiguousAddresses(configuration), unsaved)
         .flatMap(each -> each)
         .toList();
   }

@@ -124,6 +124,10 @@ final class HealthMonitor implements AutoCloseable {
         .ifPresent(all::add);
     tasks.flatMap(ClusterTasks::backupSummary).flatMap(NodeWarnings::ofBackups).ifPresent(all::add);
     placeholders.check().ifPresent(all::add);
+    context
+        .file()
+        .flatMap(file -> new BootstrapFiles(context.configuration(), file).rootKeyWarning())
+        .ifPresent(all::add);
     return all;
   }
 

@@ -92,8 +92,7 @@ public final class Node implements AutoCloseable {
   private final ApiMetrics apiCounts = new ApiMetrics();
   private final Optional<Metrics> metrics;
   private @Nullable StatusServer statusServer;
-  private final Object stateChange = new Object();
-  private volatile NodeState state = NodeState.SETUP;
+  private final NodeStateTracker state = new NodeStateTracker(System::nanoTime);
 
   /// Creates a node from a configuration that was not read from a file.
   public Node(Configuration configuration) throws IOException {
@@ -139,7 +138,7 @@ public final class Node implements AutoCloseable {
     var zones = new ZoneStores(store, served, this::newStore);
     var context =
         new NodeContext(
-            configuration, file, files, zones, queries, loadStatus, pools, timer, this::enter);
+            configuration, file, files, zones, queries, loadStatus, pools, timer, state::enter);
     mode =
         isStandalone
             ? new StandaloneMode(context, cache)
@@ -167,7 +166,7 @@ public final class Node implements AutoCloseable {
     sources.add(new HealthMetrics(health::snapshot));
     sources.add(
         new NodeMetrics(
-            ServerVersion.current(), new NodeOptions(startupConfig).nodeName(), () -> state));
+            ServerVersion.current(), new NodeOptions(startupConfig).nodeName(), state::state));
     sources.add(new RelayMetrics(() -> mode.relaying().map(RelayEndpoints::counters)));
     sources.add(
         new ClusterMetrics(
@@ -223,28 +222,11 @@ public final class Node implements AutoCloseable {
     return store;
   }
 
-  private void enter(NodeState next) {
-    synchronized (stateChange) {
-      state = next;
-      stateChange.notifyAll();
-    }
-  }
-
   /// Waits until the node is ready.
   ///
   /// @throws IOException if the node is not ready within `max`
   public void awaitReady(Duration max) throws IOException, InterruptedException {
-    long end = System.nanoTime() + max.toNanos();
-    synchronized (stateChange) {
-      while (state != NodeState.READY) {
-        long left = Duration.ofNanos(end - System.nanoTime()).toMillis();
-        if (left <= 0) {
-          throw new IOException(
-              "the node is not ready after " + max.toSeconds() + " s: its state is still " + state);
-        }
-        stateChange.wait(left);
-      }
-    }
+    state.awaitReady(max);
   }
 
   /// Returns the client that submits edits to the cluster's leader.
@@ -273,7 +255,7 @@ public final class Node implements AutoCloseable {
         ServerVersion.current(),
         name,
         ServerVersion.platform());
-    state = NodeState.CONFIGURE;
+    state.enter(NodeState.CONFIGURE);
     if (metrics.isPresent()) {
       var address = startupConfig.metrics().address();
       var shown = metrics.get();
@@ -336,10 +318,20 @@ public final class Node implements AutoCloseable {
     geo.configure(changed.geo().database());
   }
 
+  /// Fails the readiness checks, and keeps working for `node.shutdown-delay`. Call this before
+  /// [#close].
+  public void delayShutdown() throws InterruptedException {
+    var delay = startupConfig.node().shutdownDelay();
+    if (state.beginShutdown() && delay.isPositive()) {
+      LOG.info("answering queries for another {} ms (node.shutdown-delay)", delay.toMillis());
+      Thread.sleep(delay);
+    }
+  }
+
   /// Stops listening, finishes the queries in flight, and releases all resources.
   @Override
   public synchronized void close() throws IOException {
-    state = NodeState.DRAINING;
+    var _ = state.beginShutdown();
     health.close();
     pools.close();
     mode.leave();

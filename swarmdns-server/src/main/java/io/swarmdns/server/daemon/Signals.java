@@ -25,6 +25,7 @@ public final class Signals {
   private final Thread runner;
   private @Nullable String termination;
   private boolean hangup;
+  private volatile Duration shutdownTimeout = ShutdownWatchdog.SHUTDOWN_TIMEOUT;
 
   /// @param runner the thread to interrupt
   public Signals(Thread runner) {
@@ -36,6 +37,11 @@ public final class Signals {
     handle("TERM", this::terminateWithTimeout);
     handle("INT", this::terminateWithTimeout);
     handleHangup();
+  }
+
+  /// Extends the time after which a shutdown counts as hung.
+  public void allowShutdownDelay(Duration delay) {
+    shutdownTimeout = ShutdownWatchdog.SHUTDOWN_TIMEOUT.plus(delay);
   }
 
   void handleHangup() {
@@ -74,7 +80,7 @@ public final class Signals {
   }
 
   private void terminateWithTimeout(String name) {
-    ShutdownWatchdog.start(runner, ShutdownWatchdog.SHUTDOWN_TIMEOUT, Signals::haltHungProcess);
+    ShutdownWatchdog.start(runner, shutdownTimeout, Signals::haltHungProcess);
     terminate(name);
   }
 

@@ -1,6 +1,5 @@
 package io.swarmdns.server.daemon;
 
-import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.server.observe.ClusterReadiness;
 import io.swarmdns.server.observe.NodeStatus;
@@ -39,10 +38,16 @@ final class ZoneLoadStatus {
   }
 
   /// Private zones are counted but not listed, because `/ready` has no authentication.
-  NodeStatus status(NodeState state, Optional<ClusterReadiness> cluster) {
+  NodeStatus status(NodeStateTracker tracker, Optional<ClusterReadiness> cluster) {
     var listed =
         failed.stream().filter(each -> !served.isPrivate(ZoneId.parse(each.zone()))).toList();
-    return new NodeStatus(state, store.current().size(), failedCount, listed, cluster);
+    return new NodeStatus(
+        tracker.state(),
+        tracker.isServing(served.freshness()),
+        store.current().size(),
+        failedCount,
+        listed,
+        cluster);
   }
 
   Optional<NodeWarning> warning() {

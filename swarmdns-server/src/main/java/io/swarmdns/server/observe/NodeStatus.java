@@ -4,14 +4,16 @@ import io.swarmdns.cluster.status.NodeState;
 import java.util.List;
 import java.util.Optional;
 
-/// The node's status, as reported by `/ready`.
+/// The node's status, as reported by `/ready` and `/serving`.
 ///
+/// @param canAnswer whether the node is READY, or can answer although it is behind or has no leader
 /// @param zonesServed the number of zones that the node serves
 /// @param zonesFailed the number of zones for which the latest zone file was rejected
 /// @param failed the first [#FAILED_MAX] of the failed zones
 /// @param cluster empty if the node has no replicated log or has not joined its cluster yet
 public record NodeStatus(
     NodeState state,
+    boolean canAnswer,
     int zonesServed,
     int zonesFailed,
     List<FailedZone> failed,
@@ -21,7 +23,7 @@ public record NodeStatus(
 
   /// Creates the status of a node that has no cluster state to report.
   public NodeStatus(NodeState state, int zonesServed, int zonesFailed, List<FailedZone> failed) {
-    this(state, zonesServed, zonesFailed, failed, Optional.empty());
+    this(state, state == NodeState.READY, zonesServed, zonesFailed, failed, Optional.empty());
   }
 
   public NodeStatus {
@@ -37,8 +39,13 @@ public record NodeStatus(
   /// Returns whether queries should be sent to this node: the node is in the state READY, and not
   /// all of its zones have expired.
   boolean isReady() {
+    return state == NodeState.READY && isServing();
+  }
+
+  /// Like [#isReady], but also true for a node that is behind the leader or has none.
+  boolean isServing() {
     int expired = cluster.map(each -> each.summary().zonesExpired()).orElse(0);
-    return state == NodeState.READY && (expired == 0 || expired < zonesServed);
+    return canAnswer && (expired == 0 || expired < zonesServed);
   }
 
   /// Returns the JSON object that is described in docs/monitoring.md.

@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +19,7 @@ import org.slf4j.LoggerFactory;
 /// - `/health`: status 200 while the process is running;
 /// - `/ready`: status 200 if the node is READY and not all of its zones have expired, otherwise
 ///   503;
+/// - `/serving`: like `/ready`, but also 200 while the node is behind the leader or has none;
 /// - `/busiest`: the zones and clients with the most queries.
 public final class StatusServer implements AutoCloseable {
   /// The maximum number of concurrent connections. Further connections are closed immediately.
@@ -123,17 +125,19 @@ public final class StatusServer implements AutoCloseable {
       case "/metrics" -> new Answer(200, METRICS_TEXT, metrics.text());
       case "/health" -> new Answer(200, JSON, "{\"status\":\"live\"}\n");
       case "/busiest" -> new Answer(200, JSON, topQueries.json());
-      case "/ready" -> ready(status.get());
+      case "/ready" -> check(NodeStatus::isReady);
+      case "/serving" -> check(NodeStatus::isServing);
       default ->
           new Answer(
               404,
               TEXT,
-              "not found; the available paths are /metrics, /health, /ready and /busiest\n");
+              "not found; the available paths are /metrics, /health, /ready, /serving and /busiest\n");
     };
   }
 
-  private static Answer ready(NodeStatus now) {
-    return new Answer(now.isReady() ? 200 : 503, JSON, now.json());
+  private Answer check(Predicate<NodeStatus> passes) {
+    var now = status.get();
+    return new Answer(passes.test(now) ? 200 : 503, JSON, now.json());
   }
 
   private static void send(HttpExchange exchange, Answer answer) throws IOException {

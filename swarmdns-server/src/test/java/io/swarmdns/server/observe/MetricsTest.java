@@ -284,6 +284,7 @@ class MetricsTest {
     var json =
         new NodeStatus(
                 NodeState.READY,
+                true,
                 2,
                 0,
                 List.of(),

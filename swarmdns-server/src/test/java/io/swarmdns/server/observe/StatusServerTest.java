@@ -23,6 +23,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,6 +69,14 @@ class StatusServerTest {
       assertEquals(state == NodeState.READY ? 200 : 503, get("/ready").statusCode());
       assertEquals(200, get("/health").statusCode());
     }
+  }
+
+  @Test
+  void aNodeThatIsBehindIsServingButNotReady() throws Exception {
+    assertEquals(503, get("/serving").statusCode());
+    status = new NodeStatus(NodeState.INITIALIZE, true, 3, 0, List.of(), Optional.empty());
+    assertEquals(200, get("/serving").statusCode());
+    assertEquals(503, get("/ready").statusCode());
   }
 
   @Test

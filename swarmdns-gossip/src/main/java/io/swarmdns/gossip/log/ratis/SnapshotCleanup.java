@@ -1,9 +1,9 @@
 package io.swarmdns.gossip.log.ratis;
 
+import io.swarmdns.system.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 
 /// Deletes the temporary files left by an interrupted snapshot write or installation.
 final class SnapshotCleanup {
@@ -11,7 +11,7 @@ final class SnapshotCleanup {
 
   /// Cleans up the log's directory. The log must not be open.
   static void deleteLeftovers(LogDirectory directory) throws IOException {
-    delete(directory.temporary());
+    FileTrees.delete(directory.temporary());
     if (Files.isDirectory(directory.log())) {
       // Ratis moves the old snapshots to sm.tmp* before it installs a new snapshot.
       try (var paths = Files.newDirectoryStream(directory.log(), "sm.tmp*")) {
@@ -24,20 +24,9 @@ final class SnapshotCleanup {
 
   private static void restoreOrDelete(Path old, Path snapshots) throws IOException {
     if (Files.exists(snapshots)) {
-      delete(old);
+      FileTrees.delete(old);
     } else {
       Files.move(old, snapshots);
-    }
-  }
-
-  private static void delete(Path root) throws IOException {
-    if (!Files.exists(root)) {
-      return;
-    }
-    try (var paths = Files.walk(root)) {
-      for (var path : paths.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
-      }
     }
   }
 }

@@ -1,0 +1,39 @@
+package io.swarmdns.server.daemon;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.cluster.status.NodeState;
+import io.swarmdns.zone.store.Freshness;
+import org.junit.jupiter.api.Test;
+
+class NodeStateTrackerTest {
+  private long nanos;
+  private final NodeStateTracker tracker = new NodeStateTracker(() -> nanos);
+
+  @Test
+  void aNodeKeepsServingWhileItIsBehindButNotAfterLosingItsLog() {
+    tracker.enter(NodeState.READY);
+    tracker.enter(NodeState.INITIALIZE);
+    assertTrue(tracker.isServing(Freshness.BEHIND));
+    assertFalse(tracker.isServing(Freshness.STARTING));
+  }
+
+  @Test
+  void aRestartedNodeServesBeforeItHasCaughtUpOnlyIfItFindsNoLeader() {
+    tracker.enter(NodeState.INITIALIZE);
+    assertFalse(tracker.isServing(Freshness.CURRENT));
+    nanos += NodeStateTracker.LEADER_WAIT.toNanos();
+    assertFalse(tracker.isServing(Freshness.BEHIND));
+    assertTrue(tracker.isServing(Freshness.CURRENT));
+  }
+
+  @Test
+  void aStoppingNodeNeverBecomesReadyAgain() {
+    assertFalse(tracker.beginShutdown(), "no load balancer uses a node that was never ready");
+    tracker.enter(NodeState.READY);
+    assertEquals(NodeState.DRAINING, tracker.state());
+    assertFalse(tracker.isServing(Freshness.CURRENT));
+  }
+}
