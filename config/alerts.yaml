@@ -99,7 +99,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The zone data differs between nodes"
-          description: "swarmctl status lists the affected nodes. A node that differs from the leader automatically downloads its zones again. If the alert persists, check that node's log."
+          description: "swarmctl status lists the affected nodes. A node that differs from a majority of the voters automatically downloads its zones again. If the alert persists, check that node's log."
       - alert: SwarmdnsLogNotWell
         expr: swarmdns_swarm_log{health="ok"} == 0
         for: 2m

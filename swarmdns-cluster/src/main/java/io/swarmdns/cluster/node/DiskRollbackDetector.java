@@ -7,6 +7,7 @@ import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.proto.CheckReplicaReply;
 import io.swarmdns.proto.EntryId;
 import io.swarmdns.proto.FindMissingRequest;
 import io.swarmdns.proto.LogEntry;
@@ -159,6 +160,16 @@ final class DiskRollbackDetector {
         return Set.of();
       }
       throw e;
+    }
+  }
+
+  /// Queries the state of another node's replica. The reply is empty if the call fails.
+  CheckReplicaReply checkReplica(String node) {
+    try {
+      return stub(node).checkReplica(opener.location().groupLog());
+    } catch (StatusRuntimeException e) {
+      LOG.debug("cannot check the replica on {}: {}", node, e.getStatus());
+      return CheckReplicaReply.getDefaultInstance();
     }
   }
 

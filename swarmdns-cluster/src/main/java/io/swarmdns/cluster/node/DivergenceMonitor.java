@@ -1,10 +1,22 @@
 package io.swarmdns.cluster.node;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toSet;
+
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogStatus;
+import io.swarmdns.proto.AppliedReport;
+import io.swarmdns.proto.CheckReplicaReply;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -15,9 +27,12 @@ import org.slf4j.LoggerFactory;
 /// that give different answers.
 ///
 /// A node that discards its state rejoins the log under a new peer ID, and has no vote until the
-/// leader transfers the vote to that ID. A node therefore keeps its state while its vote is needed
-/// for a quorum. Otherwise no edit or membership change could ever be committed again. Called by
-/// one thread.
+/// leader transfers the vote to that ID, which requires a quorum. A node therefore discards its
+/// state only after a majority of the voters has confirmed that their replicas are intact. The node
+/// stops giving this confirmation before requesting it, so two nodes never rely on each other.
+///
+/// If the leader is the node that differs, no such majority exists. The leader then transfers its
+/// leadership and resynchronizes as a follower. One thread calls [#tick].
 final class DivergenceMonitor {
   private static final String DIVERGED_MESSAGE =
       "this node's zones differ from the leader's zones at the same log index";
@@ -29,72 +44,120 @@ final class DivergenceMonitor {
   /// The number of consecutive ticks for which a difference must persist before the monitor acts.
   private static final int CONFIRMATION_TICKS = 8;
 
-  private final String self;
+  private final Supplier<String> peerId;
   private final Supplier<LogStatus> log;
   private final ProgressTracker board;
-  private final Predicate<String> alive;
   private final BooleanSupplier conflicts;
+  private final Function<String, CheckReplicaReply> replicas;
+  private final Executor workers;
+  private final Consumer<Predicate<String>> transferLeadership;
   private final Consumer<String> onDiverged;
-  private int ticks;
-  private boolean reported;
 
-  /// @param self this node's name
-  /// @param log supplies the current status of the log on this node
-  /// @param alive tests whether the named node is alive
+  /// The peer ID whose log is being discarded, or may be once the voters have replied.
+  private final AtomicReference<String> discarding = new AtomicReference<>("");
+
+  private long ticks;
+
   /// @param conflicts tests whether this node has committed entries that the leader lacks
-  /// @param onDiverged is called once for each divergence, with a description
+  /// @param replicas calls [#describe] on the named node
+  /// @param transferLeadership transfers leadership to a node whose name matches the predicate
+  /// @param onDiverged is called on a worker, at most once per peer ID, with a description
   DivergenceMonitor(
-      String self,
+      Supplier<String> peerId,
       Supplier<LogStatus> log,
       ProgressTracker board,
-      Predicate<String> alive,
       BooleanSupplier conflicts,
+      Function<String, CheckReplicaReply> replicas,
+      Executor workers,
+      Consumer<Predicate<String>> transferLeadership,
       Consumer<String> onDiverged) {
-    this.conflicts = conflicts;
-    this.self = self;
+    this.peerId = peerId;
     this.log = log;
     this.board = board;
-    this.alive = alive;
+    this.conflicts = conflicts;
+    this.replicas = replicas;
+    this.workers = workers;
+    this.transferLeadership = transferLeadership;
     this.onDiverged = onDiverged;
   }
 
   void tick() {
+    var self = peerId.get();
     var status = log.get();
-    boolean differs =
-        status
-            .leader()
-            .map(PeerIds::node)
-            .filter(leader -> !leader.equals(self))
-            .filter(board::hasDiverged)
-            .isPresent();
-    boolean conflict = conflicts.getAsBoolean();
-    if (!differs && !conflict) {
-      ticks = 0;
-      reported = false;
+    var difference = difference(status);
+    var successors = status.isLeader() ? differingMajority(status) : Set.<String>of();
+    ticks = difference.isEmpty() && successors.isEmpty() ? 0 : ticks + 1;
+    if (ticks == 0 || ticks % CONFIRMATION_TICKS != 0) {
       return;
     }
-    ticks++;
-    if (ticks < CONFIRMATION_TICKS || reported) {
-      return;
-    }
-    var what = conflict ? CONFLICT_MESSAGE : DIVERGED_MESSAGE;
-    if (hasQuorumWithoutSelf(status)) {
-      reported = true;
-      onDiverged.accept(what);
-    } else if (ticks == CONFIRMATION_TICKS) {
+    if (ticks == CONFIRMATION_TICKS) {
       LOG.error(
-          "{}; resynchronization is postponed while this node's vote is needed for a quorum", what);
+          "{}; resynchronizing as soon as a majority of the voters agrees with a leader",
+          difference.orElse("this leader's zones differ from the zones of most voters"));
+    }
+    if (difference.isEmpty()) {
+      workers.execute(() -> transferLeadership.accept(successors::contains));
+    } else if (!discarding.getAndSet(self).equals(self)) {
+      workers.execute(() ->
+          status
+              .leader()
+              .filter(this::hasIntactMajority)
+              .flatMap(_ -> difference(log.get())) // the leader may have changed during the calls
+              .ifPresentOrElse(onDiverged, () -> discarding.compareAndSet(self, "")));
     }
   }
 
-  /// Returns whether the other live voters form a majority without this node.
-  private boolean hasQuorumWithoutSelf(LogStatus status) {
-    var voters =
-        status.members().stream()
-            .filter(member -> member.vote().isVoting())
-            .map(member -> PeerIds.node(member.peerId()))
-            .toList();
-    long others = voters.stream().filter(voter -> !voter.equals(self)).filter(alive).count();
-    return !voters.contains(self) || others > voters.size() / 2;
+  private Optional<String> difference(LogStatus status) {
+    if (status.isLeader() || !status.health().isRunning()) {
+      return Optional.empty();
+    }
+    return conflicts.getAsBoolean()
+        ? Optional.of(CONFLICT_MESSAGE)
+        : status.leader().map(PeerIds::node).filter(board::hasDiverged).map(_ -> DIVERGED_MESSAGE);
+  }
+
+  /// Returns a majority of voters that agree with each other but not with this node, or an empty
+  /// set.
+  private Set<String> differingMajority(LogStatus status) {
+    var voters = PeerIds.voters(status);
+    var byDigest =
+        board.all().stream()
+            .filter(
+                report -> voters.contains(report.getNode()) && board.hasDiverged(report.getNode()))
+            .collect(
+                groupingBy(AppliedReport::getDigest, mapping(AppliedReport::getNode, toSet())));
+    return byDigest.values().stream()
+        .filter(nodes -> nodes.size() > voters.size() / 2)
+        .findAny()
+        .orElse(Set.of());
+  }
+
+  /// Uses the leader's list of voters, because a diverged node may have missed membership changes.
+  private boolean hasIntactMajority(String leader) {
+    var voters = replicas.apply(PeerIds.node(leader)).getVotersList();
+    var intact =
+        voters.stream()
+            .filter(voter -> replicas.apply(PeerIds.node(voter)).getIntactPeerId().equals(voter));
+    return intact.count() > voters.size() / 2;
+  }
+
+  /// Describes this node's replica to a diverged node. Thread-safe.
+  CheckReplicaReply describe() {
+    var self = peerId.get();
+    var status = log.get();
+    var reply = CheckReplicaReply.newBuilder();
+    boolean active = status.health().isRunning() && status.hasLeaderContact();
+    if (active && difference(status).isEmpty() && !discarding.get().equals(self)) {
+      reply.setIntactPeerId(self);
+    }
+    // A member is listed twice while it gains or loses its vote. Raft then needs two majorities.
+    var members = status.members();
+    if (status.isLeader()
+        && members.stream().map(LogMember::peerId).distinct().count() == members.size()) {
+      members.stream()
+          .filter(member -> member.vote().isVoting())
+          .forEach(voter -> reply.addVoters(voter.peerId()));
+    }
+    return reply.build();
   }
 }

@@ -25,6 +25,7 @@ import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.gossip.log.ReplaceableLog;
 import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.gossip.log.ratis.RatisLog;
+import io.swarmdns.proto.CheckReplicaReply;
 import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.check.ZoneTextLoader;
@@ -297,25 +298,29 @@ final class GroupReplica implements AutoCloseable {
             now.opened.opener, now.log, state, peers, shared.workers(), supervisor::rejoinAfter);
     var divergence =
         new DivergenceMonitor(
-            shared.name(),
+            this::peerId,
             now.log::status,
             board,
-            peers::isAlive,
             comparison::conflicts,
-            why ->
-                shared
-                    .workers()
-                    .execute(() -> {
-                      exportLostChanges(comparison, lostChanges);
-                      hasDiverged = true;
-                      supervisor.discardAndResync(why);
-                    }));
+            comparison::checkReplica,
+            shared.workers(),
+            this::transferLeadership,
+            why -> {
+              exportLostChanges(comparison, lostChanges);
+              hasDiverged = true;
+              supervisor.discardAndResync(why);
+            });
     started = new Started(peers, supervisor, comparison, divergence);
     reconciler = now.opened.opener.isStandalone() ? null : reconciler(peers);
     supervisor.start();
     now.log.subscribe(
         new DiskFullMonitor(
             now.log, this::peerId, peers::hasFreeSpace, shared.timer(), shared.workers()));
+  }
+
+  /// Describes this replica to a diverged node. Call this after [#start].
+  CheckReplicaReply check() {
+    return Objects.requireNonNull(started).divergence.describe();
   }
 
   private void exportLostChanges(DiskRollbackDetector comparison, Path directory) {

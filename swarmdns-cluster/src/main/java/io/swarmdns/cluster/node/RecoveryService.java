@@ -4,11 +4,10 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.log.LogMember;
-import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.proto.CheckReplicaReply;
 import io.swarmdns.proto.FindMissingReply;
 import io.swarmdns.proto.FindMissingRequest;
 import io.swarmdns.proto.FindPeerIdReply;
@@ -43,7 +42,7 @@ final class RecoveryService extends RecoveryGrpc.RecoveryImplBase {
     answer(
         observer,
         _ -> {
-          var log = log(request.getLog());
+          var log = replica(request.getLog()).log();
           var status = log.status();
           // Only a leader in the caller's term or a later term is certain to have every entry that
           // the caller has seen committed.
@@ -68,7 +67,7 @@ final class RecoveryService extends RecoveryGrpc.RecoveryImplBase {
     answer(
         observer,
         caller -> {
-          var status = log(request).status();
+          var status = replica(request).status();
           if (!status.hasLeaderContact()) {
             throw GrpcError.of(Status.UNAVAILABLE, "this node has no contact with a leader");
           }
@@ -81,12 +80,17 @@ final class RecoveryService extends RecoveryGrpc.RecoveryImplBase {
         });
   }
 
-  private ReplicatedLog log(GroupLog wanted) {
+  @Override
+  public void checkReplica(GroupLog request, StreamObserver<CheckReplicaReply> observer) {
+    answer(observer, _ -> replica(request).check());
+  }
+
+  private GroupReplica replica(GroupLog wanted) {
     return groups
         .get(wanted.getGroup())
         .filter(group -> group.location().groupLog().equals(wanted))
-        .flatMap(LocalGroup::groupContext)
-        .map(GroupContext::log)
+        .filter(group -> group.groupContext().isPresent())
+        .map(LocalGroup::group)
         .orElseThrow(() ->
             GrpcError.of(Status.FAILED_PRECONDITION, "this node does not hold the requested log"));
   }

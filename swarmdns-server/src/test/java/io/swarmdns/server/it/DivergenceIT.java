@@ -1,5 +1,6 @@
 package io.swarmdns.server.it;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -21,8 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests recovery when a node's zones diverge from those of its peers, as after a memory error or a
-/// bug. The diverging node runs in this JVM so that the test can corrupt its zones; its peers are
-/// processes.
+/// bug. The diverging node runs in this JVM so that the test can corrupt its zones.
 @Tag("long")
 class DivergenceIT {
   private static final String TEXT =
@@ -64,9 +64,7 @@ class DivergenceIT {
         cluster.await("the edited zone is repaired", () -> n2.answers(WWW, "192.0.2.3"));
         cluster.await("the unedited zone is repaired", () -> n2.answers(WWW_QUIET, "192.0.2.1"));
         cluster.await("n2 is ready", n2::isReady);
-        assertTrue(
-            Files.exists(n2.data().resolve("log").resolve("lost-1")),
-            "the diverged log must be kept");
+        assertTrue(hasDiscardedLog(n2), "the diverged log must be kept");
 
         edit(n2, "192.0.2.4");
         cluster.await("n2 applies new edits", () -> n2.answers(WWW, "192.0.2.4"));
@@ -78,6 +76,35 @@ class DivergenceIT {
             "the node must resynchronize only once");
       }
     }
+  }
+
+  @Test
+  void aDivergedLeaderResyncsAndItsFollowersKeepTheirLogs() throws Exception {
+    try (var cluster = new TestCluster().inProcess()) {
+      var n1 = cluster.found("n1");
+      var nodes = Map.of("n1", n1, "n2", cluster.join(n1, "n2"), "n3", cluster.join(n1, "n3"));
+      cluster.awaitReady(List.copyOf(nodes.values()));
+      cluster.awaitThreeVoters(n1);
+      apply(n1, ZONE.toString());
+      apply(n1, QUIET);
+      var leader = nodes.getOrDefault(cluster.leader(n1), n1);
+
+      corruptZone(leader.inProcess().node(), ZONE);
+      corruptZone(leader.inProcess().node(), DomainName.parse(QUIET));
+      edit(leader, "192.0.2.3");
+
+      cluster.await(
+          "a node has discarded its log",
+          () -> nodes.values().stream().anyMatch(DivergenceIT::hasDiscardedLog));
+      assertTrue(hasDiscardedLog(leader), "a follower has discarded its log");
+      cluster.await("the zone is repaired", () -> leader.answers(WWW_QUIET, "192.0.2.1"));
+      edit(leader, "192.0.2.4");
+      assertEquals(1, nodes.values().stream().filter(DivergenceIT::hasDiscardedLog).count());
+    }
+  }
+
+  private static boolean hasDiscardedLog(TestNode node) {
+    return Files.exists(node.data().resolve("log").resolve("lost-1"));
   }
 
   private void apply(TestNode at, String origin) throws IOException, InterruptedException {

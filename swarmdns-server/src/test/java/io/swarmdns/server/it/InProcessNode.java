@@ -38,6 +38,10 @@ final class InProcessNode implements AutoCloseable {
     starting = Thread.ofPlatform().name("start").start(this::start);
   }
 
+  Node node() {
+    return node;
+  }
+
   private void start() {
     try {
       node.start();

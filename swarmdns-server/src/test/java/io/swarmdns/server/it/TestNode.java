@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -198,6 +199,10 @@ final class TestNode implements AutoCloseable {
   /// Makes [#start] run the node in the JVM of the test.
   void runInProcess() {
     isInProcess = true;
+  }
+
+  InProcessNode inProcess() {
+    return Objects.requireNonNull(inProcess, "the node is not running in this JVM");
   }
 
   /// Starts the node without waiting until it is ready.
