@@ -54,6 +54,40 @@ MISSING
   exit 1
 }
 
+# find_memory_limit PROC_FILE MOUNT: sets $cgroup to the directory of the control group (version 1 or 2) with the
+# lowest memory limit that applies to this process, and $limit_bytes to that limit. Without a limit, $cgroup is
+# empty. Among equal limits, the outermost group is chosen, because its usage includes the others. A container
+# may see its own group at the mount point, so missing directories are skipped.
+# shellcheck disable=SC2034 # used by the scripts that source this file
+find_memory_limit() {
+  cgroup=
+  limit_bytes=$((1 << 60))
+  [ -r "$1" ] || return 0
+  while IFS=: read -r _ controllers group; do
+    case ,$controllers, in
+      ,,) directory=$2${group%/} ;;
+      *,memory,*) directory=$2/memory${group%/} ;;
+      *) continue ;;
+    esac
+    while true; do
+      bytes=max
+      if [ -r "$directory/memory.max" ]; then
+        read -r bytes < "$directory/memory.max"
+      elif [ -r "$directory/memory.stat" ]; then
+        while read -r key value; do
+          [ "$key" != hierarchical_memory_limit ] || bytes=$value
+        done < "$directory/memory.stat"
+      fi
+      if [ "$bytes" != max ] && [ "$bytes" -le "$limit_bytes" ]; then
+        cgroup=$directory
+        limit_bytes=$bytes
+      fi
+      [ ${#directory} -gt ${#2} ] || break
+      directory=${directory%/*}
+    done
+  done < "$1"
+}
+
 # Java encodes file names in the locale's character set. Without a locale, as under systemd, that is ASCII,
 # and paths with other characters cannot be opened.
 case "${LC_ALL:-${LC_CTYPE:-${LANG:-C}}}" in

@@ -9,6 +9,8 @@ import io.swarmdns.authority.leader.ProgressExchange;
 import io.swarmdns.authority.leader.Uploader;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.live.ProgressTracker;
+import io.swarmdns.authority.memory.MemoryAdmission;
+import io.swarmdns.authority.memory.MemoryGuard;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
@@ -19,6 +21,7 @@ import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.store.ZoneStore;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,7 +55,8 @@ final class TestGroup implements AutoCloseable {
     var random = new SecureRandom();
     var editor =
         new Editor(state, own, log, serial, clock, random::nextLong, () -> FeatureLevel.CURRENT);
-    var uploader = new Uploader(editor, parser, state, hasher, workers);
+    var memory = new MemoryAdmission(MemoryGuard.INSTANCE, List::of);
+    var uploader = new Uploader(editor, parser, state, hasher, workers, memory);
     progress = new ProgressExchange("n1", log, state, board, _ -> Optional.empty());
     var peer =
         new PeerService(

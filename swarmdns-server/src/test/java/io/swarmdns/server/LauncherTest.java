@@ -3,15 +3,58 @@ package io.swarmdns.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Checks the JVM options that `bin/swarmdnsd` sets.
 class LauncherTest {
   private static final Pattern DONT_INLINE = Pattern.compile("dontinline,([\\w.]+)::(\\w+)");
+
+  @TempDir Path root;
+
+  @Test
+  void theLowestLimitAmongTheAncestorsApplies() throws Exception {
+    write("fs/a/b/c/memory.max", "max");
+    assertEquals("", memoryLimit("0::/a/b/c"));
+    write("fs/a/b/memory.max", "500");
+    write("fs/a/memory.max", "900");
+    assertEquals("fs/a/b 500", memoryLimit("0::/a/b/c"));
+  }
+
+  @Test
+  void aContainerFindsItsLimitAtTheMountPoint() throws Exception {
+    write("fs/memory/memory.stat", "rss 1\nhierarchical_memory_limit 9223372036854771712");
+    assertEquals("", memoryLimit("4:memory:/pods/one\n0::/"));
+    write("fs/memory/memory.stat", "rss 1\nhierarchical_memory_limit 700");
+    assertEquals("fs/memory 700", memoryLimit("4:memory:/pods/one\n0::/"));
+    write("fs/memory.max", "600");
+    assertEquals("fs 600", memoryLimit("0::/"));
+  }
+
+  private void write(String file, String text) throws Exception {
+    Files.createDirectories(root.resolve(file).getParent());
+    Files.writeString(root.resolve(file), text + "\n");
+  }
+
+  private String memoryLimit(String groups) throws Exception {
+    write("groups", groups);
+    var library = Path.of("../swarmdns-dist/src/libexec/launcher.sh").toAbsolutePath();
+    var script =
+        "program=test home=.; . \"$0\"; find_memory_limit groups fs; echo ${cgroup:+$cgroup $limit_bytes}";
+    var shell =
+        new ProcessBuilder("sh", "-euc", script, library.toString())
+            .directory(root.toFile())
+            .redirectErrorStream(true)
+            .start();
+    try (var output = shell.getInputStream()) {
+      return new String(output.readAllBytes(), StandardCharsets.UTF_8).strip();
+    }
+  }
 
   /// The JVM silently ignores a directive for a method that does not exist, so renaming a method
   /// would slow down the node without any error.

@@ -74,7 +74,7 @@ final class RefusalText {
           case NO_LEADER ->
               "rejected: there is currently no leader to accept changes; see swarmctl status";
           case INTERNAL -> "rejected: internal error on the leader; nothing was changed";
-          case HEAP_FULL -> "rejected: a voting node is low on memory";
+          case HEAP_FULL -> "rejected: a node is low on memory";
           case DISK_FULL -> "rejected: a node's disk is nearly full; free disk space on the nodes";
           case OVERLOADED -> "rejected: the cluster is overloaded; retry later";
           case TOO_LARGE -> "rejected: the change is too large; split it into smaller changes";

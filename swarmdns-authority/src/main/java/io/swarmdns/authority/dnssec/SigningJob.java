@@ -6,6 +6,7 @@ import io.swarmdns.authority.state.Resigning;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SigningSubmitter;
+import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.ZoneId;
@@ -64,6 +65,9 @@ record SigningJob(
   static final Duration SOON = Duration.ofMillis(100);
 
   static final Duration RETRY = Duration.ofSeconds(10);
+
+  /// The delay after a lack of memory. Each attempt signs much of the zone and blocks its edits.
+  private static final Duration MEMORY_RETRY = Duration.ofMinutes(5);
 
   private static final Duration OVERLAY_WAIT = Duration.ofSeconds(1);
   private static final Duration DEFAULT_INTERVAL = Duration.ofHours(1);
@@ -215,7 +219,10 @@ record SigningJob(
       return SOON;
     }
     LOG.warn("signing {} failed and will be retried: {}", zone.id(), outcome.text());
-    return RETRY;
+    return outcome instanceof EditOutcome.Rejected(var refused)
+            && refused.getKind() == Refused.Kind.HEAP_FULL
+        ? MEMORY_RETRY
+        : RETRY;
   }
 
   private Duration signZone(ZoneVersion zone, SigningSubmitter submitter)

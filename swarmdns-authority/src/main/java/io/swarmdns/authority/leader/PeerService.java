@@ -158,7 +158,10 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     if (!editor.isLeader()) {
       return CompletableFuture.completedFuture(notLeader());
     }
-    var full = HeapGuard.INSTANCE.rejection(request, progress::fullVoter);
+    var full =
+        HeapGuard.INSTANCE
+            .rejection(request, progress::fullVoter)
+            .or(() -> uploader.memory().rejection(request));
     if (full.isPresent() && !editor.isKnown(request.getChangeset().getRequestId())) {
       return CompletableFuture.completedFuture(new EditOutcome.Rejected(full.get()));
     }

@@ -5,14 +5,17 @@ import io.grpc.stub.ClientResponseObserver;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.live.ProgressTracker;
+import io.swarmdns.authority.memory.MemoryGuard;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.gossip.log.LogListener;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.proto.AppliedReport;
+import io.swarmdns.proto.MemoryReport;
 import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.SwarmProgress;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -66,6 +69,7 @@ public final class ProgressExchange implements AutoCloseable {
   private @Nullable ClientCallStreamObserver<AppliedReport> toLeader;
   private long reportedIndex = -1;
   private boolean reportedHeapFull;
+  private Optional<MemoryReport> reportedMemory = Optional.empty();
   private boolean retrying;
 
   private volatile long committedAtLeader = -1;
@@ -155,10 +159,18 @@ public final class ProgressExchange implements AutoCloseable {
   /// ignored, so that they cannot block edits.
   Optional<String> fullVoter() {
     return followers.entrySet().stream()
-        .filter(follower -> follower.getValue().heapFull)
+        .filter(follower -> follower.getValue().report.getHeapFull())
         .map(Map.Entry::getKey)
         .filter(this::votes)
         .findFirst();
+  }
+
+  /// On the leader, returns the newest report of each connected follower that has a memory limit.
+  public List<AppliedReport> memoryReports() {
+    return followers.values().stream()
+        .map(follower -> follower.report)
+        .filter(AppliedReport::hasMemory)
+        .toList();
   }
 
   private boolean votes(String node) {
@@ -235,12 +247,18 @@ public final class ProgressExchange implements AutoCloseable {
     }
     var position = state.position();
     boolean full = HeapGuard.INSTANCE.isFull();
+    var memory = MemoryGuard.INSTANCE.report();
     if (toLeader != null
         && toLeader.isReady()
-        && (position.index() != reportedIndex || full != reportedHeapFull)) {
+        && (position.index() != reportedIndex
+            || full != reportedHeapFull
+            || !memory.equals(reportedMemory))) {
       reportedIndex = position.index();
       reportedHeapFull = full;
-      toLeader.onNext(report(position).toBuilder().setHeapFull(full).build());
+      reportedMemory = memory;
+      var report = report(position).toBuilder().setHeapFull(full);
+      memory.ifPresent(report::setMemory);
+      toLeader.onNext(report.build());
     }
   }
 
@@ -274,7 +292,7 @@ public final class ProgressExchange implements AutoCloseable {
   /// The leader's stream to one follower. Only the sending thread writes to the stream.
   private static final class Follower {
     private final ServerCallStreamObserver<SwarmProgress> stream;
-    private volatile boolean heapFull;
+    private volatile AppliedReport report = AppliedReport.getDefaultInstance();
     private SwarmProgress lastSent = SwarmProgress.getDefaultInstance();
 
     Follower(ServerCallStreamObserver<SwarmProgress> stream) {
@@ -367,8 +385,8 @@ public final class ProgressExchange implements AutoCloseable {
       @Override
       public void onNext(AppliedReport report) {
         if (report.getNode().equals(node)) {
-          follower.heapFull = report.getHeapFull();
-          tracker.recordPeer(report);
+          follower.report = report;
+          tracker.recordPeer(report.toBuilder().clearMemory().build());
           scheduleSend();
         }
       }

@@ -10,6 +10,9 @@ import io.swarmdns.authority.edit.Editor;
 import io.swarmdns.authority.edit.OverlayRequests;
 import io.swarmdns.authority.edit.PrivacyRules;
 import io.swarmdns.authority.edit.ZoneEditRequest;
+import io.swarmdns.authority.memory.MemoryAdmission;
+import io.swarmdns.authority.memory.MemoryGuard;
+import io.swarmdns.authority.memory.MemoryLimitException;
 import io.swarmdns.authority.state.AutomaticChanges;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
@@ -68,6 +71,7 @@ public final class Uploader {
   private final GroupState state;
   private final NameHash hasher;
   private final Executor workers;
+  private final MemoryAdmission memory;
   private final Semaphore memoryPermits = new Semaphore(CONCURRENT_MIB, true);
   private final Map<ByteString, CompletableFuture<EditOutcome>> inFlight =
       new ConcurrentHashMap<>();
@@ -78,12 +82,22 @@ public final class Uploader {
   /// @param hasher the name hash of the zone store that serves the zones
   /// @param workers runs the uploads, each of which blocks its thread and can take minutes
   public Uploader(
-      Editor editor, ChangesetParser parser, GroupState state, NameHash hasher, Executor workers) {
+      Editor editor,
+      ChangesetParser parser,
+      GroupState state,
+      NameHash hasher,
+      Executor workers,
+      MemoryAdmission memory) {
     this.editor = editor;
     this.parser = parser;
     this.state = state;
     this.hasher = hasher;
     this.workers = workers;
+    this.memory = memory;
+  }
+
+  MemoryAdmission memory() {
+    return memory;
   }
 
   /// The executor for blocking tasks.
@@ -179,7 +193,9 @@ public final class Uploader {
 
   private CompletableFuture<EditOutcome> readAndSubmit(SubmitRequest request) {
     try {
-      var edit = read(request, () -> zone(request.getStream().newInput()), ByteString.EMPTY);
+      var unsigned =
+          parser.parseUpload(request, () -> zone(request.getStream().newInput()), ByteString.EMPTY);
+      var edit = signIfNeeded(request, unsigned);
       if (needsNoSigning(request) || !hasDerivedData(version(edit))) {
         return editor.submit(edit);
       }
@@ -248,12 +264,6 @@ public final class Uploader {
     return zone;
   }
 
-  private EditRequest read(
-      SubmitRequest header, ChangesetParser.ZoneContent zone, ByteString upload)
-      throws ChangesetRefused, IOException {
-    return signIfNeeded(header, parser.parseUpload(header, zone, upload));
-  }
-
   /// Whether the zone must be stored unchanged, because it comes from another placement group or
   /// from the signer.
   private static boolean needsNoSigning(SubmitRequest request) {
@@ -313,6 +323,8 @@ public final class Uploader {
       return editor.isLeader()
           ? uploadNow(header, stream, zone)
           : new EditOutcome.NotLeader(Optional.empty());
+    } catch (MemoryLimitException e) {
+      return new EditOutcome.Rejected(e.refused(header.getChangeset().getZones(0).getOrigin()));
     } finally {
       memoryPermits.release(taken);
     }
@@ -323,14 +335,44 @@ public final class Uploader {
     var request = header.getChangeset().getRequestId();
     EditRequest edit;
     try {
-      edit =
-          read(
-              header, () -> zone.isPresent() ? retained(zone.get()) : zone(stream.open()), request);
+      var unsigned =
+          parser.parseUpload(
+              header,
+              () ->
+                  zone.isPresent()
+                      ? retained(zone.get())
+                      : MemoryGuard.INSTANCE.build(() -> zone(stream.open())),
+              request);
+      edit = MemoryGuard.INSTANCE.build(() -> signIfNeeded(header, unsigned));
     } catch (ChangesetRefused e) {
       return new EditOutcome.Rejected(e.refused());
     } catch (IOException e) {
       return unreadable(e);
     }
+    try (var reservation = reserveMemory(header, edit)) {
+      var outcome = commit(header, stream, edit);
+      if (outcome instanceof EditOutcome.Committed(long index, _, _)) {
+        reservation.committedAt(index);
+      }
+      return outcome;
+    }
+  }
+
+  /// Releases the edit if it is rejected.
+  private MemoryAdmission.Reservation reserveMemory(SubmitRequest header, EditRequest edit) {
+    var zone = version(edit);
+    // A retry of a committed request must get its earlier outcome.
+    long bytes = editor.isKnown(header.getChangeset().getRequestId()) ? 0 : zone.imageLength();
+    try {
+      return memory.reserve(bytes, state.imageBytes(zone.id()), header.getNode());
+    } catch (MemoryLimitException e) {
+      edit.release();
+      throw e;
+    }
+  }
+
+  private EditOutcome commit(SubmitRequest header, SpoolFile stream, EditRequest edit) {
+    var request = header.getChangeset().getRequestId();
     Optional<EditOutcome> failed;
     try {
       abandonStale();

@@ -187,6 +187,13 @@ public final class GroupState extends GroupView implements LogStateMachine {
     return signed.orElse(text);
   }
 
+  /// Returns the size of a zone's image in memory, or 0 if the zone does not exist.
+  public long imageBytes(ZoneId zone) {
+    try (var lease = store.lease(zone).orElse(null)) {
+      return lease == null ? 0 : lease.get().imageLength();
+    }
+  }
+
   /// Returns the longest TTLs of the RRsets that a zone no longer serves, oldest first.
   public List<ReplacedTtl> replacedTtls(ZoneId zone) {
     return zones.replacedTtls(zone);

@@ -1,6 +1,8 @@
 package io.swarmdns.authority.submit;
 
 import io.swarmdns.authority.edit.ChangesetParser;
+import io.swarmdns.authority.memory.MemoryGuard;
+import io.swarmdns.authority.memory.MemoryLimitException;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.check.LoadedZone;
@@ -41,6 +43,15 @@ public final class LoadedZoneText implements AutoCloseable {
   /// @param base the current state of the zone
   /// @throws IOException if the text cannot be read
   public static LoadedZoneText load(
+      ZoneSource source, ZoneId zone, ImportBase base, ImportTracker stage) throws IOException {
+    try {
+      return MemoryGuard.INSTANCE.build(() -> read(source, zone, base, stage));
+    } catch (MemoryLimitException e) {
+      return new LoadedZoneText(Optional.empty(), Optional.of(e.refused(zone.toString())), false);
+    }
+  }
+
+  private static LoadedZoneText read(
       ZoneSource source, ZoneId zone, ImportBase base, ImportTracker stage) throws IOException {
     boolean[] otherSerial = new boolean[1];
     LoadedZone loaded =

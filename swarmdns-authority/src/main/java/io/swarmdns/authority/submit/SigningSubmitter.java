@@ -4,6 +4,8 @@ import static io.swarmdns.authority.state.Resigning.AUTHOR;
 
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
+import io.swarmdns.authority.memory.MemoryGuard;
+import io.swarmdns.authority.memory.MemoryLimitException;
 import io.swarmdns.authority.state.Resigning;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SettingsChange;
@@ -68,13 +70,17 @@ public record SigningSubmitter(GroupContext group, RandomGenerator random) {
           return EditOutcome.rejected(Refused.Kind.INVALID, "signing has been disabled");
         }
         int serial = group.store().nextSerial(base.serial());
-        var signed = WholeSigner.sign(base, serial, plan.get(), group.store().hasher(), workers);
+        var signed =
+            MemoryGuard.INSTANCE.build(
+                () -> WholeSigner.sign(base, serial, plan.get(), group.store().hasher(), workers));
         try {
           return replace(base, validated(signed, signer), Resigning.FULL_SIGNING_COMMENT);
         } finally {
           signed.release();
         }
       }
+    } catch (MemoryLimitException e) {
+      return new EditOutcome.Rejected(e.refused(zone.id().toString()));
     } finally {
       group.state().beingSigned().remove(zone.id());
     }
@@ -100,11 +106,15 @@ public record SigningSubmitter(GroupContext group, RandomGenerator random) {
               Refused.Kind.NO_SUCH_ZONE, "the zone has been moved or deleted");
         }
         int serial = store.nextSerial(overlay.get().serial());
-        built.add(new OverlayBuilder(base.get(), overlay.get(), store.hasher()).build(serial));
-        sign.apply(built.getFirst()).ifPresent(built::add);
+        built.add(
+            MemoryGuard.INSTANCE.build(
+                () -> new OverlayBuilder(base.get(), overlay.get(), store.hasher()).build(serial)));
+        MemoryGuard.INSTANCE.build(() -> sign.apply(built.getFirst())).ifPresent(built::add);
         var next = built.size() == 1 ? built.getFirst() : validated(built.getLast(), signer);
         return replace(overlay.get(), next, "rebuilt from the base zone");
       }
+    } catch (MemoryLimitException e) {
+      return new EditOutcome.Rejected(e.refused(id.toString()));
     } finally {
       built.forEach(ZoneVersion::release);
       group.state().beingSigned().remove(id);

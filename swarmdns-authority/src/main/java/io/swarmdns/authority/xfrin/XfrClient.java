@@ -8,6 +8,8 @@ import io.swarmdns.authority.client.OutboundQuery;
 import io.swarmdns.authority.client.RefusedException;
 import io.swarmdns.authority.client.TargetServer;
 import io.swarmdns.authority.client.TransferFailed;
+import io.swarmdns.authority.memory.MemoryGuard;
+import io.swarmdns.authority.memory.MemoryLimitException;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -143,6 +145,14 @@ record XfrClient(NameHash hasher, DnsClient client) {
     /// Reads the rest of an AXFR response. The reader must be at the record after the first SOA
     /// record.
     Received.Axfr readAxfr() throws TransferFailed {
+      try {
+        return MemoryGuard.INSTANCE.build(this::buildZone);
+      } catch (MemoryLimitException e) {
+        throw new TransferFailed(String.valueOf(e.getMessage()));
+      }
+    }
+
+    private Received.Axfr buildZone() throws TransferFailed {
       try (var receiver = new AxfrReceiver(zone, hasher, client.limits().records())) {
         receiver.begin(soa, ttlOfSoa);
         for (; !isSoa(); advance()) {

@@ -9,6 +9,8 @@ import io.swarmdns.authority.leader.ProgressExchange;
 import io.swarmdns.authority.leader.Uploader;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.live.ProgressTracker;
+import io.swarmdns.authority.memory.MemoryAdmission;
+import io.swarmdns.authority.memory.MemoryGuard;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
@@ -20,6 +22,7 @@ import io.swarmdns.zone.store.ZoneStore;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -65,7 +68,8 @@ final class SingleNodeGroup {
             new ZoneTextLoader(hasher, clock), state::deletedSerial, store::serialAfter);
     var editor =
         new Editor(state, own, log, new SerialExecutor(), clock, () -> number, () -> level(state));
-    var uploader = new Uploader(editor, parser, state, hasher, Runnable::run);
+    var memory = new MemoryAdmission(MemoryGuard.INSTANCE, List::of);
+    var uploader = new Uploader(editor, parser, state, hasher, Runnable::run, memory);
     var board = new ProgressTracker();
     // There are no other nodes to notify or wait for, so scheduled tasks are discarded.
     var never = new ScheduledThreadPoolExecutor(1, new ThreadPoolExecutor.DiscardPolicy());

@@ -13,6 +13,8 @@ import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.Editor;
 import io.swarmdns.authority.live.ProgressTracker;
+import io.swarmdns.authority.memory.MemoryAdmission;
+import io.swarmdns.authority.memory.MemoryGuard;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
@@ -128,7 +130,8 @@ final class LeaderClientTest {
         new ChangesetParser(
             new ZoneTextLoader(hasher, clock), state::deletedSerial, store::serialAfter);
     var editor = new Editor(state, own, log, workers, clock, () -> 1, () -> FeatureLevel.CURRENT);
-    var uploader = new Uploader(editor, parser, state, hasher, workers);
+    var memory = new MemoryAdmission(MemoryGuard.INSTANCE, List::of);
+    var uploader = new Uploader(editor, parser, state, hasher, workers, memory);
     var progress =
         new ProgressExchange("a", log, state, new ProgressTracker(), _ -> Optional.empty());
     var here =

@@ -15,6 +15,8 @@ import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.Editor;
+import io.swarmdns.authority.memory.MemoryAdmission;
+import io.swarmdns.authority.memory.MemoryGuard;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
@@ -116,7 +118,8 @@ final class UploadStreamTest {
             new ZoneTextLoader(hasher, clock), state::deletedSerial, store::serialAfter);
     var editor =
         new Editor(state, proposedVersions, log, serial, clock, () -> 7, () -> FeatureLevel.FIRST);
-    uploader = new Uploader(editor, parser, state, hasher, workers);
+    var memory = new MemoryAdmission(MemoryGuard.INSTANCE, List::of);
+    uploader = new Uploader(editor, parser, state, hasher, workers, memory);
     server =
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
             .addService(

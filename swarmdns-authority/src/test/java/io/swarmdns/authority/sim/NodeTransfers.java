@@ -16,6 +16,8 @@ import io.swarmdns.authority.leader.ProgressExchange;
 import io.swarmdns.authority.leader.Uploader;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.live.ProgressTracker;
+import io.swarmdns.authority.memory.MemoryAdmission;
+import io.swarmdns.authority.memory.MemoryGuard;
 import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
@@ -27,6 +29,7 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Optional;
 
 /// The zone transfer and NOTIFY services of a simulated node: the same classes as in the daemon, on
@@ -57,7 +60,8 @@ final class NodeTransfers {
     var parser =
         new ChangesetParser(
             new ZoneTextLoader(hasher, clock), state::deletedSerial, store::serialAfter);
-    var uploader = new Uploader(editor, parser, state, hasher, threads);
+    var memory = new MemoryAdmission(MemoryGuard.INSTANCE, List::of);
+    var uploader = new Uploader(editor, parser, state, hasher, threads, memory);
     // The simulation exchanges progress reports itself, so this ProgressExchange is disabled.
     var silent = new SimTimer(process, outside.queue());
     var progress =

@@ -1,9 +1,12 @@
 package io.swarmdns.cluster.backup;
 
+import io.swarmdns.authority.memory.MemoryGuard;
+import io.swarmdns.authority.memory.MemoryLimitException;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.DrillOrder;
 import io.swarmdns.proto.DrillStep;
 import io.swarmdns.proto.DrilledGroup;
+import io.swarmdns.zone.memory.Region;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,6 +21,9 @@ import java.util.List;
 public record DrillProcess(Vault vault) implements BackupDrill.Restorer {
   private static final String HEAP_MAX = "-Xmx256m";
   private static final int ERROR_BYTES_MAX = 10_000;
+
+  /// The approximate memory use of the process without zones. It counts towards the node's limit.
+  private static final long PROCESS_BYTES = 96 << 20;
 
   private List<String> command() {
     var command = new ArrayList<String>();
@@ -40,6 +46,14 @@ public record DrillProcess(Vault vault) implements BackupDrill.Restorer {
 
   @Override
   public List<DrilledGroup> restore(DrillOrder order) throws IOException, InterruptedException {
+    try {
+      // The process builds its own copy of the zones.
+      long bytes = PROCESS_BYTES + Region.bytesInUse();
+      var guard = MemoryGuard.INSTANCE;
+      guard.report().ifPresent(memory -> guard.require(bytes + memory.getCompactionBytes()));
+    } catch (MemoryLimitException e) {
+      throw new IOException(e.getMessage(), e);
+    }
     Path errors = Files.createTempFile("swarmdns-drill", ".txt");
     try {
       var process = new ProcessBuilder(command()).redirectError(errors.toFile()).start();

@@ -11,6 +11,8 @@ import io.swarmdns.authority.leader.ProgressExchange;
 import io.swarmdns.authority.leader.Uploader;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.live.ProgressTracker;
+import io.swarmdns.authority.memory.MemoryAdmission;
+import io.swarmdns.authority.memory.MemoryGuard;
 import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.placement.MembershipReconciler;
 import io.swarmdns.authority.placement.PeerIds;
@@ -213,8 +215,9 @@ final class GroupReplica implements AutoCloseable {
             shared.clock(),
             shared.random()::nextLong,
             () -> settings.get().featureLevel());
-    var uploader = new Uploader(editor, parser, state, store.hasher(), shared.workers());
     var progress = new ProgressExchange(shared.name(), log, state, board, stubs);
+    var memory = new MemoryAdmission(MemoryGuard.INSTANCE, progress::memoryReports);
+    var uploader = new Uploader(editor, parser, state, store.hasher(), shared.workers(), memory);
     var service =
         new PeerService(
             editor, parser, uploader, log, progress, settings, authority, senderExecutor);

@@ -1,5 +1,6 @@
 package io.swarmdns.server.daemon;
 
+import io.swarmdns.authority.memory.MemoryGuard;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
@@ -104,6 +105,7 @@ final class HealthMonitor implements AutoCloseable {
     all.addAll(traffic.check());
     all.addAll(NodeWarnings.ofCertificates(certificateExpiries(), now));
     heapWarning().ifPresent(all::add);
+    MemoryGuard.INSTANCE.report().flatMap(NodeWarnings::ofMemory).ifPresent(all::add);
     mode.cluster()
         .flatMap(ClusterNode::summary)
         .flatMap(cluster ->

@@ -1,5 +1,7 @@
 package io.swarmdns.server.daemon;
 
+import io.swarmdns.authority.memory.MemoryGuard;
+import io.swarmdns.authority.memory.MemoryLimitException;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -53,6 +55,7 @@ final class ZoneCompactor implements AutoCloseable {
 
   /// Starts monitoring the zones of a store, to compact them when needed.
   void watch(ZoneStore store) {
+    MemoryGuard.INSTANCE.watch(store);
     store.addListener((zone, _, after) -> onChange(store, zone, after));
   }
 
@@ -79,8 +82,11 @@ final class ZoneCompactor implements AutoCloseable {
     var zone = compaction.zone();
     long begun = System.nanoTime();
     try {
-      compaction.store().fold(zone);
+      MemoryGuard.INSTANCE.compact(compaction.store(), zone);
       LOG.debug("compacted zone {} in {} ms", zone, (System.nanoTime() - begun) / 1_000_000);
+    } catch (MemoryLimitException _) {
+      // The text has no figures, so that repetitions are suppressed.
+      LOG.warn("compaction of zone {} is postponed: the memory limit is nearly reached", zone);
     } catch (OutOfMemoryError e) {
       LOG.error("cannot compact zone {}: out of memory; the zone is still served", zone, e);
     }

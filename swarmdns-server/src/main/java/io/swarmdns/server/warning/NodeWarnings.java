@@ -5,6 +5,7 @@ import io.swarmdns.cluster.status.BackupSummary;
 import io.swarmdns.cluster.status.JournalSummary;
 import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.gossip.log.LogHealth;
+import io.swarmdns.proto.MemoryReport;
 import io.swarmdns.server.observe.NodeStatus;
 import io.swarmdns.server.observe.SecondarySummary;
 import java.nio.file.Path;
@@ -30,6 +31,10 @@ public final class NodeWarnings {
   private static final int DISK_WARNING_FACTOR = 4;
 
   private static final double HEAP_SHARE_MAX = 0.85;
+
+  /// A node warns when less than this share of its memory limit is left for new zone data.
+  private static final double MEMORY_SHARE_MIN = 0.1;
+
   private static final Duration JOURNAL_LAG_MAX = Duration.ofSeconds(30);
 
   /// The maximum number of characters that a warning quotes from a file or from another server.
@@ -92,6 +97,17 @@ public final class NodeWarnings {
         "heap",
         "the Java heap of " + (maxBytes >> 20) + " MiB is nearly full",
         "Raise -Xmx in SWARMDNS_JAVA_OPTS, and restart the node");
+  }
+
+  public static Optional<NodeWarning> ofMemory(MemoryReport memory) {
+    long spareBytes = memory.getFreeBytes() - memory.getCompactionBytes();
+    return warnIf(
+        (double) spareBytes < MEMORY_SHARE_MIN * (double) memory.getLimitBytes(),
+        "memory",
+        "the memory limit of "
+            + (memory.getLimitBytes() >> 20)
+            + " MiB is nearly reached, so imports and new zones may be rejected",
+        "Raise the memory limit of the container or service, or delete zones");
   }
 
   /// @param expiries the expiry times by certificate use; cluster-wide certificates are ignored,

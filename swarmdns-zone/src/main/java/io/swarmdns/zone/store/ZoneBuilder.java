@@ -9,6 +9,7 @@ import io.swarmdns.zone.text.RecordTypes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /// Collects the records of one zone and builds a [ZoneVersion] from them.
 ///
@@ -19,6 +20,15 @@ import java.util.List;
 public final class ZoneBuilder implements RecordSink, AutoCloseable {
   /// The maximum number of problems that are kept. Further problems are only counted.
   public static final int PROBLEMS_MAX = 100;
+
+  /// If bound, receives the estimated size in bytes of the image whenever that size has grown by
+  /// another MiB. The consumer can throw an exception to abort the build.
+  public static final ScopedValue<LongConsumer> SIZE_CHECK = ScopedValue.newInstance();
+
+  private static final long SIZE_CHECK_BYTES = 1 << 20;
+
+  /// The hash table is at least a quarter full, and has entries of 8 bytes.
+  private static final int TABLE_BYTES_PER_OWNER = 32;
 
   /// Describes a record or RRset that was omitted from the zone.
   ///
@@ -41,6 +51,7 @@ public final class ZoneBuilder implements RecordSink, AutoCloseable {
   private ZoneNotes sources = ZoneNotes.NONE;
   private int depth;
   private long bytesNeeded;
+  private long checkedBytes;
   private final List<Problem> problems = new ArrayList<>();
   private int problemCount;
   private int duplicates;
@@ -109,6 +120,16 @@ public final class ZoneBuilder implements RecordSink, AutoCloseable {
             + 2
             + 2 * 4
             + RRset.TARGET_BYTES;
+    if (bytesNeeded - checkedBytes >= SIZE_CHECK_BYTES) {
+      checkSize();
+    }
+  }
+
+  private void checkSize() {
+    checkedBytes = bytesNeeded;
+    if (SIZE_CHECK.isBound()) {
+      SIZE_CHECK.get().accept(bytesNeeded + TABLE_BYTES_PER_OWNER * owners.size());
+    }
   }
 
   private void addSource(DomainName owner, int type, int ttlSeconds, byte[] rdata) {

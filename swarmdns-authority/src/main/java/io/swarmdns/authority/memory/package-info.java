@@ -1,0 +1,5 @@
+/// Keeps nodes below the memory limits of their control groups. Start reading with [MemoryGuard].
+@NullMarked
+package io.swarmdns.authority.memory;
+
+import org.jspecify.annotations.NullMarked;

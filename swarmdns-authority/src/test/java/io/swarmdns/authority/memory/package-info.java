@@ -1,0 +1,4 @@
+@NullMarked
+package io.swarmdns.authority.memory;
+
+import org.jspecify.annotations.NullMarked;
