@@ -1,0 +1,25 @@
+# Values for the Helm chart of external-dns. Its key can change only names below apps.example.org.
+# With SwarmDNS installed as the release swarmdns in the namespace dns, prepare the key as follows:
+#
+#   secret=$(swarmctl key create external-dns | sed -n 's/.*secret "\(.*\)".*/\1/p')
+#   swarmctl grant update example.org --key external-dns --below apps --type A --type AAAA --type CNAME --type TXT
+#   swarmctl grant transfer example.org --key external-dns
+#   kubectl -n external-dns create secret generic swarmdns-tsig --from-literal=secret="$secret"
+provider:
+  name: rfc2136
+policy: sync
+txtOwnerId: kubernetes
+# The leading dot excludes apps.example.org itself, whose ownership record would be outside the grant.
+domainFilters: [.apps.example.org]
+extraArgs:
+  - --rfc2136-host=swarmdns.dns.svc
+  - --rfc2136-port=53
+  - --rfc2136-zone=example.org
+  - --rfc2136-min-ttl=60s
+  - --rfc2136-tsig-axfr
+  - --rfc2136-tsig-keyname=external-dns
+  - --rfc2136-tsig-secret-alg=hmac-sha256
+env:
+  - name: EXTERNAL_DNS_RFC2136_TSIG_SECRET
+    valueFrom:
+      secretKeyRef: {name: swarmdns-tsig, key: secret}

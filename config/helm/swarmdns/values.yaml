@@ -1,0 +1,110 @@
+# The manual for this chart is docs/kubernetes.md.
+
+# The number of nodes, from 3 to 16. Pods 0 to 2 vote. A change restarts no pod.
+replicaCount: 3
+
+image:
+  # An image that was built from the project's Dockerfile.
+  repository: swarmdns
+  # Empty: the chart's appVersion.
+  tag: ""
+  pullPolicy: IfNotPresent
+imagePullSecrets: []
+
+bootstrap:
+  # A Secret whose key "secret" lets pods join the cluster. Empty: Helm generates one. Set this with
+  # "helm template" and Argo CD, which would generate a different secret each time.
+  existingSecret: ""
+  # Whether empty pods may create a new cluster. Set this to false after the installation, because the loss of
+  # all volumes looks the same as an installation. A change restarts no pod.
+  found: true
+
+# The volume of each pod. Kubernetes does not allow changing these values in an upgrade.
+persistence:
+  size: 10Gi
+  # Empty: the default StorageClass.
+  storageClass: ""
+
+# A node refuses imports that would exceed the memory limit. It starts one event loop per CPU of the limit,
+# or per core of the host if there is no CPU limit.
+resources:
+  requests: {cpu: 250m, memory: 1Gi}
+  limits: {cpu: 2, memory: 1Gi}
+
+# The Service for DNS on port 53.
+service:
+  type: LoadBalancer
+  annotations: {}
+  # Local preserves the client's address, on which rate limits, views and grants depend.
+  externalTrafficPolicy: Local
+  # PreferDualStack or RequireDualStack adds IPv6.
+  ipFamilyPolicy: SingleStack
+  # Creates NAME-udp and NAME-tcp instead, for load balancers that cannot mix protocols.
+  separateProtocols: false
+  # Ports for listeners in "config", such as {name: tls, port: 853, targetPort: 8853, protocol: TCP}.
+  extraPorts: []
+  # One more Service for each pod, so that each NS record has its own address.
+  perPod:
+    enabled: false
+    # Additional annotations, as a list with one entry per pod, for example to request fixed addresses.
+    annotations: []
+
+# The HTTP API and the web page, over HTTPS at the ClusterIP Service NAME-api, port 8081.
+api:
+  enabled: false
+  # A Secret of the type kubernetes.io/tls. Empty: a self-signed certificate.
+  tlsSecret: ""
+
+backup:
+  # An S3 location, such as s3://backups/dns?region=eu-central-1. Empty: backups stay on the volumes.
+  s3: ""
+  # A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Empty: the role of the service account.
+  existingSecret: ""
+
+# Rebuilds the cluster from backup.s3 if all volumes are empty.
+restore:
+  enabled: false
+  # A Secret with a recipient's private key in "key" and its passphrase in "passphrase".
+  existingSecret: ""
+  # More options of "swarmdnsd restore", such as --until=2h or --swarm=ID.
+  extraArgs: []
+
+# Reads each pod's availability zone from its Node, through a ClusterRole that may only get Nodes. If false,
+# each Node counts as a separate zone.
+zoneLookup:
+  enabled: true
+
+# DNS is open to everyone, and replication only to the pods of this release. The lists contain
+# NetworkPolicyPeers; an empty list admits nobody.
+networkPolicy:
+  enabled: true
+  # The clients of swarmctl's port and of the API. Default: all pods in this namespace.
+  adminFrom: [{podSelector: {}}]
+  # The clients of the metrics port. Default: all pods in the Kubernetes cluster.
+  metricsFrom: [{namespaceSelector: {}}]
+
+# A ServiceMonitor, and a PrometheusRule with the alerts. Requires the Prometheus Operator.
+serviceMonitor:
+  enabled: false
+  # The labels by which your Prometheus selects both objects.
+  labels: {}
+
+# How long a terminating pod keeps answering. Must exceed the time that your load balancer needs to notice.
+shutdownDelaySeconds: 15
+
+# More keys of swarmdns.yaml, such as {log: {format: json}}. A change restarts the pods one at a time.
+config: {}
+
+# The DNS domain of the Kubernetes cluster.
+clusterDomain: cluster.local
+
+# These values are passed to Kubernetes unchanged.
+serviceAccount:
+  annotations: {}
+podAnnotations: {}
+priorityClassName: ""
+nodeSelector: {}
+tolerations: []
+extraEnv: []
+extraVolumes: []
+extraVolumeMounts: []
