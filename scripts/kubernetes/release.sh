@@ -38,6 +38,17 @@ save_logs() {
   done
 }
 
+# delete KUBECTL-ARGUMENT...: deletes objects and waits until they are gone. kubectl's own wait can miss an
+# object that the StatefulSet has already replaced.
+delete() {
+  local uids
+  uids=$(kubectl get "$@" -o json | jq -r '[(.items // [.])[].metadata.uid] | join("|")')
+  kubectl delete --wait=false ${GRACE_SECONDS:+"--grace-period=$GRACE_SECONDS"} "$@" > /dev/null
+  await "the deletion of $*" lacks "$uids" kubectl get pods,pvc -o 'jsonpath={.items[*].metadata.uid}'
+}
+
+kill_all_pods() { GRACE_SECONDS=1 delete pods -l $PODS; }
+
 deploy() { helm upgrade --install swarmdns "$WORK"/swarmdns-*.tgz --reuse-values "$@" > "$WORK/notes.txt"; }
 
 is_rolled_out() {

@@ -48,7 +48,7 @@ public final class PodTraffic {
     this.zones = zones;
     service = new InetSocketAddress(serviceAddress, SERVICE_PORT);
     updater = new SimpleResolver(service);
-    updater.setTCP(true);
+
     updater.setTSIGKey(new TSIG(TSIG.HMAC_SHA256, "soak", tsigSecret));
   }
 

@@ -274,6 +274,7 @@ public final class Node implements AutoCloseable {
     if (WebServices.areEnabled(startupConfig)) {
       mode.tasks().orElseThrow().openWeb(apiCounts, () -> metrics.map(Metrics::text).orElse(""));
     }
+    state.markListening();
     health.start();
     ThreadPriorities.lowerAllButEventLoops(name);
   }

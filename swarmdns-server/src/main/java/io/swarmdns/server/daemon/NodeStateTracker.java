@@ -16,6 +16,7 @@ final class NodeStateTracker {
   private final LongSupplier nanoTime;
   private NodeState state = NodeState.SETUP;
   private long enteredNanos;
+  private boolean isListening;
   private boolean hasServed;
   private boolean isStopping;
 
@@ -34,6 +35,11 @@ final class NodeStateTracker {
     notifyAll();
   }
 
+  /// Records that all ports are open. The HTTP API can open after the node has become READY.
+  synchronized void markListening() {
+    isListening = true;
+  }
+
   /// Reports DRAINING from now on, and returns whether load balancers may still be sending queries.
   synchronized boolean beginShutdown() {
     isStopping = true;
@@ -43,8 +49,8 @@ final class NodeStateTracker {
   /// Returns whether the node should receive queries. Unlike READY, this remains true while the
   /// node is behind the leader, because the node then relays queries.
   synchronized boolean isServing(Freshness freshness) {
-    if (state() != NodeState.INITIALIZE) {
-      return state() == NodeState.READY;
+    if (!isListening || state() != NodeState.INITIALIZE) {
+      return isListening && state() == NodeState.READY;
     }
     // Zones count as current in this state only if no node with newer data is reachable.
     hasServed |=

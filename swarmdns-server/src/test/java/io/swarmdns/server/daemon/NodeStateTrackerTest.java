@@ -6,11 +6,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.zone.store.Freshness;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class NodeStateTrackerTest {
   private long nanos;
   private final NodeStateTracker tracker = new NodeStateTracker(() -> nanos);
+
+  @BeforeEach
+  void openPorts() {
+    tracker.markListening();
+  }
+
+  @Test
+  void aNodeDoesNotServeBeforeAllItsPortsAreOpen() {
+    var starting = new NodeStateTracker(() -> nanos);
+    starting.enter(NodeState.READY);
+    assertFalse(starting.isServing(Freshness.CURRENT));
+  }
 
   @Test
   void aNodeKeepsServingWhileItIsBehindButNotAfterLosingItsLog() {

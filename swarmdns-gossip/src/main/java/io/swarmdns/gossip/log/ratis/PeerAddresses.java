@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.apache.ratis.conf.Parameters;
@@ -45,7 +46,8 @@ final class PeerAddresses {
     var member = new LogMember(peerId, host, port, LogMember.Vote.VOTER);
     if (table != null && !member.equals(addresses.put(peerId, member))) {
       // Closing the old connection can take seconds.
-      Thread.startVirtualThread(() -> redirect(table.get(), peerId));
+      Thread.startVirtualThread(
+          () -> redirect(table.get(), peerId).ifPresent(PeerAddresses::close));
     }
   }
 
@@ -55,14 +57,15 @@ final class PeerAddresses {
     return known == null ? member : member.at(known.host(), known.port());
   }
 
-  private synchronized void redirect(PeerProxyMap<?> table, String peerId) {
+  /// Returns the old connection. The caller closes it, so that other peers need not wait.
+  private synchronized Optional<Closeable> redirect(PeerProxyMap<?> table, String peerId) {
     var peer = RatisPeers.peer(Objects.requireNonNull(addresses.get(peerId)));
     try {
       var entries = (Map<?, ?>) field(table, "peers");
       var entry = entries.get(peer.getId());
       if (entry != null) {
         if (((RaftPeer) field(entry, "peer")).getAddress().equals(peer.getAddress())) {
-          return;
+          return Optional.empty();
         }
         LOG.info("node {} has a new address for replication: {}", peerId, peer.getAddress());
       }
@@ -72,10 +75,19 @@ final class PeerAddresses {
         table.addRaftPeers(List.of(peer));
       }
       if (entry != null && field(entry, "proxy") instanceof Closeable connection) {
-        connection.close();
+        return Optional.of(connection);
       }
-    } catch (ReflectiveOperationException | IOException e) {
+    } catch (ReflectiveOperationException e) {
       LOG.error("cannot connect to {} at its new address {}", peerId, peer.getAddress(), e);
+    }
+    return Optional.empty();
+  }
+
+  private static void close(Closeable connection) {
+    try {
+      connection.close();
+    } catch (IOException e) {
+      LOG.debug("cannot close the connection to a peer's old address", e);
     }
   }
 
