@@ -136,6 +136,13 @@ groups:
         annotations:
           summary: "The Java heap of {{ $labels.instance }} is nearly full"
           description: "The node exits if its heap runs out. Raise -Xmx in SWARMDNS_JAVA_OPTS, and restart the node."
+      - alert: SwarmdnsMemoryLimitNear
+        expr: swarmdns_memory_spare_ratio < 0.1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has nearly reached its memory limit"
+          description: "Imports and new zones may be rejected. Raise the memory limit of the container or service, or delete zones."
       - alert: SwarmdnsMemoryGrows
         expr: >-
           process_resident_memory_bytes - swarmdns_off_heap_bytes

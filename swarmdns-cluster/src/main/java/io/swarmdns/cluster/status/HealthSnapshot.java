@@ -12,6 +12,8 @@ import java.util.Optional;
 ///   reachable, or "primary" if a primary server is unreachable
 /// @param zonesUnconfirmed the number of secondary zones for which the last refresh failed
 /// @param diskWarningBytes the free disk space below which the node warns
+/// @param memorySpareRatio the share of the memory limit that is left for new zone data; empty
+///   without a limit
 /// @param editorsStalled the number of placement groups in which this node's editor makes no
 ///   progress
 /// @param cluster the health of the cluster; empty on a standalone node
@@ -20,6 +22,7 @@ public record HealthSnapshot(
     Map<String, Duration> zoneExpiries,
     int zonesUnconfirmed,
     long diskWarningBytes,
+    Optional<Double> memorySpareRatio,
     int editorsStalled,
     Optional<Cluster> cluster) {
   /// @param alive whether each enrolled node is alive, by name

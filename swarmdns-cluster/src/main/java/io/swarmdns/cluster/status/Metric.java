@@ -193,6 +193,10 @@ public enum Metric {
       Kind.GAUGE,
       "swarmdns_swarm_disk_free_bytes",
       "Free disk space in the node's data directory."),
+  MEMORY_SPARE(
+      Kind.GAUGE,
+      "swarmdns_memory_spare_ratio",
+      "Share of the memory limit that is left for new zone data."),
   SWARM_DISK_WARNING(
       Kind.GAUGE,
       "swarmdns_swarm_disk_warning_bytes",

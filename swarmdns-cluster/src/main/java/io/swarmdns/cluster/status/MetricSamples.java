@@ -44,13 +44,14 @@ public final class MetricSamples {
 
   /// Adds a gauge value in seconds, with sub-second precision.
   public void addSeconds(Metric metric, Duration value, String... labelValues) {
-    double seconds = (double) value.toSeconds() + value.toNanosPart() / 1e9;
+    addFraction(metric, (double) value.toSeconds() + value.toNanosPart() / 1e9, labelValues);
+  }
+
+  /// Adds a sample of a gauge whose value need not be a whole number.
+  public void addFraction(Metric metric, double value, String... labelValues) {
     put(
         metric,
-        GaugeDataPointSnapshot.builder()
-            .value(seconds)
-            .labels(labels(metric, labelValues))
-            .build());
+        GaugeDataPointSnapshot.builder().value(value).labels(labels(metric, labelValues)).build());
   }
 
   /// Adds a histogram.

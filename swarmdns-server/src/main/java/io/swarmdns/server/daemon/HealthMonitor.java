@@ -159,6 +159,7 @@ final class HealthMonitor implements AutoCloseable {
         expiries,
         unconfirmed.size(),
         NodeWarnings.diskWarningBytes(context.diskReserveBytes()),
+        MemoryGuard.INSTANCE.report().map(NodeWarnings::memorySpareRatio),
         view().map(cluster -> cluster.stalledEditors().size()).orElse(0),
         view().flatMap(ClusterHealth::snapshot));
   }

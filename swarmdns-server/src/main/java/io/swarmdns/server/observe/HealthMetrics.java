@@ -17,6 +17,7 @@ public record HealthMetrics(Supplier<HealthSnapshot> snapshot) implements Metric
         .forEach((without, left) -> samples.add(Metric.ZONE_EXPIRY, left.toSeconds(), without));
     samples.add(Metric.ZONES_UNCONFIRMED, now.zonesUnconfirmed());
     samples.add(Metric.SWARM_DISK_WARNING, now.diskWarningBytes());
+    now.memorySpareRatio().ifPresent(ratio -> samples.addFraction(Metric.MEMORY_SPARE, ratio));
     samples.add(Metric.SWARM_EDITORS_STALLED, now.editorsStalled());
     now.cluster().ifPresent(cluster -> collect(samples, cluster));
   }

@@ -99,10 +99,15 @@ public final class NodeWarnings {
         "Raise -Xmx in SWARMDNS_JAVA_OPTS, and restart the node");
   }
 
+  /// Returns the share of the memory limit that is left for new zone data.
+  public static double memorySpareRatio(MemoryReport memory) {
+    return (double) (memory.getFreeBytes() - memory.getCompactionBytes())
+        / (double) memory.getLimitBytes();
+  }
+
   public static Optional<NodeWarning> ofMemory(MemoryReport memory) {
-    long spareBytes = memory.getFreeBytes() - memory.getCompactionBytes();
     return warnIf(
-        (double) spareBytes < MEMORY_SHARE_MIN * (double) memory.getLimitBytes(),
+        memorySpareRatio(memory) < MEMORY_SHARE_MIN,
         "memory",
         "the memory limit of "
             + (memory.getLimitBytes() >> 20)

@@ -100,6 +100,7 @@ class MetricsTest {
           Map.of("primary", Duration.ofSeconds(-5)),
           1,
           1L << 30,
+          Optional.of(0.25),
           0,
           Optional.of(
               new HealthSnapshot.Cluster(

@@ -124,6 +124,7 @@ tests:
       - {series: 'jvm_memory_used_bytes{job="other", instance="x", area="heap"}', values: "99x90"}
       - {series: 'jvm_memory_max_bytes{job="other", instance="x", area="heap"}', values: "100x90"}
       - {series: 'process_resident_memory_bytes{job="dns", instance="n1"}', values: "3000000000+1000000x90"}
+      - {series: 'swarmdns_memory_spare_ratio{job="dns", instance="n1"}', values: "0.05x90"}
       - {series: 'swarmdns_off_heap_bytes{job="dns", instance="n1"}', values: "1000000000x90"}
       - {series: 'swarmdns_swarm_certificate_expiry_seconds{job="dns", instance="n1"}', values: "86400x90"}
       - {series: 'swarmdns_certificate_expiry_seconds{job="dns", certificate="administrator"}', values: "86400x90"}
@@ -135,6 +136,7 @@ tests:
           - {labels: '{alertname="SwarmdnsClusterCertificateExpires"}', value: 1}
           - {labels: '{alertname="SwarmdnsHeapFull"}', value: 1}
           - {labels: '{alertname="SwarmdnsMemoryGrows"}', value: 1}
+          - {labels: '{alertname="SwarmdnsMemoryLimitNear"}', value: 1}
           - {labels: '{alertname="SwarmdnsRestartsOften"}', value: 1}
 
   - name: the signatures of a zone that is signed elsewhere expire, and are then renewed
