@@ -4,6 +4,7 @@ import io.swarmdns.zone.name.ParsedName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.SortKey;
 import io.swarmdns.zone.store.Nsec3Parameters;
+import io.swarmdns.zone.store.Nsec3Search;
 import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.ZoneVersion;
 
@@ -22,22 +23,25 @@ final class DenialWriter {
   private final Nsec3Hasher nsec3Hash = new Nsec3Hasher();
   private final byte[] key = new byte[SortKey.LENGTH_MAX];
   private final byte[] scratch = new byte[SortKey.LENGTH_MAX];
-  private final byte[] hash = new byte[Nsec3Hasher.BYTES];
+  private final Nsec3Search search = new Nsec3Search();
+  private final EncloserProofs enclosers = new EncloserProofs();
   private final long[] written = new long[PROOFS_MAX];
   private int writtenCount;
 
+  private QueryState pending;
   private ZoneVersion zone;
   private ParsedName name;
   private int apexLabel;
   private int apexAt;
 
-  @SuppressWarnings("NullAway.Init") // setSubject() sets zone and name
+  @SuppressWarnings("NullAway.Init") // begin() and setSubject() set the other fields
   DenialWriter(MessageWriter out) {
     this.out = out;
   }
 
   /// Starts a new response by forgetting the proofs written so far.
-  void clear() {
+  void begin(QueryState query) {
+    pending = query;
     writtenCount = 0;
   }
 
@@ -58,8 +62,7 @@ final class DenialWriter {
     if (nsec3 == null) {
       return nsecFor(0) && nsecForWildcard(encloser);
     }
-    int provable = provableEncloser(nsec3, encloser);
-    return encloserProof(nsec3, provable) && nsec3Wildcard(nsec3, provable);
+    return encloserProof(nsec3, encloser) && nsec3(enclosers.wildcard());
   }
 
   /// Writes the proof that the name has no records of the queried type. The name exists as `node`,
@@ -89,8 +92,7 @@ final class DenialWriter {
   boolean wildcardNodata(int encloser, long source) {
     var nsec3 = zone.nsec3Parameters();
     if (nsec3 != null) {
-      int provable = provableEncloser(nsec3, encloser);
-      return encloserProof(nsec3, provable) && nsec3Wildcard(nsec3, provable);
+      return encloserProof(nsec3, encloser) && nsec3(enclosers.wildcard());
     }
     long rrset = OwnerNode.rrset(source, RrType.NSEC);
     return nsecFor(0) && (rrset == 0 ? nsecForWildcard(encloser) : write(source, rrset));
@@ -100,7 +102,7 @@ final class DenialWriter {
   /// wildcard requires (RFC 4035 §3.1.3.3, RFC 5155 §7.2.6).
   boolean wildcardAnswer(int encloser) {
     var nsec3 = zone.nsec3Parameters();
-    return nsec3 == null ? nsecFor(0) : nsec3Covering(nsec3, encloser - 1);
+    return nsec3 == null ? nsecFor(0) : nsec3(search(nsec3, encloser - 1).covering());
   }
 
   /// Writes the NSEC record that matches or covers the name starting at the given label.
@@ -129,45 +131,30 @@ final class DenialWriter {
   /// encloser proof if there is no such record. Opt-out omits the records of insecure delegations,
   /// and of empty non-terminals that have only insecure delegations below them.
   private boolean matchOrEncloser(Nsec3Parameters nsec3, int label) {
-    long match = nsec3Matching(nsec3, label);
-    if (match != 0) {
-      return nsec3(match);
+    long match = search(nsec3, label).matching();
+    return match != 0 ? nsec3(match) : encloserProof(nsec3, Math.min(label + 1, apexLabel));
+  }
+
+  /// Writes the closest provable encloser proof (RFC 5155 §7.2.1): the NSEC3 record that matches
+  /// the closest name at or above the label that has one, and the record that covers the next
+  /// closer name. Leaves that encloser selected in `enclosers`.
+  private boolean encloserProof(Nsec3Parameters nsec3, int label) {
+    int encloser = label - 1;
+    do {
+      enclosers.select(zone, nsec3, name, ++encloser, apexLabel);
+    } while (encloser < apexLabel && enclosers.match() == 0);
+    return nsec3(enclosers.match())
+        && (encloser == 0 || nsec3(search(nsec3, encloser - 1).covering()));
+  }
+
+  /// Returns the completed search for the name that starts at the given label.
+  private Nsec3Search search(Nsec3Parameters nsec3, int label) {
+    if (label == pending.proofLabel && name == pending.query.name()) {
+      return pending.proof;
     }
-    int above = Math.min(label + 1, apexLabel);
-    return encloserProof(nsec3, provableEncloser(nsec3, above));
-  }
-
-  /// Returns the label index of the closest name, at or above the given label, that has an NSEC3
-  /// record.
-  private int provableEncloser(Nsec3Parameters nsec3, int label) {
-    int at = label;
-    while (at < apexLabel && nsec3Matching(nsec3, at) == 0) {
-      at++;
-    }
-    return at;
-  }
-
-  /// Writes the closest encloser proof (RFC 5155 §7.2.1): the NSEC3 record that matches the closest
-  /// encloser, and the one that covers the next closer name.
-  private boolean encloserProof(Nsec3Parameters nsec3, int encloser) {
-    long match = nsec3Matching(nsec3, encloser);
-    return (match == 0 || nsec3(match)) && (encloser == 0 || nsec3Covering(nsec3, encloser - 1));
-  }
-
-  private long nsec3Matching(Nsec3Parameters nsec3, int label) {
-    nsec3Hash.name(nsec3, name, label, hash);
-    return zone.chains().nsec3Matching(hash);
-  }
-
-  private boolean nsec3Covering(Nsec3Parameters nsec3, int label) {
-    nsec3Hash.name(nsec3, name, label, hash);
-    return nsec3(zone.chains().nsec3Covering(hash));
-  }
-
-  /// Writes the NSEC3 record that matches or covers the wildcard at the closest encloser.
-  private boolean nsec3Wildcard(Nsec3Parameters nsec3, int encloser) {
-    nsec3Hash.wildcard(nsec3, name, encloser, hash);
-    return nsec3(zone.chains().nsec3Covering(hash));
+    nsec3Hash.name(nsec3, name, label, search.hash());
+    search.run(zone.chains());
+    return search;
   }
 
   private boolean nsec3(long node) {

@@ -2,6 +2,7 @@ package io.swarmdns.zone.answer;
 
 import io.swarmdns.zone.message.Query;
 import io.swarmdns.zone.message.Query.Verdict;
+import io.swarmdns.zone.store.Nsec3Search;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.view.ViewZones;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// for every window of queries.
 final class QueryState {
   static final int LOCAL = -1;
+  static final int NO_PROOF = -1;
 
   final Query query;
   Verdict verdict = Verdict.DROP;
@@ -36,6 +38,12 @@ final class QueryState {
 
   /// The index of the label in the query name at which the zone apex starts.
   int apexLabel;
+
+  /// The label index of the query name's suffix for which [#proof] is valid, or [#NO_PROOF].
+  int proofLabel = NO_PROOF;
+
+  /// The search that [Nsec3Prefetcher] has completed.
+  final Nsec3Search proof = new Nsec3Search();
 
   /// The value of the response's EXPIRE option, or [OptWriter#NO_EXPIRE].
   long expireSeconds;

@@ -24,9 +24,10 @@ import org.jspecify.annotations.Nullable;
 /// The query engine, which turns a batch of queries into their responses.
 ///
 /// Most of the cost of a response is memory latency, so a batch is processed in stages. All queries
-/// are parsed, the zone memory that they need is prefetched ([MemoryPrefetcher]), all responses are
-/// written, and finally rate limits are applied. The engine does not allocate, does not lock, and
-/// does not throw for any input. Each instance is confined to one thread.
+/// are parsed, the zone memory that they need is prefetched ([MemoryPrefetcher],
+/// [Nsec3Prefetcher]), all responses are written, and finally rate limits are applied. The engine
+/// does not allocate, does not lock, and does not throw for any input. Each instance is confined to
+/// one thread.
 public final class Responder implements AutoCloseable {
   /// The number of queries that pass through the stages together.
   private static final int WINDOW = 32;
@@ -40,6 +41,7 @@ public final class Responder implements AutoCloseable {
   private final MemoryPrefetcher readAhead = new MemoryPrefetcher();
   private final MessageWriter out = new MessageWriter();
   private final AddressRotation rotation = new AddressRotation(new SplittableRandom());
+  private final Nsec3Prefetcher proofs;
   private final SteeredAnswer steered;
   private final ZoneAnswer zoneAnswer;
   private final ResponseWriter writer;
@@ -76,6 +78,7 @@ public final class Responder implements AutoCloseable {
     this.tap = tap;
     this.reader = served.epochs().register();
     this.steered = new SteeredAnswer(served.steering(), out);
+    this.proofs = new Nsec3Prefetcher(served.hasher(), WINDOW);
     this.finder = new ZoneFinder(served);
     this.zoneAnswer = new ZoneAnswer(served.hasher(), out, steered, finder);
     this.writer = new ResponseWriter(out, counters);
@@ -118,6 +121,7 @@ public final class Responder implements AutoCloseable {
         int count = Math.min(WINDOW, batch.size() - from);
         locate(batch, from, count);
         readAhead.touch(window, count);
+        proofs.prefetch(window, count);
         steered.prefetch(window, from, count);
         for (int i = 0; i < count; i++) {
           respond(batch, from + i, window[i], rules);
@@ -349,9 +353,7 @@ public final class Responder implements AutoCloseable {
     finder.setRequester(view, batch.clientHigh(slot), batch.clientLow(slot));
     zoneAnswer.allowOtherZones(rules.settings().leavesZone());
     steered.beginQuery(slot, query.subnet());
-    boolean fits =
-        zoneAnswer.write(
-            zone, query.name(), pending.apexLabel, query.type(), query.isDnssecOk(), all);
+    boolean fits = zoneAnswer.write(zone, pending, all);
     int flags = zoneAnswer.isAuthoritative() ? ResponseWriter.FLAG_AUTHORITATIVE : 0;
     pending.rcode = zoneAnswer.rcode();
     pending.account.of(zoneAnswer.kind(), query.name().hash(zoneAnswer.commonLabel()));

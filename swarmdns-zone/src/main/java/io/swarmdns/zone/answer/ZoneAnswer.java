@@ -124,17 +124,13 @@ final class ZoneAnswer {
   /// Writes the answer, authority and additional sections. Returns false if a required RRset does
   /// not fit (RFC 2181 §9).
   ///
-  /// @param apex the index of the label in the query name at which the zone apex starts
   /// @param overStream whether an ANY query gets all RRsets, as it does over TCP and TLS
-  boolean write(
-      ZoneVersion version,
-      ParsedName question,
-      int apex,
-      int questionType,
-      boolean wantsDnssec,
-      boolean overStream) {
+  boolean write(ZoneVersion version, QueryState pending, boolean overStream) {
+    var question = pending.query.name();
+    int apex = pending.apexLabel;
+    boolean wantsDnssec = pending.query.isDnssecOk();
     zone = version;
-    type = questionType;
+    type = pending.query.type();
     dnssec = wantsDnssec && version.isSigned();
     mayLeaveZone &= !wantsDnssec;
     stream = overStream;
@@ -149,7 +145,7 @@ final class ZoneAnswer {
     additionalCount = 0;
     lastRRset = 0;
     hasLeftZone = false;
-    denial.clear();
+    denial.begin(pending);
     return resolve();
   }
 

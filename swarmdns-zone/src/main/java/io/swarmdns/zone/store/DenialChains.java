@@ -3,16 +3,19 @@ package io.swarmdns.zone.store;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.SortKey;
 import io.swarmdns.zone.store.Overlay.Entry;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// The NSEC (RFC 4034 §4) and NSEC3 (RFC 5155 §3) chains of a zone version. A search combines the
 /// base image's indexes with the edits made since the image was built.
 ///
-/// Both chains are circular: the last name precedes the first. Immutable. Searches do not allocate
-/// unless the chain has been edited.
+/// Both chains are circular: the last name precedes the first. Immutable. The query path searches
+/// the NSEC3 chain through a reusable [Nsec3Search].
 public final class DenialChains {
-  private static final byte[] AFTER_ALL = {(byte) 0xff};
+  static final byte[] AFTER_ALL = {(byte) 0xff};
+  private static final AtomicLong IDS = new AtomicLong();
 
+  private final long id = IDS.incrementAndGet();
   private final NsecIndex nsec;
   private final Nsec3Index nsec3;
   private final Edited edited;
@@ -98,29 +101,33 @@ public final class DenialChains {
 
   /// Returns the node of the NSEC3 record that matches the hash exactly, or 0 if there is none.
   public long nsec3Matching(byte[] hash) {
-    if (!edited.nsec3.isEmpty()) {
-      byte[] key = Nsec3Index.sortKey(hash);
-      var link = OverlayTree.get(edited.nsec3.links(), key);
-      if (link != null || OverlayTree.get(edited.nsec3.replaced(), key) != null) {
-        return link == null ? 0 : link.node();
-      }
-    }
-    return nsec3.find(hash);
+    return search(hash).matching();
   }
 
   /// Returns the node of the NSEC3 record that covers or matches the hash, or 0 if the zone has no
   /// NSEC3 chain.
   public long nsec3Covering(byte[] hash) {
-    if (edited.nsec3.isEmpty()) {
-      int position = nsec3.floor(hash);
-      int covering = position < 0 ? nsec3.count() - 1 : position;
-      return covering < 0 ? 0 : nsec3.node(covering);
-    }
-    byte[] scratch = new byte[SortKey.LENGTH_MAX];
-    byte[] key = Nsec3Index.sortKey(hash);
-    long node = edited.nsec3.floor(nsec3, nsec3.floor(hash), key, key.length, scratch);
-    return node != 0
-        ? node
-        : edited.nsec3.floor(nsec3, nsec3.count() - 1, AFTER_ALL, AFTER_ALL.length, scratch);
+    return search(hash).covering();
+  }
+
+  private Nsec3Search search(byte[] hash) {
+    var search = new Nsec3Search();
+    System.arraycopy(hash, 0, search.hash(), 0, Nsec3Index.HASH_BYTES);
+    search.run(this);
+    return search;
+  }
+
+  /// Returns a positive number that no other instance has. A cache can use it as a key without
+  /// keeping an old zone version reachable.
+  public long id() {
+    return id;
+  }
+
+  Nsec3Index nsec3() {
+    return nsec3;
+  }
+
+  ChainEdits nsec3Edits() {
+    return edited.nsec3;
   }
 }

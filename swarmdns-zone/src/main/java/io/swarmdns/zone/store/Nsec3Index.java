@@ -1,6 +1,9 @@
 package io.swarmdns.zone.store;
 
 import io.swarmdns.zone.memory.Memory;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /// An index that finds the NSEC3 record that matches or covers a hash (RFC 5155 §7.2).
@@ -22,6 +25,11 @@ record Nsec3Index(long image, long entries, int count) implements ChainEdits.Bas
   /// The length of a hash in base32hex encoding.
   private static final int HASH_TEXT_BYTES = 32;
 
+  static final int SORT_KEY_BYTES = HASH_TEXT_BYTES + 1;
+
+  private static final VarHandle LONGS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+
   /// Returns a view of the index whose entries start at address `entries`.
   static Nsec3Index at(long image, long entries, int count) {
     return count == 0 ? EMPTY : new Nsec3Index(image, entries, count);
@@ -33,12 +41,9 @@ record Nsec3Index(long image, long entries, int count) implements ChainEdits.Bas
     Memory.putInt(at + 20, reference);
   }
 
-  private static long prefix(byte[] hash) {
-    long prefix = 0;
-    for (int i = 0; i < 8; i++) {
-      prefix = prefix << 8 | hash[i] & 0xff;
-    }
-    return prefix;
+  /// Returns the first eight bytes of a hash as a number.
+  static long prefix(byte[] hash) {
+    return (long) LONGS.get(hash, 0);
   }
 
   @Override
@@ -54,23 +59,33 @@ record Nsec3Index(long image, long entries, int count) implements ChainEdits.Bas
   /// entries are greater. If the result is -1, the final entry of the index covers the hash,
   /// because the chain is circular.
   int floor(byte[] hash) {
+    long prefix = prefix(hash);
+    return floor(hash, prefix, refine(prefix, estimate(prefix)));
+  }
+
+  /// Like [#floor(byte[])], but starts at an estimated position.
+  int floor(byte[] hash, long prefix, int guess) {
     if (count == 0) {
       return -1;
     }
-    long prefix = prefix(hash);
-    int guess = guess(prefix);
     return compare(guess, prefix, hash) <= 0
         ? upwards(guess, prefix, hash)
         : downwards(guess, prefix, hash);
   }
 
-  /// Estimates the position of a hash by interpolation, and refines the estimate once. With a
-  /// million random hashes, the first estimate is off by hundreds of entries and the second by
-  /// tens.
-  private int guess(long prefix) {
-    int first = (int) Math.unsignedMultiplyHigh(prefix, count);
-    long distance = prefix - Memory.getLong(entry(first));
-    return Math.clamp(first + Math.multiplyHigh(distance, count), 0, count - 1);
+  /// Estimates the position of a hash by interpolation. With a million random hashes, the estimate
+  /// is off by hundreds of entries.
+  int estimate(long prefix) {
+    return (int) Math.unsignedMultiplyHigh(prefix, count);
+  }
+
+  /// Reads the entry at an estimated position, and reduces the error to about its square root.
+  int refine(long prefix, int position) {
+    if (count == 0) {
+      return 0;
+    }
+    long distance = prefix - Memory.getLong(entry(position));
+    return Math.clamp(position + Math.multiplyHigh(distance, count), 0, count - 1);
   }
 
   /// Continues [#floor] upwards. The entry at `from` must be less than or equal to the hash.
@@ -131,7 +146,7 @@ record Nsec3Index(long image, long entries, int count) implements ChainEdits.Bas
     return matches(position, hash) ? node(position) : 0;
   }
 
-  private boolean matches(int position, byte[] hash) {
+  boolean matches(int position, byte[] hash) {
     return position >= 0 && compare(position, prefix(hash), hash) == 0;
   }
 
@@ -160,7 +175,13 @@ record Nsec3Index(long image, long entries, int count) implements ChainEdits.Bas
 
   /// Returns the sort key of the NSEC3 owner name for a hash, relative to the apex.
   static byte[] sortKey(byte[] hash) {
-    byte[] key = new byte[HASH_TEXT_BYTES + 1];
+    byte[] key = new byte[SORT_KEY_BYTES];
+    writeSortKey(hash, key);
+    return key;
+  }
+
+  /// Writes the sort key to an array of [#SORT_KEY_BYTES] whose last byte is zero.
+  static void writeSortKey(byte[] hash, byte[] key) {
     for (int i = 0; i < HASH_TEXT_BYTES; i++) {
       int bit = 5 * i;
       int window =
@@ -168,7 +189,6 @@ record Nsec3Index(long image, long entries, int count) implements ChainEdits.Bas
       int value = window >>> (11 - bit % 8) & 31;
       key[i] = (byte) (value < 10 ? '0' + value : 'a' + value - 10);
     }
-    return key;
   }
 
   /// Decodes the first label of an NSEC3 owner name into `to`. Returns false if the label does not

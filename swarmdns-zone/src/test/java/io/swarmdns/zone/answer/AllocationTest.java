@@ -25,6 +25,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.CookieOption;
 import org.xbill.DNS.EDNSOption;
@@ -233,6 +235,21 @@ final class AllocationTest {
       zone.responder.responder.settings(AddressRotationTest.ROTATING);
       bytes = bytesAllocated(zone.responder.responder, batches);
       assertTrue(bytes <= BYTES_MAX, bytes + " bytes allocated with rotation");
+    }
+  }
+
+  @Test
+  void proofsFromAnEditedNsec3ChainAllocateNothing() {
+    var signed = SignedZone.nsec3OptOut("example.test.", ZONE);
+    try (var fixture = new ResponderFixture(ResponderSettings.DEFAULT, "example.test.", signed);
+        var arena = Arena.ofConfined()) {
+      Nsec3ProofsTest.addRandomLink(fixture.store, new Random(1));
+      var queries =
+          Stream.of("none", "www", "x.sub")
+              .map(name -> query(name + ".example.test.", Type.TXT, ExtendedFlags.DO))
+              .toList();
+      long bytes = bytesAllocated(fixture.responder, batches(arena, queries, Transport.UDP));
+      assertTrue(bytes <= BYTES_MAX, bytes + " bytes allocated");
     }
   }
 

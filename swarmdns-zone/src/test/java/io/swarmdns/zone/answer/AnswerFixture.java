@@ -1,8 +1,8 @@
 package io.swarmdns.zone.answer;
 
 import io.swarmdns.zone.memory.Memory;
+import io.swarmdns.zone.message.Query;
 import io.swarmdns.zone.name.NameHash;
-import io.swarmdns.zone.name.ParsedName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.select.Steering;
 import io.swarmdns.zone.store.ServedZones;
@@ -17,10 +17,11 @@ import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import org.xbill.DNS.DClass;
+import org.xbill.DNS.ExtendedFlags;
 import org.xbill.DNS.Master;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
@@ -38,7 +39,7 @@ final class AnswerFixture {
           writer,
           new SteeredAnswer(new Steering(), writer),
           new ZoneFinder(new ServedZones(new ZoneStore(HASH, ZoneValidator.NONE))));
-  private final ParsedName name = new ParsedName(HASH);
+  private final QueryState pending = new QueryState(new Query(HASH));
   private final long buffer = Arena.global().allocate(65_535 + 2 * 64, 64).address();
 
   AnswerFixture(String origin, String text) {
@@ -70,14 +71,17 @@ final class AnswerFixture {
   Optional<Message> query(String question, int type, boolean dnssec, int limit) {
     try {
       var query =
-          Message.newQuery(Record.newRecord(Name.fromString(question), type, DClass.IN)).toWire();
+          ResponderFixture.withOpt(
+              ResponderFixture.message(question, type),
+              new OPTRecord(512, 0, 0, dnssec ? ExtendedFlags.DO : 0));
       Memory.copyFromArray(query, 0, buffer, query.length);
-      if (!name.set(buffer + 12, query.length - 12)) {
+      if (pending.query.parse(buffer, query.length) != Query.Verdict.WELL_FORMED) {
         throw new IllegalArgumentException(question);
       }
+      var name = pending.query.name();
       writer.begin(buffer, name.length(), limit);
-      int apex = name.labelCount() - zone.originLabels();
-      if (!answer.write(zone, name, apex, type, dnssec, false)) {
+      pending.apexLabel = name.labelCount() - zone.originLabels();
+      if (!answer.write(zone, pending, false)) {
         return Optional.empty();
       }
       Memory.putShort(buffer + 2, (answer.isAuthoritative() ? 0x8400 : 0x8000) | answer.rcode());

@@ -1,0 +1,95 @@
+package io.swarmdns.zone.answer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+/// Checks that prefetching and caching never change an NSEC3 proof.
+
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.Commit;
+import io.swarmdns.zone.store.DenialChains;
+import io.swarmdns.zone.store.RRsetEdit;
+import io.swarmdns.zone.store.ServedZones;
+import io.swarmdns.zone.store.ZoneChange;
+import io.swarmdns.zone.store.ZoneStore;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.xbill.DNS.ExtendedFlags;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.OPTRecord;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
+
+class Nsec3ProofsTest {
+  private static final String ORIGIN = "example.test.";
+  private static final String ZONE =
+      SignedZone.nsec3OptOut(
+          ORIGIN,
+          """
+          @ SOA ns hostmaster 1 3600 600 86400 300
+          @ NS ns
+          ns A 192.0.2.1
+          alias CNAME missing.ns
+          *.wild A 192.0.2.3
+          sub.deep NS ns
+          """);
+
+  /// Adds an NSEC3 record with a random hash to the zone `example.test` of [SignedZone].
+  static void addRandomLink(ZoneStore store, Random random) {
+    var origin = DomainName.parse(ORIGIN);
+    byte[] hash = new byte[Nsec3Hasher.BYTES];
+    random.nextBytes(hash);
+    byte[] rdata = HexFormat.of().parseHex("01010001015a14" + "00".repeat(hash.length));
+    var edit =
+        new RRsetEdit(DenialChains.nsec3Owner(origin, hash), RrType.NSEC3, 300, List.of(rdata));
+    var commit = store.commit(List.of(new ZoneChange.Edit(origin, List.of(edit))));
+    assertFalse(commit instanceof Commit.Refused, commit::toString);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void aBatchAfterAnEditEqualsSingleAnswersOfANewResponderAfterCompaction(long seed) {
+    var random = new Random(seed);
+    var queries = new ArrayList<byte[]>();
+    for (var name :
+        List.of(
+            "", "x.", "ns.", "y.x.ns.", "alias.", "x.wild.", "deep.", "x.deep.", "x.sub.deep.")) {
+      for (int type : List.of(Type.A, Type.MX, Type.DS, Type.ANY)) {
+        queries.add(
+            ResponderFixture.withOpt(
+                ResponderFixture.message(name + ORIGIN, type),
+                new OPTRecord(1232, 0, 0, ExtendedFlags.DO)));
+      }
+    }
+    var proofOwners = new HashSet<Name>();
+    try (var running = new ResponderFixture(ResponderSettings.DEFAULT, ORIGIN, ZONE)) {
+      for (int round = 0; round < 30; round++) {
+        addRandomLink(running.store, random);
+        var _ = running.send(Batch.Transport.UDP, queries); // fills the cache
+        addRandomLink(running.store, random);
+        var answers = running.send(Batch.Transport.UDP, queries);
+        running.store.fold(DomainName.parse(ORIGIN));
+        try (var fresh =
+            new ResponderFixture(
+                ResponderSettings.DEFAULT, running.store, new ServedZones(running.store))) {
+          for (int i = 0; i < queries.size(); i++) {
+            var expected = fresh.send(queries.get(i)).orElseThrow();
+            assertEquals(
+                expected.toString(),
+                ResponderFixture.parse(answers.get(i).orElseThrow()).toString());
+            expected
+                .getSection(Section.AUTHORITY)
+                .forEach(record -> proofOwners.add(record.getName()));
+          }
+        }
+      }
+    }
+    assertTrue(proofOwners.size() > 15, "the edits have not changed the proofs: " + proofOwners);
+  }
+}
