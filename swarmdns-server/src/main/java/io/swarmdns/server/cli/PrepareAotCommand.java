@@ -14,8 +14,10 @@ import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.LogSection;
+import io.swarmdns.server.daemon.ConfigFileChecks;
 import io.swarmdns.server.daemon.Node;
 import io.swarmdns.server.daemon.ServerVersion;
+import io.swarmdns.server.daemon.Signals;
 import io.swarmdns.server.log.Logging;
 import io.swarmdns.system.FileTrees;
 import io.swarmdns.zone.name.DomainName;
@@ -97,6 +99,10 @@ public final class PrepareAotCommand implements Callable<Integer> {
       writeZone(zones.resolve(ORIGIN + ".zone"));
       int port = freePorts(1);
       var configuration = configuration(directory, zones, port);
+      // RunCommand does this before it creates the node.
+      new Signals(Thread.currentThread()).handle();
+      var _ = Configuration.unknownVariables(System.getenv());
+      var _ = ConfigFileChecks.ambiguousAddresses(configuration).toList();
       runNode(configuration, port); // parses the zone file
       runNode(configuration, port); // reads the zone image that the first run wrote
       runCluster(directory, zones);

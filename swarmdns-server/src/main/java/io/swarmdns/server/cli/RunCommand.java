@@ -10,6 +10,7 @@ import io.swarmdns.server.daemon.ReusedVolume;
 import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.server.daemon.Signals;
 import io.swarmdns.server.log.Logging;
+import io.swarmdns.transport.core.IoTransport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -62,6 +63,7 @@ public final class RunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
+    IoTransport.preload();
     var signals = new Signals(Thread.currentThread());
     // Install the signal handlers first. Until they are installed, SIGHUP is ignored, so a reload
     // request would be lost.

@@ -44,6 +44,21 @@ public enum IoTransport {
     };
   }
 
+  /// Loads the native library and links the system calls in the background. This takes over 100 ms,
+  /// which would otherwise be added to the time for loading the zones.
+  public static void preload() {
+    Thread.ofPlatform()
+        .daemon()
+        .name("native-preload")
+        .start(() -> {
+          if (Epoll.isAvailable() && LinuxSyscalls.isAvailable()) {
+            var errno = LinuxSyscalls.newErrno();
+            var _ = LinuxSyscalls.recvmmsg(errno, -1, 0, 0); // fails, because -1 is not a socket
+            var _ = LinuxSyscalls.errno(errno);
+          }
+        });
+  }
+
   private static IoTransport fastest() {
     if (Epoll.isAvailable()) {
       return LinuxSyscalls.isAvailable() ? NATIVE : NETTY;

@@ -98,6 +98,9 @@ final class CheckedNode {
   /// Returns the mnemonics of the node's record types that match the predicate, separated by
   /// commas.
   String types(IntPredicate which) {
+    if (firstType(which) == 0) {
+      return "";
+    }
     var names = new StringBuilder();
     forEachRRset((type, _) -> {
       if (which.test(type)) {
@@ -109,13 +112,13 @@ final class CheckedNode {
 
   /// Returns the lowest record type at the node that matches the predicate, or 0 if none matches.
   int firstType(IntPredicate which) {
-    int[] first = new int[1];
-    forEachRRset((type, _) -> {
-      if (first[0] == 0 && which.test(type)) {
-        first[0] = type;
+    long rrset = OwnerNode.firstRRset(node);
+    for (int left = OwnerNode.rrsetCount(node); left > 0; left--, rrset += RRset.size(rrset)) {
+      if (which.test(RRset.type(rrset))) {
+        return RRset.type(rrset);
       }
-    });
-    return first[0];
+    }
+    return 0;
   }
 
   /// Returns whether records of the type may coexist with a CNAME (RFC 2181 §10.1, RFC 4034 §4).

@@ -1,5 +1,6 @@
 package io.swarmdns.zone.check;
 
+import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ParsedName;
 import io.swarmdns.zone.name.RrType;
@@ -41,13 +42,14 @@ final class MistypedNames {
       return;
     }
     var target = DomainName.ofWire(rdata, targetAt, length - targetAt);
-    String written = target.toString();
+
     boolean isInZone = !origin.equals(DomainName.ROOT) && names.setName(target.wire());
+    // A name is taken as intended if its ancestor directly below the apex exists.
+    if (isInZone && (names.depth() == 0 || names.find(names.depth() - 1) != 0)) {
+      return;
+    }
+    String written = target.toString();
     if (isInZone) {
-      // A name is taken as intended if its ancestor directly below the apex exists.
-      if (names.depth() == 0 || names.find(names.depth() - 1) != 0) {
-        return;
-      }
       written = written.substring(0, written.length() - origin.toString().length());
     }
     String subject = RecordTypes.name(type) + " target " + target;
@@ -81,6 +83,16 @@ final class MistypedNames {
     return from + 1 + rdata[from] < originAt
         && DomainName.end(rdata, originAt, end) == end
         && DomainName.ofWire(rdata, originAt, end - originAt).equals(origin);
+  }
+
+  /// Returns whether a stored label is uncompressed, and begins neither an address nor a URL.
+  static boolean isPlainLabel(long label) {
+    int length = Memory.getByte(label);
+    boolean isPlain = length <= DomainName.LABEL_MAX && !isDigit((byte) Memory.getByte(label + 1));
+    for (int i = 1; isPlain && i <= length; i++) {
+      isPlain = Memory.getByte(label + i) != ':';
+    }
+    return isPlain;
   }
 
   private static boolean isDigit(byte b) {

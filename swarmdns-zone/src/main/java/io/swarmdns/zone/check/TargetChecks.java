@@ -1,5 +1,6 @@
 package io.swarmdns.zone.check;
 
+import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ParsedName;
 import io.swarmdns.zone.name.RrType;
@@ -71,7 +72,27 @@ final class TargetChecks {
     return type == RrType.SRV ? 6 : type == RrType.MX ? 2 : 0;
   }
 
+  /// Returns whether all targets are ordinary names outside the zone, as in most delegations. This
+  /// test reads the stored records, which is much faster than decoding them.
+  private static boolean hasOnlyPlainExternalTargets(long rrset) {
+    int type = RRset.type(rrset);
+    if ((type != RrType.NS && type != RrType.MX) || RRset.targetCount(rrset) > 0) {
+      return false;
+    }
+    long record = RRset.records(rrset);
+    for (int left = RRset.count(rrset); left > 0; left--) {
+      if (!MistypedNames.isPlainLabel(record + 12 + targetAt(type))) {
+        return false;
+      }
+      record += 12 + Memory.getShort(record + 10);
+    }
+    return true;
+  }
+
   private void checkTargets(CheckedNode node, long rrset) {
+    if (hasOnlyPlainExternalTargets(rrset)) {
+      return;
+    }
     reader.read(
         node.address(),
         rrset,

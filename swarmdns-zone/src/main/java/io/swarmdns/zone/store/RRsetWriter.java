@@ -44,23 +44,23 @@ final class RRsetWriter {
   private int originAt;
 
   private boolean ownerIsWildcard;
-  private final boolean[] ownerLabelStart = new boolean[DomainName.LENGTH_MAX + 1];
 
   private int[] pointers = new int[32];
   private int pointerCount;
   private int[] targetPosition = new int[8];
   private int targetCount;
 
-  /// The name suffixes available for compression, as concatenated lower-case copies. `knownEnd` and
-  /// `knownPosition` hold the end of each copy and the suffix's offset in the records.
-  private byte[] known = new byte[DomainName.LENGTH_MAX + 1];
+  /// Lower-case copies of the RRset's names, concatenated.
+  private byte[] known = new byte[2 * DomainName.LENGTH_MAX];
 
-  private final int[] knownEnd = new int[NAMES_MAX];
+  private int knownBytes;
+
+  // For each suffix that is available for compression: its offset and length in `known`, and its
+  // offset in the records.
+  private final int[] knownAt = new int[NAMES_MAX];
+  private final int[] knownLength = new int[NAMES_MAX];
   private final int[] knownPosition = new int[NAMES_MAX];
   private int knownCount;
-
-  private final byte[] name = new byte[DomainName.LENGTH_MAX + 8];
-  private final byte[] lowered = new byte[DomainName.LENGTH_MAX + 8];
 
   /// Starts an RRset.
   ///
@@ -71,10 +71,6 @@ final class RRsetWriter {
     ownerLength = length;
     originAt = apexAt;
     ownerIsWildcard = length > 2 && ownerName[0] == 1 && ownerName[1] == '*';
-    Arrays.fill(ownerLabelStart, 0, length, false);
-    for (int at = 0; ownerName[at] != 0; at += 1 + ownerName[at]) {
-      ownerLabelStart[at] = true;
-    }
     type = rrType;
     form = RecordTable.form(rrType);
     ttlSeconds = ttl;
@@ -86,6 +82,7 @@ final class RRsetWriter {
     pointerCount = 0;
     targetCount = 0;
     knownCount = 0;
+    knownBytes = 0;
     oversized = false;
   }
 
@@ -183,8 +180,9 @@ final class RRsetWriter {
       to += copied - from;
     }
     for (int left = names; left > 0; left--) {
-      to = writeName(rdata, copied, to);
-      copied += nameLength(rdata, copied);
+      int nameLength = nameLength(rdata, copied);
+      to = writeName(rdata, copied, nameLength, to);
+      copied += nameLength;
     }
     System.arraycopy(rdata, copied, records, to, end - copied);
     return to + end - copied;
@@ -198,67 +196,77 @@ final class RRsetWriter {
     return at + 1 - from;
   }
 
-  /// Copies a name into `name`, and in lower case into `lowered`. Returns the length of the name.
-  private int readName(byte[] rdata, int from) {
-    int length = nameLength(rdata, from);
-    System.arraycopy(rdata, from, name, 0, length);
-    for (int i = 0; i < length; i++) {
-      byte b = name[i];
-      lowered[i] = b >= 'A' && b <= 'Z' ? (byte) (b + 32) : b;
-    }
-    return length;
-  }
-
   /// Writes a name, replacing its longest known suffix with a compression pointer (RFC 1035
   /// §4.1.4). Returns the offset after the name.
-  private int writeName(byte[] rdata, int from, int to) {
-    int length = readName(rdata, from);
-    int at = to;
-    int ownNames = knownCount;
-    for (int label = 0; name[label] != 0; label += 1 + name[label]) {
-      int pointer = pointerTo(label, length - label, ownNames);
-      if (pointer >= 0) {
-        addPointer(at);
-        putShort(records, at, 0xc000 | pointer);
-        return at + 2;
-      }
-      remember(label, length - label, at);
-      System.arraycopy(name, label, records, at, 1 + name[label]);
-      at += 1 + name[label];
+  private int writeName(byte[] rdata, int from, int length, int to) {
+    int name = knownBytes;
+    knownBytes += length;
+    byte[] lowered = known = ensure(known, knownBytes);
+    byte[] out = records;
+    for (int i = 0; i < length; i++) {
+      byte b = rdata[from + i];
+      out[to + i] = b;
+      lowered[name + i] = lowerCase(b);
     }
-    records[at] = 0;
-    return at + 1;
+    int earlier = knownCount;
+    for (int label = 0; label < length - 1; label += 1 + rdata[from + label]) {
+      int pointer = pointerTo(name + label, length - label, earlier);
+      if (pointer >= 0) {
+        addPointer(to + label);
+        putShort(out, to + label, 0xc000 | pointer);
+        return to + label + 2;
+      }
+      remember(name + label, length - label, to + label);
+    }
+    return to + length;
   }
 
-  /// Returns the message offset of an earlier occurrence of this suffix of `lowered`, or -1 if
-  /// there is none.
+  private static byte lowerCase(byte b) {
+    return b >= 'A' && b <= 'Z' ? (byte) (b + 'a' - 'A') : b;
+  }
+
+  /// Returns the message offset of an earlier occurrence of this suffix in `known`, or -1 if there
+  /// is none.
   private int pointerTo(int from, int length, int names) {
     int inOwner = ownerLength - length;
     // Never point at a wildcard label, because the query name replaces the wildcard name in a
     // response.
     if (inOwner >= (ownerIsWildcard ? 1 : 0)
-        && ownerLabelStart[inOwner]
-        && Arrays.equals(owner, inOwner, ownerLength, lowered, from, from + length)) {
+        && matches(known, from, owner, inOwner, length)
+        && isOwnerLabel(inOwner)) {
       return 12 + inOwner;
     }
-    int begin = 0;
     for (int i = 0; i < names; i++) {
-      if (Arrays.equals(known, begin, knownEnd[i], lowered, from, from + length)) {
+      if (knownLength[i] == length && matches(known, from, known, knownAt[i], length)) {
         return RRset.blockAt(ownerLength) + knownPosition[i];
       }
-      begin = knownEnd[i];
     }
     return -1;
   }
 
+  /// Compares bytes in any case with bytes in lower case. Most names differ in their first bytes,
+  /// so this loop is faster than `Arrays.equals`.
+  private static boolean matches(byte[] name, int from, byte[] lower, int lowerFrom, int length) {
+    int i = 0;
+    while (i < length && lowerCase(name[from + i]) == lower[lowerFrom + i]) {
+      i++;
+    }
+    return i == length;
+  }
+
+  private boolean isOwnerLabel(int offset) {
+    int label = 0;
+    while (label < offset) {
+      label += 1 + owner[label];
+    }
+    return label == offset;
+  }
+
   private void remember(int from, int length, int position) {
     if (knownCount < NAMES_MAX && position < POINTED_AT_MAX) {
-      int begin = knownCount == 0 ? 0 : knownEnd[knownCount - 1];
-      known = ensure(known, begin + length);
-      System.arraycopy(lowered, from, known, begin, length);
-      knownEnd[knownCount] = begin + length;
-      knownPosition[knownCount] = position;
-      knownCount++;
+      knownAt[knownCount] = from;
+      knownLength[knownCount] = length;
+      knownPosition[knownCount++] = position;
     }
   }
 
@@ -286,12 +294,11 @@ final class RRsetWriter {
       }
       return;
     }
-    int targetLength = readName(rdata, nameAt);
-    int skip = targetLength - (ownerLength - originAt);
-    if (skip < 0 || !Arrays.equals(lowered, skip, targetLength, owner, originAt, ownerLength)) {
-      return;
+    int originLength = ownerLength - originAt;
+    int skip = nameLength(rdata, nameAt) - originLength;
+    if (skip >= 0 && matches(rdata, nameAt + skip, owner, originAt, originLength)) {
+      noteTarget(dataAt + nameAt - from);
     }
-    noteTarget(dataAt + nameAt - from);
   }
 
   private void noteTarget(int position) {
