@@ -72,6 +72,13 @@ listen:
     # SWARMDNS_LISTEN_PROXY_PROTOCOL_PROXIES
     #proxies: []
 
+  # AF_XDP (Linux): faster UDP that bypasses the kernel's network stack. See docs/xdp.md.
+  xdp:
+    # Network interfaces on which UDP queries for listen.addresses are answered through XDP.
+    # Firewalls and tcpdump do not see these packets. Empty: XDP is disabled.
+    # [list of: text of at most 15 characters] SWARMDNS_LISTEN_XDP_INTERFACES
+    #interfaces: []
+
 # DNS over TCP (RFC 7766, RFC 9210). These limits also apply to TLS connections.
 tcp:
   # Maximum concurrent connections from all clients. At the limit, the longest-idle connection

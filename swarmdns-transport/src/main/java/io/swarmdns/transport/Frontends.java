@@ -1,5 +1,6 @@
 package io.swarmdns.transport;
 
+import io.swarmdns.transport.xdp.XdpFrontend;
 import io.netty.channel.Channel;
 import io.netty.channel.IoEventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -71,6 +72,7 @@ public final class Frontends implements AutoCloseable {
   private final List<DnsEventLoop> loops = new ArrayList<>();
   private final List<ConnectionTable> tables = new ArrayList<>();
   private final List<Listener> udp = new ArrayList<>();
+  private final List<List<NativeUdpListener>> nativeUdpByLoop = new ArrayList<>();
   private final List<Listener> tcp = new ArrayList<>();
   private final List<Listener> tls = new ArrayList<>();
   private final List<Listener> https = new ArrayList<>();
@@ -79,6 +81,7 @@ public final class Frontends implements AutoCloseable {
 
   private final Relay relay;
   private final Runnable onLoopFailure;
+  private volatile Optional<XdpFrontend> xdp = Optional.empty();
   private volatile boolean closing;
 
   private Frontends(FrontendOptions wanted, Relay relay, Runnable onLoopFailure)
@@ -158,6 +161,9 @@ public final class Frontends implements AutoCloseable {
     }
     if (!options.quic().isEmpty()) {
       openQuic();
+    }
+    if (!options.udp().xdpInterfaces().isEmpty()) {
+      xdp = XdpFrontend.start(options.udp(), nativeUdpByLoop);
     }
   }
 
@@ -261,9 +267,11 @@ public final class Frontends implements AutoCloseable {
         options.udp().segmentation() && LinuxUdpSocket.supportsGso(endpoints.getFirst().address());
     for (DnsEventLoop loop : loops) {
       DatagramRing ring = new DatagramRing(gsoEnabled);
+nativeUdpByLoop.add(new ArrayList<>());
       for (Endpoint at : endpoints) {
         var opened = NativeUdpListener.open(loop, ring, at.address(), options.udp(), at.proxies());
         udp.add(opened);
+nativeUdpByLoop.getLast().add(opened);
         if (udp.size() == 1) {
           LinuxUdpSocket.reportBuffers(opened.fd(), options.udp());
         }
@@ -406,6 +414,7 @@ public final class Frontends implements AutoCloseable {
   }
 
   private void stopListening() {
+xdp.ifPresent(XdpFrontend::close);
     List<Listener> all = new ArrayList<>(tcp);
     all.addAll(tls);
     all.addAll(https);

@@ -47,6 +47,7 @@ public record Configuration(
           NodeSection.SECTION,
           ListenSection.SECTION,
           ProxyProtocolSection.SECTION,
+ListenSection.XDP_SECTION,
           TcpSection.SECTION,
           TlsSection.SECTION,
           HttpListenerSection.DOH.section,

@@ -43,7 +43,7 @@ public record NodeOptions(Configuration configuration) {
         transport(listen.transport()),
         threadsOrCpuCount(listen.eventLoops()),
         new UdpOptions(
-            listen.receiveBufferBytes(), listen.sendBufferBytes(), listen.segmentation()),
+            listen.receiveBufferBytes(), listen.sendBufferBytes(), listen.segmentation(), listen.xdpInterfaces()),
         streams(configuration.tcp()),
         tls(configuration.tls()),
         http(configuration.doh()),

@@ -15,6 +15,11 @@ public record ClientPrefix(long high, long low) {
     return MAPPED | Integer.toUnsignedLong(v4);
   }
 
+  /// Returns whether an address is IPv4-mapped.
+public static boolean isMapped(long high, long low) {
+return high == 0 && low >>> 32 == 0xffffL;
+}
+
   /// Returns the full address, without truncation.
   public static ClientPrefix of(InetAddress address) {
     ByteBuffer bytes = ByteBuffer.wrap(address.getAddress());
@@ -26,7 +31,7 @@ public record ClientPrefix(long high, long low) {
 
   /// Returns the network prefix to which the per-client connection limit applies.
   ClientPrefix truncate(StreamOptions options) {
-    boolean v4 = high == 0 && low >>> 32 == 0xffffL;
+    boolean v4 = isMapped(high, low);
     int bits = v4 ? MAPPED_BITS + options.clientPrefixBitsV4() : options.clientPrefixBitsV6();
     return new ClientPrefix(high & mask(bits), low & mask(bits - Long.SIZE));
   }

@@ -33,6 +33,15 @@ public final class FrontendCounters {
     UDP_SEND_FAILED,
     /// Receive calls that failed with an error other than EAGAIN or EINTR.
     UDP_RECEIVE_FAILED,
+    /// Datagrams received through XDP. They also count as [#UDP_RECEIVED].
+    XDP_RECEIVED,
+    /// Responses sent through XDP. They also count as [#UDP_ANSWERED].
+    XDP_ANSWERED,
+    /// Responses to XDP queries that were passed to a socket, because they exceeded the MTU or the
+    /// transmit ring was full.
+    XDP_ANSWERED_BY_SOCKET,
+    /// Datagrams received through XDP with a wrong IP or UDP length or checksum.
+    XDP_DROPPED_MALFORMED,
     /// TCP connections accepted. Subtract [#TCP_CLOSED] to get the number of open connections.
     TCP_ACCEPTED,
     TCP_CLOSED,

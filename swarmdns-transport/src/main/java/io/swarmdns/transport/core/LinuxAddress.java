@@ -51,6 +51,22 @@ public final class LinuxAddress {
     return at;
   }
 
+  /// Writes an address in the format of [ClientPrefix] to a buffer of [#BYTES_MAX] bytes, and returns
+  /// the length of the structure.
+  public static int write(long to, long high, long low, int port) {
+    Memory.clear(to, BYTES_MAX);
+    Memory.putShort(to + PORT_AT, port);
+    if (ClientPrefix.isMapped(high, low)) {
+      Memory.putByte(to, AF_INET);
+      Memory.putInt(to + V4_ADDRESS_AT, (int) low);
+      return V4_BYTES;
+    }
+    Memory.putByte(to, AF_INET6);
+    Memory.putOffset(to + V6_ADDRESS_AT, high);
+    Memory.putOffset(to + V6_ADDRESS_AT + Long.BYTES, low);
+    return BYTES_MAX;
+  }
+
   /// Returns the port of the socket address structure at `address`.
   public static int port(long address) {
     return Memory.getShort(address + PORT_AT);

@@ -1,5 +1,8 @@
 package io.swarmdns.transport.core;
 
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import io.swarmdns.system.SystemCall;
 import io.swarmdns.zone.memory.Memory;
 import java.io.IOException;
@@ -24,19 +27,26 @@ import java.util.Locale;
 /// cheapest system call (200 ns), and a critical call would block the garbage collector while the
 /// kernel runs.
 public final class LinuxSyscalls {
+  public static final int ENOENT = 2;
   public static final int EINTR = 4;
   public static final int EIO = 5;
   public static final int EAGAIN = 11;
   private static final int ENOMEM = 12;
+  public static final int EBUSY = 16;
+  public static final int ENODEV = 19;
   public static final int EINVAL = 22;
   private static final int ENFILE = 23;
   private static final int EMFILE = 24;
   public static final int EMSGSIZE = 90;
+  public static final int EOPNOTSUPP = 95;
   public static final int EAFNOSUPPORT = 97;
   public static final int ENOBUFS = 105;
 
   static final int SOCK_NONBLOCK = 0x800;
   static final int SOCK_CLOEXEC = 0x80000;
+  private static final int SOCK_RAW = 3;
+  public static final int RAW_SOCKET = SOCK_RAW | SOCK_CLOEXEC;
+  public static final int MSG_DONTWAIT = 0x40;
   private static final int ACCEPTED_FLAGS = SOCK_NONBLOCK | SOCK_CLOEXEC;
   private static final int MSG_NOSIGNAL = 0x4000;
   private static final int SIOCGSTAMPNS = 0x8907;
@@ -203,6 +213,29 @@ public final class LinuxSyscalls {
     }
   }
 
+  /// Calls a C library function with up to five arguments; omitted arguments are 0. Allocates, and is
+  /// therefore not for the query path.
+  ///
+  /// @return the result, or the negated error number
+  public static int attempt(String function, long... arguments) {
+    var handle = Handles.BY_NAME.computeIfAbsent(function, Handles::link);
+    long[] all = Arrays.copyOf(arguments, Handles.SHAPE.argumentLayouts().size());
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment state = arena.allocate(STATE);
+      int result = call(handle, state, all[0], all[1], all[2], all[3], all[4]);
+      return result < 0 ? -errno(state) : result;
+    }
+  }
+
+  /// Like [#attempt], but a failure throws an exception whose message begins with `action`.
+  public static int require(String action, String function, long... arguments) throws IOException {
+    int result = attempt(function, arguments);
+    if (result < 0) {
+      throw new IOException(action + ": " + message(-result));
+    }
+    return result;
+  }
+
   private static int check(String call, int result, MemorySegment errno) throws IOException {
     if (result < 0) {
       throw new IOException(call + ": " + message(errno(errno)));
@@ -257,6 +290,7 @@ public final class LinuxSyscalls {
     static final MethodHandle GETSOCKNAME = link("getsockname");
     static final MethodHandle SETSOCKOPT = link("setsockopt");
     static final MethodHandle GETSOCKOPT = link("getsockopt");
+    static final Map<String, MethodHandle> BY_NAME = new ConcurrentHashMap<>();
 
     private static MethodHandle link(String name) {
       return Linker.nativeLinker()

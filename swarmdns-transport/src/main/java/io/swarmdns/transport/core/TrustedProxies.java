@@ -13,6 +13,10 @@ public final class TrustedProxies {
     this.networks = networks.toArray(Network[]::new);
   }
 
+  public boolean isEmpty() {
+return networks.length == 0;
+}
+
   /// Returns whether the address, in the format of [ClientPrefix], is a proxy. Does not allocate.
   public boolean contains(long high, long low) {
     for (Network network : networks) {

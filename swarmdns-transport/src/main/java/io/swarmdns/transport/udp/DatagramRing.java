@@ -59,6 +59,9 @@ public final class DatagramRing {
   private static final int V4_PADDING_AT = CONTROL_DATA_AT + 12;
   private static final int V6_INTERFACE_AT = CONTROL_DATA_AT + 16;
   private static final int CONTROL_BYTES = 40;
+  private static final int V4_CONTROL_BYTES = 32;
+  private static final long V4_CONTROL_KIND = 8L << 32; // IPPROTO_IP, IP_PKTINFO
+  private static final long V6_CONTROL_KIND = 41 | 50L << 32; // IPPROTO_IPV6, IPV6_PKTINFO
 
   // For UDP GSO, a second control message follows: struct cmsghdr for UDP_SEGMENT, then the segment
   // size.
@@ -259,6 +262,35 @@ public final class DatagramRing {
     batch.add(queryAddress(slot), 0, at, ANSWER_BYTES, 0, 0, 0);
     batch.answerLength(slot, answer.length);
     slotOfQuery[slot] = slot;
+  }
+
+  /// Adds a query of another batch, as if the socket had received it. The response is not copied.
+  /// Returns the slot.
+  int adopt(Batch other, int query) {
+    int slot = batch.add(other.queryAddress(query), 0, other.answerAddress(query), ANSWER_BYTES, 0, 0, 0);
+    batch.answerLength(slot, other.answerLength(query));
+    slotOfQuery[slot] = slot;
+    int nameLength = LinuxAddress.write(nameAddress(slot), other.clientHigh(query), other.clientLow(query), other.clientPort(query));
+    int controlLength = writeDestination(controlAddress(slot), other.localHigh(query), other.localLow(query));
+    Memory.putLong(receiveHeader(slot) + NAME_LENGTH_AT, nameLength);
+    Memory.putLong(receiveHeader(slot) + CONTROL_LENGTH_AT, controlLength);
+    return slot;
+  }
+
+  /// Writes the control message that reports a query's destination, and returns its padded length.
+  private static int writeDestination(long control, long high, long low) {
+    Memory.clear(control, CONTROL_BYTES);
+    if (ClientPrefix.isMapped(high, low)) {
+      Memory.putLong(control, V4_PADDING_AT);
+      Memory.putLong(control + Long.BYTES, V4_CONTROL_KIND);
+      Memory.putInt(control + V4_DESTINATION_AT, (int) low);
+      return V4_CONTROL_BYTES;
+    }
+    Memory.putLong(control, V6_INTERFACE_AT + Integer.BYTES);
+    Memory.putLong(control + Long.BYTES, V6_CONTROL_KIND);
+    Memory.putOffset(control + CONTROL_DATA_AT, high);
+    Memory.putOffset(control + CONTROL_DATA_AT + Long.BYTES, low);
+    return CONTROL_BYTES;
   }
 
   /// Builds the send headers for all responses in the batch, combining responses into one message

@@ -82,6 +82,36 @@ public final class NativeUdpListener extends NativeListener {
     return udp;
   }
 
+  public DnsEventLoop loop() {
+    return loop;
+  }
+
+  public boolean usesProxyProtocol() {
+    return !proxies.isEmpty();
+  }
+
+  /// Returns whether this socket receives the datagrams for a local address and port. Thread-safe.
+  public boolean accepts(long high, long low, int port) {
+    return port == address().getPort()
+        && (address().getAddress().isAnyLocalAddress()
+            ? ClientPrefix.isMapped(high, low) == ClientPrefix.isMapped(bound.high(), bound.low())
+            : high == bound.high() && low == bound.low());
+  }
+
+  /// Sends the response to a query that bypassed this socket.
+  public void sendResponse(Batch batch, int slot) {
+    ring.adopt(batch, slot);
+    send(ring.stage());
+    ring.recycle(1);
+  }
+
+  /// Returns the path for deferred responses to a query that bypassed this socket.
+  public ReturnPath returnPath(Batch batch, int slot) {
+    byte[] path = ring.returnPath(ring.adopt(batch, slot));
+    ring.recycle(1);
+    return new UdpReturnPath(path);
+  }
+
   @Override
   public void handle(IoRegistration ignored, IoEvent event) {
     for (int i = 0; i < BATCHES_PER_WAKEUP_MAX; i++) {

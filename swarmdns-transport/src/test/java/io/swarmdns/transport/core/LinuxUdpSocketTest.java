@@ -1,5 +1,6 @@
 package io.swarmdns.transport.core;
 
+import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.netty.bootstrap.Bootstrap;
@@ -30,7 +31,7 @@ class LinuxUdpSocketTest {
   void bufferSizesAreForcedWithCapNetAdmin() throws IOException {
     int receiveMax = limit("rmem_max");
     int sendMax = limit("wmem_max");
-    UdpOptions asked = new UdpOptions(receiveMax + 65_536, sendMax + 65_536, true);
+    UdpOptions asked = new UdpOptions(receiveMax + 65_536, sendMax + 65_536, true, List.of());
     Epoll.ensureAvailability(); // load the native library that closes sockets
     FileDescriptor socket = LinuxUdpSocket.open(UdpContract.address("127.0.0.1", 0), asked);
     try {
@@ -48,7 +49,7 @@ class LinuxUdpSocketTest {
   @Test
   void nettyBufferSizesAreForcedWithCapNetAdmin() throws IOException {
     int receiveMax = limit("rmem_max");
-    UdpOptions asked = new UdpOptions(receiveMax + 65_536, UdpOptions.BUFFER_BYTES_MIN, true);
+    UdpOptions asked = new UdpOptions(receiveMax + 65_536, UdpOptions.BUFFER_BYTES_MIN, true, List.of());
     NettyChannels channels = new NettyChannels(IoTransport.NETTY);
     EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, channels.ioHandlers());
     try {
