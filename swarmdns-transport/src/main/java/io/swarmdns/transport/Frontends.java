@@ -1,6 +1,5 @@
 package io.swarmdns.transport;
 
-import io.swarmdns.transport.xdp.XdpFrontend;
 import io.netty.channel.Channel;
 import io.netty.channel.IoEventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -33,6 +32,7 @@ import io.swarmdns.transport.tls.TlsIdentity;
 import io.swarmdns.transport.udp.DatagramRing;
 import io.swarmdns.transport.udp.NativeUdpListener;
 import io.swarmdns.transport.udp.NettyUdpHandler;
+import io.swarmdns.transport.xdp.XdpFrontend;
 import io.swarmdns.zone.answer.Responder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -267,11 +267,11 @@ public final class Frontends implements AutoCloseable {
         options.udp().segmentation() && LinuxUdpSocket.supportsGso(endpoints.getFirst().address());
     for (DnsEventLoop loop : loops) {
       DatagramRing ring = new DatagramRing(gsoEnabled);
-nativeUdpByLoop.add(new ArrayList<>());
+      nativeUdpByLoop.add(new ArrayList<>());
       for (Endpoint at : endpoints) {
         var opened = NativeUdpListener.open(loop, ring, at.address(), options.udp(), at.proxies());
         udp.add(opened);
-nativeUdpByLoop.getLast().add(opened);
+        nativeUdpByLoop.getLast().add(opened);
         if (udp.size() == 1) {
           LinuxUdpSocket.reportBuffers(opened.fd(), options.udp());
         }
@@ -414,7 +414,7 @@ nativeUdpByLoop.getLast().add(opened);
   }
 
   private void stopListening() {
-xdp.ifPresent(XdpFrontend::close);
+    xdp.ifPresent(XdpFrontend::close);
     List<Listener> all = new ArrayList<>(tcp);
     all.addAll(tls);
     all.addAll(https);

@@ -17,6 +17,7 @@ public record Configuration(
     NodeSection node,
     ListenSection listen,
     ProxyProtocolSection proxy,
+    XdpSection xdp,
     TcpSection tcp,
     TlsSection tls,
     HttpListenerSection doh,
@@ -47,7 +48,7 @@ public record Configuration(
           NodeSection.SECTION,
           ListenSection.SECTION,
           ProxyProtocolSection.SECTION,
-ListenSection.XDP_SECTION,
+          XdpSection.SECTION,
           TcpSection.SECTION,
           TlsSection.SECTION,
           HttpListenerSection.DOH.section,
@@ -139,7 +140,7 @@ ListenSection.XDP_SECTION,
   /// Returns the section records in the order of [#SECTIONS].
   private List<Record> sections() {
     return List.of(
-        node, listen, proxy, tcp, tls, doh, doq, api, openId, dyndns, zones, cluster, bootstrap,
+        node, listen, proxy, xdp, tcp, tls, doh, doq, api, openId, dyndns, zones, cluster, bootstrap,
         relay, transfers, signing, backup, answers, health, geo, alias, cookies, rateLimit, metrics,
         queryLog, log);
   }
@@ -153,6 +154,7 @@ ListenSection.XDP_SECTION,
         NodeSection.of(values),
         ListenSection.of(values),
         ProxyProtocolSection.of(values),
+        XdpSection.of(values),
         TcpSection.of(values),
         TlsSection.of(values),
         HttpListenerSection.DOH.of(values),

@@ -10,7 +10,7 @@ public record ListenSection(
     int eventLoops,
     int receiveBufferBytes,
     int sendBufferBytes,
-    boolean segmentation, List<String> xdpInterfaces) {
+    boolean segmentation) {
   static final ConfigSection SECTION =
       new ConfigSection("listen", "Unencrypted DNS over UDP and TCP.");
 
@@ -66,18 +66,6 @@ public record ListenSection(
           network card splits. Disable this if the network card does not handle GSO correctly.\
           """);
 
-  static final ConfigSection XDP_SECTION =
-      new ConfigSection("listen.xdp", "AF_XDP (Linux): faster UDP that bypasses the kernel's network stack. See docs/xdp.md.");
-  private static final ConfigKey<List<String>> XDP_INTERFACES =
-      XDP_SECTION.list(
-          "interfaces",
-          ValueTypes.listOf(ValueTypes.text(15), 0, 64),
-          List.of(),
-          """
-          Network interfaces on which UDP queries for listen.addresses are answered through XDP.
-          Firewalls and tcpdump do not see these packets. Empty: XDP is disabled.\
-          """);
-
   static ListenSection of(ConfigValues values) {
     return new ListenSection(
         values.get(ADDRESSES),
@@ -85,7 +73,7 @@ public record ListenSection(
         values.get(EVENT_LOOPS),
         values.get(RECEIVE_BUFFER),
         values.get(SEND_BUFFER),
-        values.get(SEGMENTATION), values.get(XDP_INTERFACES));
+        values.get(SEGMENTATION));
   }
 
   /// The network I/O implementation.

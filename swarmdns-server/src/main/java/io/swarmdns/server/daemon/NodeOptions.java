@@ -43,7 +43,10 @@ public record NodeOptions(Configuration configuration) {
         transport(listen.transport()),
         threadsOrCpuCount(listen.eventLoops()),
         new UdpOptions(
-            listen.receiveBufferBytes(), listen.sendBufferBytes(), listen.segmentation(), listen.xdpInterfaces()),
+            listen.receiveBufferBytes(),
+            listen.sendBufferBytes(),
+            listen.segmentation(),
+            configuration.xdp().interfaces()),
         streams(configuration.tcp()),
         tls(configuration.tls()),
         http(configuration.doh()),

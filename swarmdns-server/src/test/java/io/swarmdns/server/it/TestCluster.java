@@ -24,7 +24,7 @@ final class TestCluster implements AutoCloseable {
   /// The timeout for every wait; long enough for a slow machine.
   static final Duration TIMEOUT = Poll.TIMEOUT;
 
-  private static final Pattern TOKEN = Pattern.compile("swarm1-[A-Za-z0-9_.=-]+");
+  static final Pattern TOKEN = Pattern.compile("swarm1-[A-Za-z0-9_.=-]+");
   private static final Pattern LEADER = Pattern.compile("\"leader\": *\"([^\"]+)\"");
 
   /// The default external vault, which is used once its directory exists. See

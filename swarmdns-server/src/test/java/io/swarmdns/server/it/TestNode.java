@@ -38,7 +38,7 @@ import org.xbill.DNS.Type;
 final class TestNode implements AutoCloseable {
   private static final int DNS_PORT = 5300;
   private static final int CLUSTER_PORT = 7530;
-  private static final int STATUS_PORT = 5380;
+  static final int STATUS_PORT = 5380;
   private static final int LOG_TAIL_CHARACTERS = 6000;
   private static final Duration STOP_TIMEOUT = Poll.TIMEOUT;
   private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);

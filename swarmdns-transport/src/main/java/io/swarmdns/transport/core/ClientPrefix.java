@@ -16,9 +16,9 @@ public record ClientPrefix(long high, long low) {
   }
 
   /// Returns whether an address is IPv4-mapped.
-public static boolean isMapped(long high, long low) {
-return high == 0 && low >>> 32 == 0xffffL;
-}
+  public static boolean isMapped(long high, long low) {
+    return high == 0 && low >>> 32 == 0xffffL;
+  }
 
   /// Returns the full address, without truncation.
   public static ClientPrefix of(InetAddress address) {

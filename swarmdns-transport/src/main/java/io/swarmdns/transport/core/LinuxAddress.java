@@ -51,8 +51,8 @@ public final class LinuxAddress {
     return at;
   }
 
-  /// Writes an address in the format of [ClientPrefix] to a buffer of [#BYTES_MAX] bytes, and returns
-  /// the length of the structure.
+  /// Writes an address in the format of [ClientPrefix] to a buffer of [#BYTES_MAX] bytes, and
+  /// returns the length of the structure.
   public static int write(long to, long high, long low, int port) {
     Memory.clear(to, BYTES_MAX);
     Memory.putShort(to + PORT_AT, port);

@@ -1,8 +1,5 @@
 package io.swarmdns.transport.core;
 
-import java.util.Arrays;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import io.swarmdns.system.SystemCall;
 import io.swarmdns.zone.memory.Memory;
 import java.io.IOException;
@@ -15,7 +12,10 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Linux system calls that Java does not offer, called through the foreign function API.
 ///
@@ -213,8 +213,8 @@ public final class LinuxSyscalls {
     }
   }
 
-  /// Calls a C library function with up to five arguments; omitted arguments are 0. Allocates, and is
-  /// therefore not for the query path.
+  /// Calls a C library function with up to five arguments; omitted arguments are 0. Allocates, and
+  /// is therefore not for the query path.
   ///
   /// @return the result, or the negated error number
   public static int attempt(String function, long... arguments) {

@@ -14,8 +14,8 @@ public final class TrustedProxies {
   }
 
   public boolean isEmpty() {
-return networks.length == 0;
-}
+    return networks.length == 0;
+  }
 
   /// Returns whether the address, in the format of [ClientPrefix], is a proxy. Does not allocate.
   public boolean contains(long high, long low) {

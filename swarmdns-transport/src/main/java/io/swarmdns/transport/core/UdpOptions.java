@@ -1,6 +1,7 @@
 package io.swarmdns.transport.core;
 
 import java.util.List;
+
 /// The options of UDP sockets. Without CAP_NET_ADMIN the kernel may grant smaller buffers than
 /// requested (`net.core.rmem_max`, `net.core.wmem_max`), which is logged at startup.
 ///
@@ -10,13 +11,15 @@ import java.util.List;
 /// @param segmentation whether several responses may be sent as one message that the kernel splits
 ///   into datagrams (see [UdpGsoGroups])
 /// @param xdpInterfaces the network interfaces on which AF_XDP bypasses the sockets
-public record UdpOptions(int receiveBufferBytes, int sendBufferBytes, boolean segmentation, List<String> xdpInterfaces) {
+
+public record UdpOptions(
+    int receiveBufferBytes, int sendBufferBytes, boolean segmentation, List<String> xdpInterfaces) {
   public static final int BUFFER_BYTES_MIN = 4096;
   public static final int BUFFER_BYTES_MAX = 1 << 30;
   public static final UdpOptions DEFAULTS = new UdpOptions(16 << 20, 4 << 20, true, List.of());
 
   public UdpOptions {
-xdpInterfaces = List.copyOf(xdpInterfaces);
+    xdpInterfaces = List.copyOf(xdpInterfaces);
     OptionRange.require(
         "receiveBufferBytes", receiveBufferBytes, BUFFER_BYTES_MIN, BUFFER_BYTES_MAX);
     OptionRange.require("sendBufferBytes", sendBufferBytes, BUFFER_BYTES_MIN, BUFFER_BYTES_MAX);

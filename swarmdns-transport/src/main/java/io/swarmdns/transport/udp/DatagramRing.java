@@ -267,11 +267,18 @@ public final class DatagramRing {
   /// Adds a query of another batch, as if the socket had received it. The response is not copied.
   /// Returns the slot.
   int adopt(Batch other, int query) {
-    int slot = batch.add(other.queryAddress(query), 0, other.answerAddress(query), ANSWER_BYTES, 0, 0, 0);
+    int slot =
+        batch.add(other.queryAddress(query), 0, other.answerAddress(query), ANSWER_BYTES, 0, 0, 0);
     batch.answerLength(slot, other.answerLength(query));
     slotOfQuery[slot] = slot;
-    int nameLength = LinuxAddress.write(nameAddress(slot), other.clientHigh(query), other.clientLow(query), other.clientPort(query));
-    int controlLength = writeDestination(controlAddress(slot), other.localHigh(query), other.localLow(query));
+    int nameLength =
+        LinuxAddress.write(
+            nameAddress(slot),
+            other.clientHigh(query),
+            other.clientLow(query),
+            other.clientPort(query));
+    int controlLength =
+        writeDestination(controlAddress(slot), other.localHigh(query), other.localLow(query));
     Memory.putLong(receiveHeader(slot) + NAME_LENGTH_AT, nameLength);
     Memory.putLong(receiveHeader(slot) + CONTROL_LENGTH_AT, controlLength);
     return slot;

@@ -82,6 +82,7 @@ final class Bpf {
   }
 
   private static int run(String action, int command, Struct request) throws IOException {
-    return LinuxSyscalls.require(action, "syscall", SYS_BPF, command, request.address, request.size);
+    return LinuxSyscalls.require(
+        action, "syscall", SYS_BPF, command, request.address, request.size);
   }
 }

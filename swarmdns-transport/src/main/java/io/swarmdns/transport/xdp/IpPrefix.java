@@ -8,7 +8,9 @@ import java.util.Arrays;
 record IpPrefix(InetAddress address, int bits) {
   static IpPrefix parse(String text) {
     int slash = text.indexOf('/');
-    return new IpPrefix(InetAddress.ofLiteral(text.substring(0, slash)), Integer.parseInt(text.substring(slash + 1)));
+    return new IpPrefix(
+        InetAddress.ofLiteral(text.substring(0, slash)),
+        Integer.parseInt(text.substring(slash + 1)));
   }
 
   static IpPrefix host(InetAddress address) {

@@ -105,7 +105,8 @@ record KernelRoute(IpPrefix prefix, Kind kind, long metric, int mtu, List<Path> 
     return isConditional || table(route) == TABLE_LOCAL ? Kind.SPECIAL : Kind.REMOTE;
   }
 
-  private static List<Path> pathsOf(ByteBuffer route, Map<Integer, ByteBuffer> attributes) throws IOException {
+  private static List<Path> pathsOf(ByteBuffer route, Map<Integer, ByteBuffer> attributes)
+      throws IOException {
     var multipath = attributes.get(RTA_MULTIPATH);
     if (multipath == null) {
       return usablePath(number(attributes.get(RTA_OIF), 0), route.getInt(FLAGS_AT), attributes);
@@ -118,7 +119,8 @@ record KernelRoute(IpPrefix prefix, Kind kind, long metric, int mtu, List<Path> 
     return paths;
   }
 
-  private static List<Path> usablePath(int index, int flags, Map<Integer, ByteBuffer> attributes) throws IOException {
+  private static List<Path> usablePath(int index, int flags, Map<Integer, ByteBuffer> attributes)
+      throws IOException {
     if ((flags & RTNH_F_DEAD) != 0 || attributes.containsKey(RTA_ENCAP)) {
       return List.of();
     }
@@ -127,14 +129,17 @@ record KernelRoute(IpPrefix prefix, Kind kind, long metric, int mtu, List<Path> 
       return List.of(new Path(index, Optional.of(address(via, Short.BYTES))));
     }
     var gateway = attributes.get(RTA_GATEWAY);
-    return List.of(new Path(index, gateway == null ? Optional.empty() : Optional.of(address(gateway, 0))));
+    return List.of(
+        new Path(index, gateway == null ? Optional.empty() : Optional.of(address(gateway, 0))));
   }
 
   /// Decodes the rest of an attribute. An IPv4-mapped address remains an IPv6 address.
   static InetAddress address(ByteBuffer attribute, int from) throws IOException {
     byte[] bytes = new byte[attribute.limit() - from];
     attribute.get(from, bytes);
-    return bytes.length == 4 ? InetAddress.getByAddress(bytes) : Inet6Address.getByAddress(null, bytes, -1);
+    return bytes.length == 4
+        ? InetAddress.getByAddress(bytes)
+        : Inet6Address.getByAddress(null, bytes, -1);
   }
 
   private static int table(ByteBuffer header) {

@@ -30,19 +30,22 @@ final class Netlink implements AutoCloseable {
   private final int fd;
 
   private Netlink() throws IOException {
-    fd = LinuxSyscalls.require("opening a netlink socket", "socket", AF_NETLINK, LinuxSyscalls.RAW_SOCKET);
+    fd =
+        LinuxSyscalls.require(
+            "opening a netlink socket", "socket", AF_NETLINK, LinuxSyscalls.RAW_SOCKET);
   }
 
   /// Opens a socket that receives the notifications for [#hasChanges].
   static Netlink subscribe() throws IOException {
-var socket = new Netlink();
+    var socket = new Netlink();
     try (var name = new Struct(12)) {
       name.fields.putInt(AF_NETLINK).putInt(0).putInt(CHANGE_GROUPS);
-      LinuxSyscalls.require("subscribing to route changes", "bind", socket.fd, name.address, name.size);
-return socket;
-} catch (IOException e) {
-socket.close();
-throw e;
+      LinuxSyscalls.require(
+          "subscribing to route changes", "bind", socket.fd, name.address, name.size);
+      return socket;
+    } catch (IOException e) {
+      socket.close();
+      throw e;
     }
   }
 
@@ -50,7 +53,8 @@ throw e;
   boolean hasChanges() {
     int count = 0;
     while (count < MESSAGES_MAX
-        && LinuxSyscalls.attempt("recv", fd, 0, 0, LinuxSyscalls.MSG_DONTWAIT) != -LinuxSyscalls.EAGAIN) {
+        && LinuxSyscalls.attempt("recv", fd, 0, 0, LinuxSyscalls.MSG_DONTWAIT)
+            != -LinuxSyscalls.EAGAIN) {
       count++;
     }
     return count > 0;
@@ -61,7 +65,8 @@ throw e;
   ///
   /// @param mode [#DUMP] or [#ACKNOWLEDGE]
   static List<ByteBuffer> request(int type, int mode, ByteBuffer body) throws IOException {
-    try (var socket = new Netlink(); var buffer = new Struct(BUFFER_BYTES)) {
+    try (var socket = new Netlink();
+        var buffer = new Struct(BUFFER_BYTES)) {
       int length = HEADER_BYTES + body.capacity();
       buffer.fields.putInt(length).putShort((short) type).putShort((short) (REQUEST | mode));
       buffer.fields.put(HEADER_BYTES, body, 0, body.capacity());
@@ -73,7 +78,8 @@ throw e;
   private List<ByteBuffer> responses(Struct buffer) throws IOException {
     var bodies = new ArrayList<ByteBuffer>();
     while (bodies.size() <= MESSAGES_MAX) {
-      int end = LinuxSyscalls.require("reading from netlink", "recv", fd, buffer.address, buffer.size);
+      int end =
+          LinuxSyscalls.require("reading from netlink", "recv", fd, buffer.address, buffer.size);
       var data = Struct.buffer(end).put(0, buffer.fields, 0, end);
       for (int at = 0; at < end; at += align(data.getInt(at))) {
         int type = data.getShort(at + Integer.BYTES);

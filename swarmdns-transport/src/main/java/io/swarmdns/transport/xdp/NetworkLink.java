@@ -64,7 +64,8 @@ record NetworkLink(String name, int index, long mac, int mtu) {
   /// Returns the number of receive queues; 1 if the driver does not report it.
   int queueCount() throws IOException {
     int fd = LinuxSyscalls.require("opening a socket", "socket", LinuxAddress.AF_INET, SOCK_DGRAM);
-    try (var request = new Struct(40); var channels = new Struct(36)) {
+    try (var request = new Struct(40);
+        var channels = new Struct(36)) {
       var counts = channels.fields.putInt(ETHTOOL_GCHANNELS);
       request.fields.put(encode(name)).putLong(channels.address);
       LinuxSyscalls.attempt("ioctl", fd, SIOCETHTOOL, request.address);

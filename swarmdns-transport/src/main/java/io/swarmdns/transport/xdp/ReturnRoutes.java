@@ -38,7 +38,10 @@ final class ReturnRoutes {
   /// The routes to other hosts in order of precedence: longest prefix, then lowest metric.
   private final List<KernelRoute> remote = new ArrayList<>();
 
-  ReturnRoutes(NetworkLink link, List<KernelRoute> routes, Map<InetAddress, NetworkLink.Neighbor> neighbors) {
+  ReturnRoutes(
+      NetworkLink link,
+      List<KernelRoute> routes,
+      Map<InetAddress, NetworkLink.Neighbor> neighbors) {
     this.link = link;
     this.neighbors = neighbors;
     for (var route : routes) {
@@ -53,7 +56,9 @@ final class ReturnRoutes {
       }
     }
     remote.removeIf(route -> covers(excluded, route.prefix()));
-    remote.sort(Comparator.<KernelRoute>comparingInt(route -> -route.prefix().bits()).thenComparingLong(KernelRoute::metric));
+    remote.sort(
+        Comparator.<KernelRoute>comparingInt(route -> -route.prefix().bits())
+            .thenComparingLong(KernelRoute::metric));
   }
 
   /// Returns the unicast addresses of this host, on any of its interfaces.
@@ -81,7 +86,8 @@ final class ReturnRoutes {
     remote.forEach(route -> hops.putIfAbsent(route.prefix(), gatewayOf(route)));
     neighbors.forEach((address, neighbor) -> {
       var host = IpPrefix.host(address);
-      onLinkRoute(host).ifPresent(route -> hops.put(host, new NextHop(neighbor.mac(), mtu(route), false)));
+      onLinkRoute(host)
+          .ifPresent(route -> hops.put(host, new NextHop(neighbor.mac(), mtu(route), false)));
     });
     return hops;
   }

@@ -61,7 +61,9 @@ final class UdpFrame {
     }
     boolean isV4 = isV4(frame);
     int ipPayloadBytes =
-        isV4 ? Memory.getShort(frame + V4_LENGTH_AT) - V4_BYTES : Memory.getShort(frame + V6_LENGTH_AT);
+        isV4
+            ? Memory.getShort(frame + V4_LENGTH_AT) - V4_BYTES
+            : Memory.getShort(frame + V6_LENGTH_AT);
     long udp = frame + udpAt;
     int udpBytes = Memory.getShort(udp + UDP_LENGTH_AT);
     if (udpBytes < UDP_BYTES
@@ -113,7 +115,9 @@ final class UdpFrame {
             addressLow(frame, V4_SOURCE_AT, V6_SOURCE_AT),
             sourcePort(frame));
     batch.localAddress(
-        slot, addressHigh(frame, V6_DESTINATION_AT), addressLow(frame, V4_DESTINATION_AT, V6_DESTINATION_AT));
+        slot,
+        addressHigh(frame, V6_DESTINATION_AT),
+        addressLow(frame, V4_DESTINATION_AT, V6_DESTINATION_AT));
     return slot;
   }
 
@@ -159,7 +163,9 @@ final class UdpFrame {
     Memory.putInt(response + IP_AT, versionAndLength);
     Memory.putInt(response + V4_ID_AT, id << 16);
     Memory.putInt(response + V4_TTL_AT, ttlAndProtocol << 16 | checksum);
-    Memory.putLong(response + V4_SOURCE_AT, Long.rotateLeft(Memory.getLong(query + V4_SOURCE_AT), Integer.SIZE));
+    Memory.putLong(
+        response + V4_SOURCE_AT,
+        Long.rotateLeft(Memory.getLong(query + V4_SOURCE_AT), Integer.SIZE));
   }
 
   private static void writeV6(long query, long response, int udpBytes) {

@@ -66,7 +66,10 @@ final class XdpFilter implements AutoCloseable {
     }
     for (var entry : wanted.entrySet()) {
       if (!entry.getValue().equals(listeners.get(entry.getKey()))) {
-        Bpf.put(listenerMap, XdpProgram.listenerKey(entry.getKey()), XdpProgram.listenerValue(entry.getValue()));
+        Bpf.put(
+            listenerMap,
+            XdpProgram.listenerKey(entry.getKey()),
+            XdpProgram.listenerValue(entry.getValue()));
         listeners.put(entry.getKey(), entry.getValue());
       }
     }

@@ -13,19 +13,27 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/// Serves UDP through AF_XDP on the configured interfaces, and follows changes of the host's network
-/// configuration. A failure is logged and leaves the queries to the UDP sockets. Thread-safe.
+/// Serves UDP through AF_XDP on the configured interfaces, and follows changes of the host's
+/// network configuration. A failure is logged and leaves the queries to the UDP sockets.
+/// Thread-safe.
 public final class XdpFrontend implements AutoCloseable {
   private static final long POLL_MILLIS = 100;
 
   /// Refreshes also run without a notification, to recover from transient failures.
   private static final int QUIET_POLLS_MAX = 100;
 
+  /// Each refresh is followed by a pause this many times as long, which limits the cost of large,
+  /// frequently changing tables.
+  private static final int PAUSE_FACTOR = 9;
+
+  private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+
   private final List<XdpInterface> interfaces = new ArrayList<>();
   private final Netlink notifications;
   private final ScheduledExecutorService monitor =
       Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("xdp-routes", true));
   private int quietPolls;
+  private long pausedUntilNanos = System.nanoTime();
 
   private XdpFrontend(Netlink notifications) {
     this.notifications = notifications;
@@ -34,13 +42,16 @@ public final class XdpFrontend implements AutoCloseable {
   /// Returns the running frontend; empty if no interface can use XDP.
   ///
   /// @param loops the UDP sockets of each event loop; empty unless the transport is native
-  public static Optional<XdpFrontend> start(UdpOptions options, List<List<NativeUdpListener>> loops) {
+  public static Optional<XdpFrontend> start(
+      UdpOptions options, List<List<NativeUdpListener>> loops) {
     try {
       if (loops.isEmpty()) {
         throw new IOException("XDP requires Linux and listen.transport 'native' or 'auto'");
       }
       var frontend = new XdpFrontend(Netlink.subscribe());
-      return frontend.open(options, new ArrayList<>(loops)) ? Optional.of(frontend) : Optional.empty();
+      return frontend.open(options, new ArrayList<>(loops))
+          ? Optional.of(frontend)
+          : Optional.empty();
     } catch (IOException e) {
       XdpInterface.logFallback(String.join(", ", options.xdpInterfaces()), e.getMessage());
       return Optional.empty();
@@ -67,9 +78,16 @@ public final class XdpFrontend implements AutoCloseable {
   }
 
   private synchronized void poll() {
-    if (!monitor.isShutdown() && (notifications.hasChanges() || ++quietPolls == QUIET_POLLS_MAX)) {
+    long startNanos = System.nanoTime();
+    if (monitor.isShutdown() || startNanos - pausedUntilNanos < 0) {
+      return;
+    }
+    if (notifications.hasChanges() || ++quietPolls == QUIET_POLLS_MAX) {
       quietPolls = 0;
       interfaces.forEach(XdpInterface::refresh);
+      long endNanos = System.nanoTime();
+      pausedUntilNanos =
+          endNanos + Math.min(PAUSE_NANOS_MAX, PAUSE_FACTOR * (endNanos - startNanos));
     }
   }
 

@@ -31,7 +31,8 @@ final class XdpInterface implements AutoCloseable {
   /// Attaches to an interface. No query is redirected before the first [#refresh].
   ///
   /// @param loops the UDP sockets of each event loop; the queues are assigned in turn
-  XdpInterface(String name, List<List<NativeUdpListener>> loops, int receiveBufferBytes) throws IOException {
+  XdpInterface(String name, List<List<NativeUdpListener>> loops, int receiveBufferBytes)
+      throws IOException {
     listeners = loops.getFirst();
     attached = NetworkLink.read(name);
     int queueCount = attached.queueCount();
@@ -65,7 +66,9 @@ final class XdpInterface implements AutoCloseable {
       if (!isActive) {
         LOG.info(
             "answering UDP queries through XDP on {} (queues: {}, mode: {})",
-            attached.name(), queues.size(), isZeroCopy ? "zero-copy" : "copy");
+            attached.name(),
+            queues.size(),
+            isZeroCopy ? "zero-copy" : "copy");
       }
       isActive = true;
     } catch (IOException | RuntimeException e) {
@@ -91,7 +94,8 @@ final class XdpInterface implements AutoCloseable {
     }
   }
 
-  private Map<InetSocketAddress, Long> destinations(List<InetAddress> local, long mac) throws IOException {
+  private Map<InetSocketAddress, Long> destinations(List<InetAddress> local, long mac)
+      throws IOException {
     var destinations = new HashMap<InetSocketAddress, Long>();
     for (var address : local) {
       var bits = ClientPrefix.of(address);
@@ -103,7 +107,8 @@ final class XdpInterface implements AutoCloseable {
       }
     }
     if (destinations.isEmpty()) {
-      throw new IOException("every listen address is loopback, link-local or unassigned, or uses the PROXY protocol");
+      throw new IOException(
+          "every listen address is loopback, link-local or unassigned, or uses the PROXY protocol");
     }
     return destinations;
   }
@@ -131,18 +136,23 @@ final class XdpInterface implements AutoCloseable {
   }
 
   static void logFallback(String name, @Nullable String reason) {
-    LOG.warn("cannot use XDP on {}, using sockets instead: {}; see the requirements in docs/xdp.md", name, reason);
+    LOG.warn(
+        "cannot use XDP on {}, using sockets instead: {}; see the requirements in docs/xdp.md",
+        name,
+        reason);
   }
 
   @Override
   public void close() {
+    if (isClosed) {
+      return;
+    }
     isClosed = true;
     // Detaching resets some network cards, so the queues are drained first if possible.
     if (!stopRedirecting()) {
       filter.close();
     }
     queues.forEach(XdpQueue::stop);
-    queues.clear();
     filter.close();
   }
 }

@@ -1,8 +1,5 @@
 package io.swarmdns.transport.xdp;
 
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-
 import static io.swarmdns.transport.xdp.BpfAssembler.ANY_BIT;
 import static io.swarmdns.transport.xdp.BpfAssembler.AT_MOST;
 import static io.swarmdns.transport.xdp.BpfAssembler.EQUAL;
@@ -12,14 +9,17 @@ import static io.swarmdns.transport.xdp.BpfAssembler.U16;
 import static io.swarmdns.transport.xdp.BpfAssembler.U32;
 import static io.swarmdns.transport.xdp.BpfAssembler.U64;
 import static io.swarmdns.transport.xdp.BpfAssembler.U8;
+
 import io.swarmdns.transport.xdp.BpfAssembler.Register;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 
 /// Generates the BPF program that selects the frames for AF_XDP, and encodes its map entries.
 ///
 /// A frame is redirected if it is a plain, unfragmented UDP datagram, its destination is in the
 /// listener map, and the route map has a next hop for its source. The program then replaces the
-/// frame's source MAC address with that of the next hop, and the EtherType with the route's MTU,
-/// so that [UdpFrame] needs no lookup. Every other frame goes to the kernel unchanged.
+/// frame's source MAC address with that of the next hop, and the EtherType with the route's MTU, so
+/// that [UdpFrame] needs no lookup. Every other frame goes to the kernel unchanged.
 ///
 /// The route map replaces `bpf_fib_lookup`, which works only on hosts that forward packets.
 ///

@@ -7,8 +7,8 @@ import io.netty.channel.epoll.EpollIoOps;
 import io.netty.channel.unix.FileDescriptor;
 import io.netty.util.concurrent.Future;
 import io.swarmdns.transport.core.DnsEventLoop;
-import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.transport.core.FrontendCounters;
+import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.transport.core.MessageLimits;
 import io.swarmdns.transport.core.QueryDispatcher;
 import io.swarmdns.transport.core.ReturnPath;
@@ -79,7 +79,9 @@ final class XdpQueue implements EpollIoHandle {
     registration = registered;
     registered.submit(EpollIoOps.EPOLLIN);
     loop.add(this::answerBatch);
-    maintenance = loop.eventLoop().scheduleWithFixedDelay(this::maintain, 0, MAINTENANCE_MILLIS, TimeUnit.MILLISECONDS);
+    maintenance =
+        loop.eventLoop()
+            .scheduleWithFixedDelay(this::maintain, 0, MAINTENANCE_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   @Override

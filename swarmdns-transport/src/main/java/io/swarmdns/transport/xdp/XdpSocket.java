@@ -15,10 +15,9 @@ import java.util.concurrent.locks.LockSupport;
 
 /// An AF_XDP socket on one queue of an interface, with its packet memory (UMEM) and rings.
 ///
-/// Query frames circulate through the fill and receive rings. Response frames circulate through
-/// the transmit and completion rings, and wait on a stack in between, so that the most recently
-/// cached frames are reused first. Each ring can hold all frames of its kind. Confined to one
-/// thread.
+/// Query frames circulate through the fill and receive rings. Response frames circulate through the
+/// transmit and completion rings, and wait on a stack in between, so that the most recently cached
+/// frames are reused first. Each ring can hold all frames of its kind. Confined to one thread.
 final class XdpSocket implements AutoCloseable {
   private static final int AF_XDP = 44;
   private static final int SOL_XDP = 283;
@@ -43,7 +42,8 @@ final class XdpSocket implements AutoCloseable {
   /// Holds the largest response of the engine, although only the first chunk can be transmitted.
   private static final long RESPONSE_STRIDE = 3L * CHUNK_BYTES;
 
-  /// The kernel releases the queue of a closed socket asynchronously, so a restart may have to wait.
+  /// The kernel releases the queue of a closed socket asynchronously, so a restart may have to
+  /// wait.
   private static final int BIND_ATTEMPTS_MAX = 100;
 
   private static final Duration BIND_PAUSE = Duration.ofMillis(30);
@@ -75,7 +75,8 @@ final class XdpSocket implements AutoCloseable {
   private record Mapping(long address, long bytes) {}
 
   private final List<Mapping> mappings = new ArrayList<>();
-  private final MemorySegment scratch = Arena.ofAuto().allocate(Long.BYTES + OFFSETS_BYTES, Long.BYTES);
+  private final MemorySegment scratch =
+      Arena.ofAuto().allocate(Long.BYTES + OFFSETS_BYTES, Long.BYTES);
   private final FileDescriptor fd;
   private final long umem;
   private final XdpRing receive;
@@ -87,10 +88,13 @@ final class XdpSocket implements AutoCloseable {
 
   /// Binds in zero-copy mode if the driver supports that mode, and otherwise in copy mode.
   XdpSocket(int interfaceIndex, int queue, int receiveBufferBytes) throws IOException {
-    int queryFrames = Math.max(QUERY_FRAMES_MIN, Integer.highestOneBit(receiveBufferBytes / CHUNK_BYTES));
+    int queryFrames =
+        Math.max(QUERY_FRAMES_MIN, Integer.highestOneBit(receiveBufferBytes / CHUNK_BYTES));
     long queryBytes = (long) queryFrames * CHUNK_BYTES;
-    fd = new FileDescriptor(
-        LinuxSyscalls.require("opening an AF_XDP socket", "socket", AF_XDP, LinuxSyscalls.RAW_SOCKET));
+    fd =
+        new FileDescriptor(
+            LinuxSyscalls.require(
+                "opening an AF_XDP socket", "socket", AF_XDP, LinuxSyscalls.RAW_SOCKET));
     try {
       umem = registerMemory(queryBytes + RESPONSE_FRAMES * RESPONSE_STRIDE);
       receive = ring(RingKind.RECEIVE, queryFrames);
@@ -128,8 +132,12 @@ final class XdpSocket implements AutoCloseable {
       setOption("creating an AF_XDP ring", kind.sizeOption, value);
     }
     long at = option(MMAP_OFFSETS, OFFSETS_BYTES) + kind.offsetsAt;
-    var offsets = new XdpRing.Offsets(
-        Memory.getLong(at), Memory.getLong(at + 8), Memory.getLong(at + 16), Memory.getLong(at + 24));
+    var offsets =
+        new XdpRing.Offsets(
+            Memory.getLong(at),
+            Memory.getLong(at + 8),
+            Memory.getLong(at + 16),
+            Memory.getLong(at + 24));
     if (offsets.entries() == 0) {
       throw new IOException("the kernel did not report the layout of the AF_XDP rings");
     }
@@ -157,7 +165,8 @@ final class XdpSocket implements AutoCloseable {
           return;
         }
         if (result != -LinuxSyscalls.EBUSY || attempt == BIND_ATTEMPTS_MAX) {
-          throw new IOException("binding to queue " + queue + ": " + LinuxSyscalls.message(-result));
+          throw new IOException(
+              "binding to queue " + queue + ": " + LinuxSyscalls.message(-result));
         }
         LockSupport.parkNanos(BIND_PAUSE.toNanos());
       }
@@ -165,7 +174,8 @@ final class XdpSocket implements AutoCloseable {
   }
 
   private void setOption(String action, int option, Struct value) throws IOException {
-    LinuxSyscalls.require(action, "setsockopt", fd.intValue(), SOL_XDP, option, value.address, value.size);
+    LinuxSyscalls.require(
+        action, "setsockopt", fd.intValue(), SOL_XDP, option, value.address, value.size);
   }
 
   /// Returns the address of an option's value, which is all zeros if the call fails.

@@ -1,6 +1,5 @@
 package io.swarmdns.transport.core;
 
-import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.netty.bootstrap.Bootstrap;
@@ -16,6 +15,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -49,7 +49,8 @@ class LinuxUdpSocketTest {
   @Test
   void nettyBufferSizesAreForcedWithCapNetAdmin() throws IOException {
     int receiveMax = limit("rmem_max");
-    UdpOptions asked = new UdpOptions(receiveMax + 65_536, UdpOptions.BUFFER_BYTES_MIN, true, List.of());
+    UdpOptions asked =
+        new UdpOptions(receiveMax + 65_536, UdpOptions.BUFFER_BYTES_MIN, true, List.of());
     NettyChannels channels = new NettyChannels(IoTransport.NETTY);
     EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, channels.ioHandlers());
     try {

@@ -1,0 +1,25 @@
+package io.swarmdns.server.config;
+
+import java.util.List;
+
+/// The `listen.xdp` section: the network interfaces that use AF_XDP.
+public record XdpSection(List<String> interfaces) {
+  static final ConfigSection SECTION =
+      new ConfigSection(
+          "listen.xdp",
+          "AF_XDP (Linux): faster UDP that bypasses the kernel's network stack. See docs/xdp.md.");
+
+  private static final ConfigKey<List<String>> INTERFACES =
+      SECTION.list(
+          "interfaces",
+          ValueTypes.listOf(ValueTypes.text(15), 0, 64),
+          List.of(),
+          """
+          Network interfaces on which UDP queries for listen.addresses are answered through XDP.
+          Firewalls and tcpdump do not see these packets. Empty: XDP is disabled.\
+          """);
+
+  static XdpSection of(ConfigValues values) {
+    return new XdpSection(values.get(INTERFACES));
+  }
+}
