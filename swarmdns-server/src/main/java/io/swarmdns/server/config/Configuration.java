@@ -140,9 +140,9 @@ public record Configuration(
   /// Returns the section records in the order of [#SECTIONS].
   private List<Record> sections() {
     return List.of(
-        node, listen, proxy, xdp, tcp, tls, doh, doq, api, openId, dyndns, zones, cluster, bootstrap,
-        relay, transfers, signing, backup, answers, health, geo, alias, cookies, rateLimit, metrics,
-        queryLog, log);
+        node, listen, proxy, xdp, tcp, tls, doh, doq, api, openId, dyndns, zones, cluster,
+        bootstrap, relay, transfers, signing, backup, answers, health, geo, alias, cookies,
+        rateLimit, metrics, queryLog, log);
   }
 
   private static String nearest(String name, Set<String> known) {

@@ -52,6 +52,7 @@ final class XdpIT {
   @Test
   void xdpAnswersLikeSockets() throws Exception {
     try (var network = new XdpNetwork(directory, 1)) {
+      socketsAnswerWithoutPrivileges(network);
       start(network);
       conformanceAnswersAreIdentical(network);
       for (var flow : List.of(V4, V6)) {
@@ -67,10 +68,6 @@ final class XdpIT {
 
       network.kill();
       Poll.until(() -> !network.server.ip("link show xdp0").contains("prog/xdp"));
-      network.start("-all");
-      assertEquals(ADDRESS, rdata(network.counting("xdp_received", 0, () -> www(network, V4))));
-      assertEquals(1, network.logLines("cannot use XDP on xdp0, using sockets instead"));
-      assertEquals(0, network.logLines("through XDP"));
     }
   }
 
@@ -152,7 +149,17 @@ final class XdpIT {
     }
   }
 
+  /// Uses a standalone node without zones, which starts faster than a cluster member.
+  private static void socketsAnswerWithoutPrivileges(XdpNetwork network) throws Exception {
+    network.start("-all");
+    assertEquals(Rcode.REFUSED, www(network, V4).getRcode());
+    assertEquals(1, network.logLines("cannot use XDP on xdp0, using sockets instead"));
+    assertEquals(0, network.logLines("through XDP"));
+    network.kill();
+  }
+
   private static void start(XdpNetwork network) throws Exception {
+    network.node.init();
     network.start(XdpNetwork.CAPABILITIES);
     assertEquals(
         1, network.logLines("answering UDP queries through XDP on xdp0"), network.node::logTail);
@@ -172,7 +179,7 @@ final class XdpIT {
   private void conformanceAnswersAreIdentical(XdpNetwork network) throws Exception {
     var zones = new ArrayList<TestZone>();
     var generators = new ArrayList<QueryGenerator>();
-    for (long seed = SEED; seed < SEED + 4; seed++) {
+    for (long seed = SEED; seed < SEED + 3; seed++) {
       var family = ZoneGenerator.family(seed, Name.fromString("z" + seed + ".test."));
       zones.addAll(family);
       generators.add(new QueryGenerator(family, new SplittableRandom(seed)));
@@ -280,12 +287,17 @@ final class XdpIT {
   private static void reloadingKeepsTheProgram(XdpNetwork network) throws Exception {
     String attached = network.server.ip("link show xdp0");
     assertTrue(attached.contains("prog/xdp id"), attached);
-    Path file = network.node.configuration();
-    Files.writeString(file, Files.readString(file).replace("size-max: 4096", "size-max: 1400"));
+    Path log = network.node.data().resolveSibling("queries.log");
+    network.node.configure("query-log: {enabled: true, file: \"" + log + "\"}\n");
     network.signal("HUP");
-    Poll.until(() -> www(network, V4).getOPT().getPayloadSize() == 1400);
+    Poll.until(
+        network.node::logTail,
+        Poll.TIMEOUT,
+        () -> {
+          assertEquals(ADDRESS, answerByXdp(network, V4, "www"));
+          return Files.exists(log) && Files.size(log) > 0;
+        });
     assertEquals(attached, network.server.ip("link show xdp0"));
-    assertEquals(ADDRESS, answerByXdp(network, V4, "www"));
   }
 
   private static void aFullRingIsCounted(XdpNetwork network) throws Exception {

@@ -41,8 +41,8 @@ final class XdpNetwork implements AutoCloseable {
   /// A client behind a gateway, and the only client that is subject to rate limiting.
   static final Flow ROUTED = new Flow("203.0.113.7", V4.to());
 
-  static final int PORT = 5300;
-  static final int PROXY_PORT = 5301;
+  static final int PORT = 5400;
+  static final int PROXY_PORT = 5401;
   static final String CAPABILITIES = "-all,+bpf,+net_admin,+net_raw,+ipc_lock";
 
   final NetworkNamespace server = new NetworkNamespace();
@@ -52,6 +52,7 @@ final class XdpNetwork implements AutoCloseable {
   private final int queues;
 
   XdpNetwork(Path directory, int queues) throws Exception {
+    ClusterAotCache.createOnce();
     this.queues = queues;
     server.ip(
         """
@@ -78,7 +79,6 @@ final class XdpNetwork implements AutoCloseable {
           slip: 1
           exempt: [192.0.2.0/24, 198.51.100.0/24, "2001:db8::/32"]
         """);
-    node.init();
   }
 
   static void configureLinks(NetworkNamespace namespace, int host) throws Exception {
@@ -149,8 +149,15 @@ final class XdpNetwork implements AutoCloseable {
 
   long counter(String event) throws Exception {
     String name = "swarmdns_frontend_events_total{event=\"" + event + "\"} ";
-    var line = httpGet(node, "/metrics").lines().filter(each -> each.startsWith(name)).findFirst();
-    return (long) Double.parseDouble(line.orElseThrow().substring(name.length()));
+    var lines = new ArrayList<String>();
+    // On a busy machine, the first request can exceed the time limit of the metrics endpoint.
+    Poll.until(
+        node::logTail,
+        Poll.TIMEOUT,
+        () ->
+            lines.addAll(
+                httpGet(node, "/metrics").lines().filter(line -> line.startsWith(name)).toList()));
+    return (long) Double.parseDouble(lines.getFirst().substring(name.length()));
   }
 
   private String httpGet(TestNode from, String path) throws Exception {
