@@ -151,6 +151,7 @@ final class XdpIT {
 
   /// Uses a standalone node without zones, which starts faster than a cluster member.
   private static void socketsAnswerWithoutPrivileges(XdpNetwork network) throws Exception {
+    Files.createDirectory(network.node.data().resolveSibling("zones"));
     network.start("-all");
     assertEquals(Rcode.REFUSED, www(network, V4).getRcode());
     assertEquals(1, network.logLines("cannot use XDP on xdp0, using sockets instead"));
