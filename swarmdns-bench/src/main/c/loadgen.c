@@ -20,8 +20,9 @@
  *
  * SIGTERM ends the run early, and the results so far are printed.
  *
- * Prints one line of key=value pairs: sent answered lost wrong hostile seconds qps p50_us p99_us p999_us
- * `hostile` counts the malformed packets. All other values cover only queries that require a response.
+ * Prints one line of key=value pairs: sent answered lost wrong hostile seconds qps p50_us p99_us p999_us busy
+ * `hostile` counts the malformed packets, and `busy` is the fraction of a core that this program used.
+ * All other values cover only queries that require a response.
  */
 #define _GNU_SOURCE
 #include <arpa/inet.h>
@@ -94,11 +95,16 @@ static uint64_t start_ns;
 static double rate; /* queries per second, or 0 to send as fast as the server answers */
 static uint32_t histogram[HISTOGRAM];
 
-static uint64_t now_ns(void)
+static uint64_t clock_ns(clockid_t clock)
 {
 	struct timespec t;
-	clock_gettime(CLOCK_MONOTONIC, &t);
+	clock_gettime(clock, &t);
 	return (uint64_t)t.tv_sec * 1000000000 + (uint64_t)t.tv_nsec;
+}
+
+static uint64_t now_ns(void)
+{
+	return clock_ns(CLOCK_MONOTONIC);
 }
 
 static void die(const char *what)
@@ -242,6 +248,17 @@ static void send_all(int fd, struct iovec *datagrams, unsigned count)
 	}
 }
 
+/* Frees the oldest ID. If its query is still unanswered, the query counts as lost. */
+static void release_oldest(struct lane *lane)
+{
+	struct flight *flight = &lane->flights[lane->oldest_id++];
+	if (flight->query != NULL) {
+		flight->query = NULL;
+		lane->under_way--;
+		lost++;
+	}
+}
+
 /* Sends up to `count` queries and returns the number sent. */
 static unsigned ask(struct lane *lane, unsigned count)
 {
@@ -251,8 +268,8 @@ static unsigned ask(struct lane *lane, unsigned count)
 	unsigned n = 0;
 	for (; n < count && n < BATCH; n++) {
 		uint16_t id = (uint16_t)(lane->next_id + n);
-		if (lane->flights[id].query != NULL)
-			break;
+		if ((uint16_t)(id + 1) == lane->oldest_id)
+			release_oldest(lane); /* a lost query must not stall the socket when the IDs wrap around */
 		const struct query *q = &queries[query_next + n < query_count ? query_next + n : (query_next + n) % query_count];
 		memcpy(buffers[n], q->message, q->length);
 		buffers[n][0] = (uint8_t)(id >> 8);
@@ -295,7 +312,7 @@ static unsigned collect(struct lane *lane, int check)
 	static uint8_t buffers[BATCH][ANSWER_MAX];
 	static struct iovec vectors[BATCH];
 	static struct mmsghdr headers[BATCH];
-	for (unsigned i = 0; i < BATCH; i++) {
+	for (unsigned i = 0; i < BATCH && vectors[i].iov_base == NULL; i++) { /* only in the first call */
 		vectors[i] = (struct iovec){buffers[i], ANSWER_MAX};
 		headers[i].msg_hdr = (struct msghdr){.msg_iov = &vectors[i], .msg_iovlen = 1};
 	}
@@ -325,14 +342,9 @@ static void expire(struct lane *lane)
 	uint64_t now = now_ns();
 	while (lane->oldest_id != lane->next_id) {
 		struct flight *flight = &lane->flights[lane->oldest_id];
-		if (flight->query != NULL) {
-			if (now - flight->sent_ns < TIMEOUT_NS)
-				return;
-			flight->query = NULL;
-			lane->under_way--;
-			lost++;
-		}
-		lane->oldest_id++;
+		if (flight->query != NULL && now - flight->sent_ns < TIMEOUT_NS)
+			return;
+		release_oldest(lane);
 	}
 }
 
@@ -393,6 +405,7 @@ int main(int argc, char **argv)
 	load(arguments[2]);
 	open_lanes(arguments[0], atoi(arguments[1]));
 	learn_cookie();
+	uint64_t start_cpu_ns = clock_ns(CLOCK_THREAD_CPUTIME_ID);
 	start_ns = now_ns();
 	uint64_t end = start_ns + (uint64_t)(seconds * 1e9);
 	uint64_t now = start_ns;
@@ -422,6 +435,7 @@ int main(int argc, char **argv)
 	} while (now < end && !told_to_end);
 	uint64_t in_time = answered;
 	seconds = (double)(now - start_ns) / 1e9;
+	double busy = (double)(clock_ns(CLOCK_THREAD_CPUTIME_ID) - start_cpu_ns) / 1e9 / seconds;
 	uint64_t stop = now_ns() + TIMEOUT_NS;
 	while (due_to_come() > 0 && now_ns() < stop) {
 		wait_for_answers(10);
@@ -429,8 +443,8 @@ int main(int argc, char **argv)
 			collect(&lanes[i], check);
 	}
 	lost += due_to_come();
-	printf("sent=%lu answered=%lu lost=%lu wrong=%lu hostile=%lu seconds=%.3f qps=%.0f p50_us=%u p99_us=%u p999_us=%u\n",
+	printf("sent=%lu answered=%lu lost=%lu wrong=%lu hostile=%lu seconds=%.3f qps=%.0f p50_us=%u p99_us=%u p999_us=%u busy=%.2f\n",
 		sent - hostile, answered, lost, wrong, hostile, seconds, (double)in_time / seconds,
-		percentile(.5), percentile(.99), percentile(.999));
+		percentile(.5), percentile(.99), percentile(.999), busy);
 	return 0;
 }

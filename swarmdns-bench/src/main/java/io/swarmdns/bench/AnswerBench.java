@@ -9,13 +9,15 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /// Measures how many UDP queries per second SwarmDNS and other DNS servers answer on one core. All
 /// servers run at the same time, but only one receives queries at a time.
+///
+/// SwarmDNS runs twice. In the case `udp-single`, it sends each answer by itself, as it must when
+/// the queries come from many resolvers. In the case `udp`, it may use UDP segmentation offload.
 @Command(
     name = "answer",
     description = "Measures UDP queries per second on one core, compared with NSD and Knot DNS.",
@@ -87,13 +89,15 @@ final class AnswerBench extends BenchCommand {
       System.err.println("--views cannot be combined with --limited, --latency or --server");
       return 2;
     }
+    if (!servers.contains(BenchServer.OURS)) {
+      System.err.println("--server must include ours");
+      return 2;
+    }
     servers = views ? List.of(BenchServer.OURS, BenchServer.BIND) : servers;
     IdleMachineCheck.warnIfBusy();
     generator = new LoadGenerator(bench.home().loadGenerator().program(), sockets);
     rounds = rounds > 0 ? rounds : quick ? 3 : 5;
-    for (BenchServer kind : servers) {
-      System.out.println(kind.label() + ": " + kind.version(bench.home().install()));
-    }
+    bench.printVersions(servers);
     for (BenchZone zone : zones) {
       for (var group : bySetup(zone).entrySet()) {
         measure(zone, group.getKey(), group.getValue());
@@ -122,8 +126,11 @@ final class AnswerBench extends BenchCommand {
     List<BenchServerProcess> running = new ArrayList<>();
     var echo = startEcho();
     try {
+      if (!views) {
+        running.add(startWithoutSegmentation(zone, zoneFile));
+      }
       for (BenchServer kind : servers) {
-        Path configuration = configure(kind, zone, zoneFile, setup.cookies());
+        Path configuration = withLimits(bench.configure(kind, zone, zoneFile, setup.cookies()));
         running.add(
             views && kind == BenchServer.BIND
                 ? ViewsWorkload.startBind(bench, zone, configuration)
@@ -154,9 +161,13 @@ final class AnswerBench extends BenchCommand {
     }
   }
 
-  private Path configure(BenchServer kind, BenchZone zone, Path zoneFile, CookieMode cookies)
-      throws IOException {
-    Path configuration = bench.configure(kind, zone, zoneFile, cookies);
+  private BenchServerProcess startWithoutSegmentation(BenchZone zone, Path zoneFile)
+      throws IOException, InterruptedException {
+    Path configuration = withLimits(bench.configureSecond(zone, zoneFile));
+    return bench.startSecond(zone, configuration, "env", "SWARMDNS_LISTEN_SEGMENTATION=false");
+  }
+
+  private Path withLimits(Path configuration) throws IOException {
     if (limited) {
       bench.append("limited", configuration);
     }
@@ -174,36 +185,48 @@ final class AnswerBench extends BenchCommand {
     return mix.file(zone, bench.home().data());
   }
 
-  /// One server's throughput and CPU time per query, with one value per round.
-  private record Measured(Measurements qps, Measurements userMicros, Measurements systemMicros) {
-    Measured() {
-      this(new Measurements(), new Measurements(), new Measurements());
-    }
-  }
-
-  private void measure(BenchZone zone, QueryMix mix, List<BenchServerProcess> servers)
+  /// @param running SwarmDNS without segmentation, followed by the servers of `--server`
+  private void measure(BenchZone zone, QueryMix mix, List<BenchServerProcess> running)
       throws IOException, InterruptedException {
     Path queries = queries(zone, mix);
-    Map<BenchServer, Measured> measured = new EnumMap<>(BenchServer.class);
+    var others = running.subList(1, running.size());
+    var single = new Throughput("ours, each answer by itself");
+    var segmented = new Throughput("ours, segmented");
+    Map<BenchServer, Throughput> peers = new EnumMap<>(BenchServer.class);
     var echoQps = new Measurements();
     for (int round = 0; round < rounds; round++) {
-      for (var server : servers) {
-        var before = server.cpuTime();
-        Outcome outcome = generator.saturate(server.port(), queries, seconds());
-        var used = server.cpuTime().minus(before);
-        var of = measured.computeIfAbsent(server.kind(), _ -> new Measured());
-        of.qps.add(outcome.qps());
-        of.userMicros.add((double) used.userMicros() / outcome.answered());
-        of.systemMicros.add((double) used.systemMicros() / outcome.answered());
-        report(server, mix, outcome);
+      measureRound(running.getFirst(), mix, queries, single);
+      for (var server : others) {
+        var throughput =
+            server.kind() == BenchServer.OURS
+                ? segmented
+                : peers.computeIfAbsent(server.kind(), kind -> new Throughput(kind.label()));
+        measureRound(server, mix, queries, throughput);
       }
       echoQps.add(generator.unchecked(bench.echoPort(), queries, seconds()).qps());
     }
-    print(zone, mix, measured, echoQps.median());
-    var nsd = measured.get(BenchServer.NSD);
+    var rows = new ArrayList<>(List.of(single));
+    rows.addAll(peers.values());
+    rows.add(segmented);
+    Throughput.printTable(zone, mix, rows);
+    System.out.printf("  %-27s %9.0f%n", "echo", echoQps.median());
+    rows.forEach(row -> row.warning().ifPresent(System.out::println));
+    String name = mix.label() + "/" + zone.name();
+    printResult(name + "/udp-single", single, peers, echoQps.median());
+    printResult(name + "/udp", segmented, peers, echoQps.median());
+    var nsd = peers.get(BenchServer.NSD);
     if (latency && nsd != null) {
-      measureLatency(zone, mix, servers, nsd.qps.median() / 2);
+      measureLatency(zone, mix, others, nsd.qps() / 2);
     }
+  }
+
+  private void measureRound(
+      BenchServerProcess server, QueryMix mix, Path queries, Throughput throughput)
+      throws IOException, InterruptedException {
+    var before = server.cpuTime();
+    Outcome outcome = generator.saturate(server.port(), queries, seconds());
+    throughput.add(outcome, server.cpuTime().minus(before));
+    report(server, mix, outcome);
   }
 
   /// @param running SwarmDNS without views, BIND with views, and SwarmDNS with views
@@ -276,34 +299,15 @@ final class AnswerBench extends BenchCommand {
     }
   }
 
-  private static void print(
-      BenchZone zone, QueryMix mix, Map<BenchServer, Measured> measured, double echoQps) {
-    System.out.printf("%n%s, %s records%n", mix.label(), zone.name());
-    System.out.printf(
-        "  %-6s %9s %19s %8s %8s%n", "", "queries/s", "(lowest, highest)", "user", "system");
-    var result = new StringBuilder();
-    double best = 0;
-    for (var entry : measured.entrySet()) {
-      String name = entry.getKey().label();
-      var of = entry.getValue();
-      double qps = of.qps.median();
-      System.out.printf(
-          "  %-6s %9.0f (%8.0f, %8.0f) %5.2f us %5.2f us%n",
-          name, qps, of.qps.min(), of.qps.max(), of.userMicros.median(), of.systemMicros.median());
-      result.append(
-          String.format(
-              " %s_qps=%.0f %s_user_us=%.2f %s_sys_us=%.2f",
-              name, qps, name, of.userMicros.median(), name, of.systemMicros.median()));
-      best = entry.getKey() == BenchServer.OURS ? best : Math.max(best, qps);
-    }
-    double ours = Objects.requireNonNull(measured.get(BenchServer.OURS)).qps.median();
-    System.out.printf("  %-6s %9.0f%n", "echo", echoQps);
-    System.out.printf(
-        "RESULT answer case=%s/%s/udp%s echo_qps=%.0f%s%n",
-        mix.label(),
-        zone.name(),
-        result,
-        echoQps,
-        best == 0 ? "" : String.format(" ratio=%.2f", ours / best));
+  private static void printResult(
+      String name, Throughput ours, Map<BenchServer, Throughput> peers, double echoQps) {
+    var result = new StringBuilder(ours.resultKeys("ours"));
+    peers.forEach((kind, peer) -> result.append(peer.resultKeys(kind.label())));
+    result.append(" echo_qps=%.0f".formatted(echoQps));
+    peers.values().stream()
+        .mapToDouble(Throughput::qps)
+        .max()
+        .ifPresent(best -> result.append(" ratio=%.2f".formatted(ours.qps() / best)));
+    System.out.println("RESULT answer case=" + name + result);
   }
 }

@@ -86,6 +86,7 @@ import picocli.CommandLine.Spec;
 public final class Bench implements Runnable {
   private static final String BESIDE = "--beside";
   private static final String TURNS = "--turns";
+  private static final int SECOND_PORT_OFFSET = 6;
 
   @Option(
       names = "--ports",
@@ -173,6 +174,12 @@ public final class Bench implements Runnable {
     return install == null ? home : new BenchPaths(home.project(), install.toAbsolutePath());
   }
 
+  void printVersions(List<BenchServer> servers) throws IOException, InterruptedException {
+    for (BenchServer kind : servers) {
+      System.out.println(kind.label() + ": " + kind.version(home().install()));
+    }
+  }
+
   /// Returns the port of the UDP echo server (`echo.c`).
   int echoPort() {
     return firstPort;
@@ -213,6 +220,32 @@ public final class Bench implements Runnable {
     var command = new ArrayList<>(List.of(before));
     command.addAll(kind.command(home().install(), configuration));
     return BenchServerProcess.start(kind, zone, configuration, port(kind), command, first);
+  }
+
+  /// Writes the configuration of a second SwarmDNS server, which has its own port and directory.
+  Path configureSecond(BenchZone zone, Path zoneFile) throws IOException {
+    return BenchServer.OURS.configure(
+        zone,
+        zoneFile,
+        CookieMode.ANSWERED,
+        home().templates(),
+        freshDirectory("ours-second"),
+        secondPort());
+  }
+
+  /// Starts the server of [#configureSecond] and waits for its first answer.
+  ///
+  /// @param before a command prefix, such as `env` with variable assignments
+  BenchServerProcess startSecond(BenchZone zone, Path configuration, String... before)
+      throws IOException, InterruptedException {
+    var command = new ArrayList<>(List.of(before));
+    command.addAll(BenchServer.OURS.command(home().install(), configuration));
+    return BenchServerProcess.start(
+        BenchServer.OURS, zone, configuration, secondPort(), command, () -> {});
+  }
+
+  int secondPort() {
+    return firstPort + SECOND_PORT_OFFSET;
   }
 
   /// Unpacks the archive of another build and runs `swarmdnsd prepare` in it. The resulting

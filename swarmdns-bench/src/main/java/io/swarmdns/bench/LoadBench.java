@@ -45,6 +45,7 @@ final class LoadBench extends BenchCommand {
   @Override
   public Integer call() throws Exception {
     IdleMachineCheck.warnIfBusy();
+    bench.printVersions(servers);
     Path file = zone.file(bench.home().data(), SigningMode.UNSIGNED);
     Map<BenchServer, Measured> measured = new EnumMap<>(BenchServer.class);
     var restart = new Measurements();

@@ -43,6 +43,7 @@ record LoadGenerator(Path program, int sockets) {
   ///
   /// @param hostile the number of malformed packets sent in addition to the queries; no response to
   ///   these packets is expected
+  /// @param busy the fraction of its core that the generator used
   record Outcome(
       long sent,
       long answered,
@@ -52,7 +53,9 @@ record LoadGenerator(Path program, int sockets) {
       double qps,
       double p50,
       double p99,
-      double p999) {}
+      double p999,
+      double seconds,
+      double busy) {}
 
   /// Sends queries as fast as the server answers them.
   Outcome saturate(int port, Path queries, double seconds)
@@ -192,6 +195,8 @@ record LoadGenerator(Path program, int sockets) {
         values.decimal("qps"),
         values.decimal("p50_us"),
         values.decimal("p99_us"),
-        values.decimal("p999_us"));
+        values.decimal("p999_us"),
+        values.decimal("seconds"),
+        values.decimal("busy"));
   }
 }

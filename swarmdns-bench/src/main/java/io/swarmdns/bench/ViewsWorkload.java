@@ -19,7 +19,6 @@ import java.util.stream.IntStream;
 final class ViewsWorkload {
   private static final int VIEWS = 10;
   private static final int NETWORKS_PER_VIEW = 1_000;
-  private static final int PORT_OFFSET = 6;
   private static final String PROBE_ZONE = "view.test.";
   private static final int ANCOUNT_LOW_AT = 7;
 
@@ -51,16 +50,12 @@ final class ViewsWorkload {
   /// Starts a second SwarmDNS server, whose views inherit the test zone.
   static BenchServerProcess startOurs(Bench bench, BenchZone zone, Path zoneFile)
       throws IOException, InterruptedException {
-    var kind = BenchServer.OURS;
-    int port = bench.firstPort + PORT_OFFSET;
-    Path home = bench.freshDirectory("ours-views");
-    Path configuration =
-        kind.configure(zone, zoneFile, CookieMode.ANSWERED, bench.home().templates(), home, port);
-    var command = kind.command(bench.home().install(), configuration);
-    var server = BenchServerProcess.start(kind, zone, configuration, port, command, () -> {});
+    Path configuration = bench.configureSecond(zone, zoneFile);
+    Path home = configuration.resolveSibling("");
+    var server = bench.startSecond(zone, configuration);
     try (var admin = new BenchAdminClient(home.resolve("data/admin.sock"))) {
       createViews(admin, home);
-      requireLastView(port);
+      requireLastView(server.port());
       return server;
     } catch (IOException | StatusException | RuntimeException e) {
       server.close();
