@@ -10,8 +10,12 @@
  * RCODE, u8 expectation flags (defined below) and the DNS message. Queries are sent roughly in file
  * order, and the file is repeated in a loop.
  *
- * Usage: loadgen [-u] [-s SOCKETS] ADDRESS PORT FILE SECONDS WINDOW [RATE]
+ * Usage: loadgen [-u] [-p] [-s SOCKETS] [-x INTERFACE] ADDRESS PORT FILE SECONDS WINDOW [RATE]
  *   -u      do not validate responses, for example when measuring the echo server
+ *   -p      with RATE, pause between bursts instead of spinning, which makes the latencies meaningless,
+ *           and do not use UDP_SEGMENT, which older kernels reject without checksum offload
+ *   -x      use AF_XDP on this veth device instead of sockets, with 32,768 source ports. The source
+ *           address is ADDRESS plus 1, and each MAC address is 02:00 followed by the IPv4 address
  *   SOCKETS the number of client sockets, each with its own port; default 8
  *   WINDOW  the maximum number of outstanding queries over all sockets; at least one per socket
  *   RATE    queries per second; if omitted or 0, as fast as the server answers. At a fixed rate,
@@ -42,6 +46,8 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "xsk.h"
+
 enum {
 	SOCKETS = 8, /* the default for -s */
 	SOCKETS_MAX = 1000,
@@ -50,6 +56,8 @@ enum {
 	QUERY_MAX = 512,
 	ANSWER_MAX = 4096,
 	SOCKET_BUFFER = 4 << 20,
+	PAUSE_US = 20000, /* for -p */
+	SPIN_NS = 10000, /* for -x */
 	HISTOGRAM = 100000, /* buckets of one microsecond; the last also counts all higher latencies */
 };
 
@@ -94,6 +102,10 @@ static uint64_t hostile; /* malformed packets, which `sent` includes */
 static uint64_t start_ns;
 static double rate; /* queries per second, or 0 to send as fast as the server answers */
 static uint32_t histogram[HISTOGRAM];
+static int pausing; /* -p */
+static const char *interface; /* -x, or NULL */
+static struct udp_frame frame_template;
+static uint64_t idle_ns; /* the time spent spinning in wait_for_answers() */
 
 static uint64_t clock_ns(clockid_t clock)
 {
@@ -142,6 +154,19 @@ static void load(const char *path)
 	close(fd);
 }
 
+static void open_xdp(struct sockaddr_in to)
+{
+	uint32_t source = htonl(ntohl(to.sin_addr.s_addr) + 1);
+	frame_template = (struct udp_frame){
+		.ethernet = {.ether_dhost = {2}, .ether_shost = {2}, .ether_type = htons(ETHERTYPE_IP)},
+		.ip = {.version = 4, .ihl = 5, .ttl = 64, .protocol = IPPROTO_UDP, .saddr = source, .daddr = to.sin_addr.s_addr},
+		.udp = {.dest = to.sin_port},
+	};
+	memcpy(frame_template.ethernet.ether_dhost + 2, &to.sin_addr, sizeof source);
+	memcpy(frame_template.ethernet.ether_shost + 2, &source, sizeof source);
+	xsk_open(interface);
+}
+
 static void open_lanes(const char *address, int port)
 {
 	struct sockaddr_in to = {.sin_family = AF_INET, .sin_port = htons((uint16_t)port)};
@@ -152,6 +177,10 @@ static void open_lanes(const char *address, int port)
 	lanes = calloc((size_t)lane_count, sizeof *lanes);
 	if (lanes == NULL)
 		die("memory for the sockets");
+	if (interface != NULL) {
+		open_xdp(to);
+		return;
+	}
 	for (int i = 0; i < lane_count; i++) {
 		int fd = socket(AF_INET, SOCK_DGRAM | SOCK_NONBLOCK, 0);
 		int size = SOCKET_BUFFER;
@@ -182,7 +211,7 @@ static void learn_cookie(void)
 	size_t first = 0;
 	while (first < query_count && (queries[first].expected & ENDS_WITH_COOKIE) == 0)
 		first++;
-	if (first == query_count)
+	if (first == query_count || interface != NULL)
 		return;
 	size_t size = queries[first].length - (size_t)SERVER_COOKIE;
 	memcpy(query, queries[first].message, size);
@@ -221,7 +250,7 @@ static void send_all(int fd, struct iovec *datagrams, unsigned count)
 		if (length == 0)
 			continue; /* already batched with an earlier datagram */
 		unsigned first = placed;
-		for (unsigned j = i; j < count; j++)
+		for (unsigned j = i; j < (pausing ? i + 1 : count); j++)
 			if (datagrams[j].iov_len == length) {
 				vectors[placed++] = datagrams[j];
 				datagrams[j].iov_len = 0;
@@ -246,6 +275,39 @@ static void send_all(int fd, struct iovec *datagrams, unsigned count)
 		else if (errno != EAGAIN && errno != ENOBUFS)
 			die("sendmmsg");
 	}
+}
+
+/* Returns the Internet checksum (RFC 1071) of data that is padded with zeros to a multiple of 4 bytes. */
+static uint16_t checksum(const uint8_t *data, size_t length, uint64_t sum)
+{
+	for (size_t at = 0; at < length; at += 4) {
+		uint32_t word;
+		memcpy(&word, data + at, sizeof word);
+		sum += word;
+	}
+	return (uint16_t)~(sum % 0xffff);
+}
+
+static void send_frames(const struct iovec *datagrams, unsigned count)
+{
+	for (unsigned i = 0; i < count; i++) {
+		size_t length = datagrams[i].iov_len;
+		uint64_t address = (uint64_t)(XSK_RING + i) * XSK_FRAME;
+		struct udp_frame *frame = (struct udp_frame *)(xsk.frames + address);
+		const uint8_t *ip = xsk.frames + address + sizeof frame->ethernet;
+		size_t udp_length = sizeof frame->udp + length;
+		*frame = frame_template;
+		memcpy(frame->payload, datagrams[i].iov_base, length);
+		memset(frame->payload + length, 0, 4);
+		frame->ip.tot_len = htons((uint16_t)(sizeof frame->ip + udp_length));
+		frame->ip.check = checksum(ip, sizeof frame->ip, 0);
+		frame->udp.source = htons((uint16_t)(0x8000 | (sent + i)));
+		frame->udp.len = htons((uint16_t)udp_length);
+		uint64_t pseudo_header = (uint64_t)frame->ip.saddr + frame->ip.daddr + htons(IPPROTO_UDP) + frame->udp.len;
+		frame->udp.check = checksum(ip + sizeof frame->ip, udp_length, pseudo_header);
+		xsk_enqueue((struct xdp_desc){.addr = address, .len = (uint32_t)(sizeof *frame + length)});
+	}
+	xsk_flush();
 }
 
 /* Frees the oldest ID. If its query is still unanswered, the query counts as lost. */
@@ -282,7 +344,10 @@ static unsigned ask(struct lane *lane, unsigned count)
 			lane->under_way++;
 		}
 	}
-	send_all(lane->fd, datagrams, n);
+	if (interface != NULL)
+		send_frames(datagrams, n);
+	else
+		send_all(lane->fd, datagrams, n);
 	lane->next_id = (uint16_t)(lane->next_id + n);
 	query_next = (query_next + n) % query_count;
 	sent += n;
@@ -306,12 +371,48 @@ static int is_right(const uint8_t *answer, unsigned length, const struct query *
 		&& memcmp(answer + 12, q->message + 12, question - 12) == 0;
 }
 
+static void count_response(struct lane *lane, const uint8_t *answer, unsigned length, int check, uint64_t now)
+{
+	struct flight *flight = &lane->flights[answer[0] << 8 | answer[1]];
+	if (length < 12 || flight->query == NULL)
+		return; /* too short, too late, or a response to a malformed packet */
+	if (check && !is_right(answer, length, flight->query))
+		wrong++;
+	uint64_t us = (now - flight->due_ns) / 1000;
+	histogram[us < HISTOGRAM ? us : HISTOGRAM - 1]++;
+	flight->query = NULL;
+	lane->under_way--;
+	answered++;
+}
+
+static unsigned collect_frames(struct lane *lane, int check)
+{
+	uint32_t count = xsk_pending(&xsk.rx);
+	if (count == 0)
+		return 0;
+	for (uint32_t i = 0; i < count; i++) { /* the frames are in the cache of the server's core */
+		__builtin_prefetch(xsk.frames + xsk_received(i).addr);
+		__builtin_prefetch(xsk.frames + xsk_received(i).addr + 64);
+	}
+	uint64_t now = now_ns();
+	for (uint32_t i = 0; i < count; i++) {
+		struct xdp_desc received = xsk_received(i);
+		const struct udp_frame *frame = xsk_udp(received);
+		if (frame != NULL)
+			count_response(lane, frame->payload, received.len - (unsigned)sizeof *frame, check, now);
+	}
+	xsk_release(count);
+	return count;
+}
+
 /* Processes one batch of received responses and returns their number. */
 static unsigned collect(struct lane *lane, int check)
 {
 	static uint8_t buffers[BATCH][ANSWER_MAX];
 	static struct iovec vectors[BATCH];
 	static struct mmsghdr headers[BATCH];
+	if (interface != NULL)
+		return collect_frames(lane, check);
 	for (unsigned i = 0; i < BATCH && vectors[i].iov_base == NULL; i++) { /* only in the first call */
 		vectors[i] = (struct iovec){buffers[i], ANSWER_MAX};
 		headers[i].msg_hdr = (struct msghdr){.msg_iov = &vectors[i], .msg_iovlen = 1};
@@ -320,19 +421,8 @@ static unsigned collect(struct lane *lane, int check)
 	if (came <= 0)
 		return 0;
 	uint64_t now = now_ns();
-	for (int i = 0; i < came; i++) {
-		uint16_t id = (uint16_t)(buffers[i][0] << 8 | buffers[i][1]);
-		struct flight *flight = &lane->flights[id];
-		if (headers[i].msg_len < 12 || flight->query == NULL)
-			continue; /* too short, too late, or a response to a malformed packet */
-		if (check && !is_right(buffers[i], headers[i].msg_len, flight->query))
-			wrong++;
-		uint64_t us = (now - flight->due_ns) / 1000;
-		histogram[us < HISTOGRAM ? us : HISTOGRAM - 1]++;
-		flight->query = NULL;
-		lane->under_way--;
-		answered++;
-	}
+	for (int i = 0; i < came; i++)
+		count_response(lane, buffers[i], headers[i].msg_len, check, now);
 	return (unsigned)came;
 }
 
@@ -367,6 +457,13 @@ static uint64_t due_to_come(void)
 static void wait_for_answers(int timeout_ms)
 {
 	static struct pollfd polled[SOCKETS_MAX];
+	if (interface != NULL) {
+		/* Spin on the clock. The server's core would pay for a wake-up, or for a contended ring. */
+		for (uint64_t end = now_ns() + SPIN_NS; now_ns() < end;)
+			continue;
+		idle_ns += SPIN_NS;
+		return;
+	}
 	for (int i = 0; i < lane_count; i++)
 		polled[i] = (struct pollfd){.fd = lanes[i].fd, .events = POLLIN};
 	poll(polled, (nfds_t)lane_count, timeout_ms);
@@ -385,18 +482,24 @@ int main(int argc, char **argv)
 	signal(SIGTERM, end_soon);
 	int check = 1;
 	int option;
-	while ((option = getopt(argc, argv, "us:")) > 0) {
+	while ((option = getopt(argc, argv, "ups:x:")) > 0) {
 		if (option == 'u')
 			check = 0;
+		else if (option == 'p')
+			pausing = 1;
+		else if (option == 'x')
+			interface = optarg;
 		else if (option == 's')
 			lane_count = atoi(optarg);
 		else
 			return 2;
 	}
 	if (argc < optind + 5 || lane_count < 1 || lane_count > SOCKETS_MAX) {
-		fprintf(stderr, "Usage: %s [-u] [-s SOCKETS] ADDRESS PORT FILE SECONDS WINDOW [RATE]\n", argv[0]);
+		fprintf(stderr, "Usage: %s [-u] [-p] [-s SOCKETS] [-x INTERFACE] ADDRESS PORT FILE SECONDS WINDOW [RATE]\n", argv[0]);
 		return 2;
 	}
+	if (interface != NULL)
+		lane_count = 1;
 	char **arguments = argv + optind;
 	double seconds = atof(arguments[3]);
 	unsigned window = (unsigned)(atoi(arguments[4]) / lane_count);
@@ -432,10 +535,14 @@ int main(int argc, char **argv)
 		}
 		if (moved == 0 && rate == 0)
 			wait_for_answers(1);
+		if (moved == 0 && pausing) {
+			usleep(PAUSE_US);
+			now = now_ns();
+		}
 	} while (now < end && !told_to_end);
 	uint64_t in_time = answered;
 	seconds = (double)(now - start_ns) / 1e9;
-	double busy = (double)(clock_ns(CLOCK_THREAD_CPUTIME_ID) - start_cpu_ns) / 1e9 / seconds;
+	double busy = ((double)(clock_ns(CLOCK_THREAD_CPUTIME_ID) - start_cpu_ns) - (double)idle_ns) / 1e9 / seconds;
 	uint64_t stop = now_ns() + TIMEOUT_NS;
 	while (due_to_come() > 0 && now_ns() < stop) {
 		wait_for_answers(10);

@@ -38,6 +38,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     subcommands = {
       AnswerBench.class,
+      XdpBench.class,
       ArchiveBench.class,
       StreamBench.class,
       TransferBench.class,
@@ -74,6 +75,7 @@ import picocli.CommandLine.Spec;
       DisasterRecoverySoak.class,
       SteadySoak.class,
       SteeringSoak.class,
+      XdpSoak.class,
       IdleSoak.class,
       OnCallSoak.class,
       DelayCommand.class,

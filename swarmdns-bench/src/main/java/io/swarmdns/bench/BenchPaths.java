@@ -52,6 +52,15 @@ record BenchPaths(Path project, Path install) {
     return target().resolve("powercut").toAbsolutePath();
   }
 
+  /// The program that sends raw Ethernet frames (`frames.c`).
+  Path frames() {
+    return target().resolve("frames").toAbsolutePath();
+  }
+
+  Path xdpEcho() {
+    return target().resolve("xdpecho").toAbsolutePath();
+  }
+
   Path echo() {
     return target().resolve("echo").toAbsolutePath();
   }

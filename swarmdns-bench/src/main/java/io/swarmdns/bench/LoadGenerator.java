@@ -14,7 +14,9 @@ import java.util.List;
 ///
 /// @param program the compiled program
 /// @param sockets the number of client sockets to send queries from
-record LoadGenerator(Path program, int sockets) {
+/// @param prefix a command prefix that selects the network namespace
+/// @param extraOptions options of `loadgen.c` for every run
+record LoadGenerator(Path program, int sockets, List<String> prefix, List<String> extraOptions) {
   /// The default number of client sockets, modelled on a load balancer in front of the server.
   static final int SOCKETS = 8;
 
@@ -63,8 +65,23 @@ record LoadGenerator(Path program, int sockets) {
     return run(port, queries, seconds, 0);
   }
 
+  /// Sends queries as fast as the server answers them, with at most `window` outstanding.
+  Outcome saturate(InetSocketAddress server, Path queries, double seconds, int window)
+      throws IOException, InterruptedException {
+    return parse(ExternalCommand.run(command(server, queries, seconds, window, 0, CHECKED)));
+  }
+
   LoadGenerator(Path program) {
     this(program, SOCKETS);
+  }
+
+  LoadGenerator(Path program, int sockets) {
+    this(program, sockets, List.of(), List.of());
+  }
+
+  /// Returns a generator that runs in the clients' namespace of the network.
+  LoadGenerator in(VethNetwork network, List<String> options) {
+    return new LoadGenerator(program, sockets, network.clientPrefix(), options);
   }
 
   /// Sends queries as fast as the server answers them, without validating the responses.
@@ -169,7 +186,9 @@ record LoadGenerator(Path program, int sockets) {
       int window,
       double rate,
       List<String> options) {
-    var command = new ArrayList<>(List.of("taskset", "-c", "1", program.toString()));
+    var command = new ArrayList<>(prefix);
+    command.addAll(List.of("taskset", "-c", "1", program.toString()));
+    command.addAll(extraOptions);
     command.addAll(options);
     command.addAll(
         List.of(
