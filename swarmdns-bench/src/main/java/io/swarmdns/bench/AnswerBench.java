@@ -2,6 +2,8 @@ package io.swarmdns.bench;
 
 import io.swarmdns.bench.LoadGenerator.Outcome;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -224,7 +226,10 @@ final class AnswerBench extends BenchCommand {
       BenchServerProcess server, QueryMix mix, Path queries, Throughput throughput)
       throws IOException, InterruptedException {
     var before = server.cpuTime();
-    Outcome outcome = generator.saturate(server.port(), queries, seconds());
+    var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port());
+    int window =
+        server.kind() == BenchServer.KNOT ? LoadGenerator.SMALL_WINDOW : LoadGenerator.WINDOW;
+    Outcome outcome = generator.saturate(address, queries, seconds(), window);
     throughput.add(outcome, server.cpuTime().minus(before));
     report(server, mix, outcome);
   }

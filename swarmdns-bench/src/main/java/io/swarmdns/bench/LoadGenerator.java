@@ -22,7 +22,10 @@ record LoadGenerator(Path program, int sockets, List<String> prefix, List<String
 
   /// The maximum number of outstanding queries: enough to saturate a server, but few enough to fit
   /// in its socket buffer.
-  private static final int WINDOW = 1024;
+  static final int WINDOW = 1024;
+
+  /// A window that fits in the kernel's default socket buffer, which Knot DNS uses.
+  static final int SMALL_WINDOW = 160;
 
   private static final double PROBE_SECONDS = 2;
   private static final int PROBES = 5;

@@ -9,8 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -29,9 +32,6 @@ import picocli.CommandLine.Option;
 final class XdpBench extends BenchCommand {
   /// The limit on outstanding queries for XDP, a quarter of Knot's default ring size.
   private static final int XDP_WINDOW = 512;
-
-  /// The limit for sockets. It fits in the kernel's default receive buffer, which Knot uses.
-  private static final int SOCKET_WINDOW = 160;
 
   private static final double JIT_WARM_UP_SECONDS = 4;
   private static final double WARM_UP_SECONDS = 0.3;
@@ -60,8 +60,14 @@ final class XdpBench extends BenchCommand {
   List<QueryMix> mixes =
       List.of(QueryMix.POSITIVE, QueryMix.NXDOMAIN, QueryMix.MIXED, QueryMix.SIGNED);
 
+  @Option(
+      names = "--mode",
+      split = ",",
+      description = "modes to measure, from ${COMPLETION-CANDIDATES}; default: all")
+  List<Mode> modes = List.of(Mode.values());
+
   /// A server and the way in which it receives queries.
-  private enum Mode {
+  enum Mode {
     OURS_XDP,
     KNOT_XDP,
     OURS,
@@ -118,16 +124,18 @@ final class XdpBench extends BenchCommand {
       ours.pinToFirstCore();
       knot.pinToFirstCore();
       var targets =
-          List.of(
-              new Target(Mode.OURS_XDP, oursLink, ours.port(), ours::cpuTime),
-              new Target(Mode.KNOT_XDP, knotLink, knot.port(), knot::cpuTime),
-              new Target(Mode.OURS, sockets, ours.port(), ours::cpuTime),
-              new Target(Mode.KNOT, sockets, knot.port(), knot::cpuTime),
-              new Target(
-                  Mode.ECHO_XDP,
-                  echoLink,
-                  bench.echoPort(),
-                  () -> CpuTime.of(echo.process().pid())));
+          Stream.of(
+                  new Target(Mode.OURS_XDP, oursLink, ours.port(), ours::cpuTime),
+                  new Target(Mode.KNOT_XDP, knotLink, knot.port(), knot::cpuTime),
+                  new Target(Mode.OURS, sockets, ours.port(), ours::cpuTime),
+                  new Target(Mode.KNOT, sockets, knot.port(), knot::cpuTime),
+                  new Target(
+                      Mode.ECHO_XDP,
+                      echoLink,
+                      bench.echoPort(),
+                      () -> CpuTime.of(echo.process().pid())))
+              .filter(target -> modes.contains(target.mode))
+              .toList();
       var selected = mixes.stream().filter(mix -> mix.signing() == signing).toList();
       // All mixes are warmed up first, because a new kind of query causes recompilation.
       for (QueryMix mix : selected) {
@@ -161,14 +169,12 @@ final class XdpBench extends BenchCommand {
       throws IOException, InterruptedException {
     var kind = BenchServer.KNOT;
     Path configuration = bench.configure(kind, zone, file, CookieMode.IGNORED);
+    int port = bench.port(kind);
     String listeners =
-        """
-        server:
-            listen: [127.0.0.1@%1$d, %2$s@%1$d]
-        xdp:
-            listen: %3$s@%1$d
-        """
-            .formatted(bench.port(kind), sockets.server().ipv4(), xdp.server().device());
+        "server:\n  listen: [127.0.0.1@%d, %s@%d]\n".formatted(port, sockets.server().ipv4(), port);
+    if (modes.contains(Mode.KNOT_XDP)) {
+      listeners += "xdp:\n  listen: %s@%d\n".formatted(xdp.server().device(), port);
+    }
     Files.writeString(configuration, listeners, StandardOpenOption.APPEND);
     return bench.start(kind, zone, configuration);
   }
@@ -180,28 +186,32 @@ final class XdpBench extends BenchCommand {
     }
   }
 
-  /// @param targets one target for each mode, starting with the two that the ratio compares
   private void measureMix(VethNetwork network, BenchZone zone, QueryMix mix, List<Target> targets)
       throws IOException, InterruptedException {
     Path queries = mix.file(zone, bench.home().data());
-    var rows = targets.stream().map(target -> new Throughput(target.mode.label())).toList();
+    Map<Mode, Throughput> rows = new EnumMap<>(Mode.class);
     for (int round = 0; round < rounds; round++) {
-      for (int i = 0; i < targets.size(); i++) {
-        Target target = targets.get(i);
+      for (Target target : targets) {
         var before = target.clock.now();
         var outcome = saturate(network, target, queries, quick ? 1 : 4);
-        rows.get(i).add(outcome, target.clock.now().minus(before));
+        rows.computeIfAbsent(target.mode, mode -> new Throughput(mode.label()))
+            .add(outcome, target.clock.now().minus(before));
       }
     }
-    Throughput.printTable(zone, mix, rows);
+    print(zone, mix, rows);
+  }
+
+  private static void print(BenchZone zone, QueryMix mix, Map<Mode, Throughput> rows) {
+    Throughput.printTable(zone, mix, List.copyOf(rows.values()));
+    rows.values().forEach(row -> row.warning().ifPresent(System.out::println));
     var keys = new StringBuilder();
-    for (int i = 0; i < targets.size(); i++) {
-      rows.get(i).warning().ifPresent(System.out::println);
-      keys.append(rows.get(i).resultKeys(targets.get(i).mode.label()));
+    rows.forEach((mode, row) -> keys.append(row.resultKeys(mode.label())));
+    var ours = rows.get(Mode.OURS_XDP);
+    var knot = rows.get(Mode.KNOT_XDP);
+    if (ours != null && knot != null) {
+      keys.append(" ratio=%.2f".formatted(ours.qps() / knot.qps()));
     }
-    System.out.printf(
-        "RESULT xdp case=%s/%s%s ratio=%.2f%n",
-        mix.label(), zone.name(), keys, rows.get(0).qps() / rows.get(1).qps());
+    System.out.printf("RESULT xdp case=%s/%s%s%n", mix.label(), zone.name(), keys);
   }
 
   private Outcome saturate(VethNetwork network, Target target, Path queries, double seconds)
@@ -212,7 +222,7 @@ final class XdpBench extends BenchCommand {
       options.add("-u");
     }
     var generator = bench.home().loadGenerator().in(network, options);
-    int window = mode.usesXdp() ? XDP_WINDOW : SOCKET_WINDOW;
+    int window = mode.usesXdp() ? XDP_WINDOW : LoadGenerator.SMALL_WINDOW;
     VethNetwork.Load load =
         () -> generator.saturate(target.link.server().at(target.port), queries, seconds, window);
     var outcome = mode.usesXdp() ? network.requireXdp(mode.label(), target.link, load) : load.run();
