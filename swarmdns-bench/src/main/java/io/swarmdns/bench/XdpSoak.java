@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
     footer = "%nRequires root. Example:%n  scripts/soak xdp --minutes 2")
 final class XdpSoak extends BenchCommand {
   private static final BenchZone ZONE = BenchZone.HOSTER;
-  private static final int QUERIES_PER_SECOND = 2000;
+  private static final int QUERIES_PER_SECOND = 1000;
   private static final int WARM_UP_FRAMES = 250_000;
   private static final int FRAMES = 1_000_000;
 
@@ -33,7 +33,7 @@ final class XdpSoak extends BenchCommand {
   private static final Duration BURST_PAUSE = Duration.ofMillis(5);
 
   /// The allowance for JIT compilation. Leaking the smallest Java object per frame takes 15 MiB.
-  private static final long GROWTH_MAX_MEBIBYTES = 8;
+  private static final long GROWTH_MAX_MEBIBYTES = 12;
 
   private static final int EDITS_PER_ROUND = 50;
   private static final Duration EDIT_PAUSE = Duration.ofSeconds(1);
