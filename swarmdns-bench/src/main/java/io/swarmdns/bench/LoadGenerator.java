@@ -14,13 +14,18 @@ import java.util.List;
 ///
 /// @param program the compiled program
 /// @param sockets the number of client sockets to send queries from
-record LoadGenerator(Path program, int sockets) {
+/// @param prefix a command prefix that selects the network namespace
+/// @param extraOptions options of `loadgen.c` for every run
+record LoadGenerator(Path program, int sockets, List<String> prefix, List<String> extraOptions) {
   /// The default number of client sockets, modelled on a load balancer in front of the server.
   static final int SOCKETS = 8;
 
   /// The maximum number of outstanding queries: enough to saturate a server, but few enough to fit
   /// in its socket buffer.
-  private static final int WINDOW = 1024;
+  static final int WINDOW = 1024;
+
+  /// A window that fits in the kernel's default socket buffer, which Knot DNS uses.
+  static final int SMALL_WINDOW = 160;
 
   private static final double PROBE_SECONDS = 2;
   private static final int PROBES = 5;
@@ -43,6 +48,7 @@ record LoadGenerator(Path program, int sockets) {
   ///
   /// @param hostile the number of malformed packets sent in addition to the queries; no response to
   ///   these packets is expected
+  /// @param busy the fraction of its core that the generator used
   record Outcome(
       long sent,
       long answered,
@@ -52,7 +58,9 @@ record LoadGenerator(Path program, int sockets) {
       double qps,
       double p50,
       double p99,
-      double p999) {}
+      double p999,
+      double seconds,
+      double busy) {}
 
   /// Sends queries as fast as the server answers them.
   Outcome saturate(int port, Path queries, double seconds)
@@ -60,8 +68,23 @@ record LoadGenerator(Path program, int sockets) {
     return run(port, queries, seconds, 0);
   }
 
+  /// Sends queries as fast as the server answers them, with at most `window` outstanding.
+  Outcome saturate(InetSocketAddress server, Path queries, double seconds, int window)
+      throws IOException, InterruptedException {
+    return parse(ExternalCommand.run(command(server, queries, seconds, window, 0, CHECKED)));
+  }
+
   LoadGenerator(Path program) {
     this(program, SOCKETS);
+  }
+
+  LoadGenerator(Path program, int sockets) {
+    this(program, sockets, List.of(), List.of());
+  }
+
+  /// Returns a generator that runs in the clients' namespace of the network.
+  LoadGenerator in(VethNetwork network, List<String> options) {
+    return new LoadGenerator(program, sockets, network.clientPrefix(), options);
   }
 
   /// Sends queries as fast as the server answers them, without validating the responses.
@@ -166,7 +189,9 @@ record LoadGenerator(Path program, int sockets) {
       int window,
       double rate,
       List<String> options) {
-    var command = new ArrayList<>(List.of("taskset", "-c", "1", program.toString()));
+    var command = new ArrayList<>(prefix);
+    command.addAll(List.of("taskset", "-c", "1", program.toString()));
+    command.addAll(extraOptions);
     command.addAll(options);
     command.addAll(
         List.of(
@@ -192,6 +217,8 @@ record LoadGenerator(Path program, int sockets) {
         values.decimal("qps"),
         values.decimal("p50_us"),
         values.decimal("p99_us"),
-        values.decimal("p999_us"));
+        values.decimal("p999_us"),
+        values.decimal("seconds"),
+        values.decimal("busy"));
   }
 }
