@@ -45,7 +45,8 @@ class MainTest {
 
   @Test
   void everyCommandIsCoveredByTheHelpTest() {
-    assertEquals(10, Main.commandLine().getSubcommands().size());
+    var commands = Main.commandLine().getSubcommands().values().stream();
+    assertEquals(10, commands.filter(c -> !c.getCommandSpec().usageMessage().hidden()).count());
   }
 
   @Test
