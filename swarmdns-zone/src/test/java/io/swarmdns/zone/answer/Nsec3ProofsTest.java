@@ -3,7 +3,6 @@ package io.swarmdns.zone.answer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-/// Checks that prefetching and caching never change an NSEC3 proof.
 
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
@@ -26,6 +25,7 @@ import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
+/// Checks that prefetching and caching never change an NSEC3 proof.
 class Nsec3ProofsTest {
   private static final String ORIGIN = "example.test.";
   private static final String ZONE =
@@ -48,8 +48,26 @@ class Nsec3ProofsTest {
     byte[] rdata = HexFormat.of().parseHex("01010001015a14" + "00".repeat(hash.length));
     var edit =
         new RRsetEdit(DenialChains.nsec3Owner(origin, hash), RrType.NSEC3, 300, List.of(rdata));
-    var commit = store.commit(List.of(new ZoneChange.Edit(origin, List.of(edit))));
+    // Without a signature for the new SOA record, the zone would count as unsigned.
+    int serial = store.current().get(origin).current().serial() + 1;
+    var soa = apexEdit(RrType.SOA, "0000%08x".formatted(serial) + "00000e10".repeat(4));
+    var signature =
+        apexEdit(
+            RrType.RRSIG,
+            "00060d020000012c"
+                + "7f000000"
+                + "%08x".formatted(serial)
+                + "0001"
+                + HexFormat.of().formatHex(origin.wire())
+                + "00".repeat(64));
+    var commit = store.commit(List.of(new ZoneChange.Edit(origin, List.of(edit, soa, signature))));
     assertFalse(commit instanceof Commit.Refused, commit::toString);
+    assertTrue(store.current().get(origin).current().isSigned());
+  }
+
+  private static RRsetEdit apexEdit(int type, String hex) {
+    return new RRsetEdit(
+        DomainName.parse(ORIGIN), type, 300, List.of(HexFormat.of().parseHex(hex)));
   }
 
   @ParameterizedTest
