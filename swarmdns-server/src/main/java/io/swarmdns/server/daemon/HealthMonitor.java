@@ -35,6 +35,8 @@ final class HealthMonitor implements AutoCloseable {
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
   private static final int HEAP_SAMPLES = 24;
 
+  private static final Duration MEMORY_WARNING_HOLD = Duration.ofMinutes(1);
+
   private final NodeContext context;
   private final NodeMode mode;
   private final SharedTimer timer;
@@ -47,6 +49,8 @@ final class HealthMonitor implements AutoCloseable {
   private final TrafficWarnings traffic;
   private final long[] heapBytes = new long[HEAP_SAMPLES];
   private int nextHeapSample;
+  private Optional<NodeWarning> memoryWarning = Optional.empty();
+  private long memoryWarningNanos;
 
   HealthMonitor(
       NodeContext context,
@@ -105,7 +109,7 @@ final class HealthMonitor implements AutoCloseable {
     all.addAll(traffic.check());
     all.addAll(NodeWarnings.ofCertificates(certificateExpiries(), now));
     heapWarning().ifPresent(all::add);
-    MemoryGuard.INSTANCE.report().flatMap(NodeWarnings::ofMemory).ifPresent(all::add);
+    memoryWarning().ifPresent(all::add);
     mode.cluster()
         .flatMap(ClusterNode::summary)
         .flatMap(cluster ->
@@ -138,6 +142,17 @@ final class HealthMonitor implements AutoCloseable {
     heapBytes[nextHeapSample] = jvm.totalMemory() - jvm.freeMemory();
     nextHeapSample = (nextHeapSample + 1) % HEAP_SAMPLES;
     return NodeWarnings.ofHeap(LongStream.of(heapBytes).min().orElseThrow(), jvm.maxMemory());
+  }
+
+  /// Keeps a warning for some time, because the usage fluctuates around the threshold.
+  private Optional<NodeWarning> memoryWarning() {
+    var current = MemoryGuard.INSTANCE.report().flatMap(NodeWarnings::ofMemory);
+    if (current.isPresent()
+        || System.nanoTime() - memoryWarningNanos > MEMORY_WARNING_HOLD.toNanos()) {
+      memoryWarning = current;
+      memoryWarningNanos = System.nanoTime();
+    }
+    return memoryWarning;
   }
 
   /// Returns the current values for the health metrics.
