@@ -63,13 +63,13 @@ public final class RunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    IoTransport.preload();
     var signals = new Signals(Thread.currentThread());
     // Install the signal handlers first. Until they are installed, SIGHUP is ignored, so a reload
     // request would be lost.
     signals.handle();
     var configuration = Configuration.read(config, System.getenv());
     Logging.configure(configuration.log().level(), configuration.log().format());
+    IoTransport.preload(); // Netty logs while it loads, so logging must be configured first.
     for (ConfigProblem problem : Configuration.unknownVariables(System.getenv())) {
       LOG.warn("{}", problem);
     }
