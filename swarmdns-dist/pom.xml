@@ -94,8 +94,6 @@
                                   includes="META-INF/native/*.so"/>
                       <zipfileset src="${io.netty:netty-codec-native-quic:jar:linux-@{netty}}"
                                   includes="META-INF/native/*.so"/>
-                      <zipfileset src="${org.apache.ratis:ratis-thirdparty-misc:jar}"
-                                  includes="META-INF/native/*_@{netty}.so"/>
                       <zipfileset src="${com.github.luben:zstd-jni:jar}"
                                   includes="linux/@{zstd}/*.so"/>
                     </copy>

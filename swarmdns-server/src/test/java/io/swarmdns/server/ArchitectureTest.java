@@ -124,7 +124,7 @@ class ArchitectureTest {
     confine("io.scalecube..", GOSSIP + ".membership");
     confine("reactor..", GOSSIP + ".membership");
     confine("org.apache.ratis..", GOSSIP + ".log.ratis");
-    confine("io.grpc.netty..", GOSSIP + ".channel", GOSSIP + ".identity");
+    confine("io.grpc.netty..", GOSSIP + ".channel", GOSSIP + ".identity", GOSSIP + ".log.ratis");
   }
 
   private static void confine(String engine, String... to) {

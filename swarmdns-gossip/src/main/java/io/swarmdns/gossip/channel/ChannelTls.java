@@ -5,8 +5,12 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import io.swarmdns.gossip.identity.ClusterTrust;
+import java.util.List;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManager;
 
 /// Creates TLS 1.3 contexts that use the JDK provider and the certificates of [ClusterTrust].
 public final class ChannelTls {
@@ -17,16 +21,25 @@ public final class ChannelTls {
 
   private static final String VERSION = "TLSv1.3";
 
+  /// The JDK uses the processor's AES instructions only in fully optimized code, which rarely used
+  /// connections never reach. Until then, ChaCha20 encrypts 85 MB/s and AES-GCM 23 MB/s.
+  private static final List<String> CIPHERS =
+      List.of("TLS_CHACHA20_POLY1305_SHA256", "TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384");
+
   private ChannelTls() {}
 
-  /// Creates the TLS context of the peer port, which requires a node certificate from the client.
-  static SslContext peerServer(ClusterTrust trust) throws SSLException {
-    return server(trust).trustManager(trust.trustNodes()).clientAuth(ClientAuth.REQUIRE).build();
+  /// Creates the TLS context of the peer and log ports, which require a node certificate.
+  public static SslContext peerServer(KeyManager keys, TrustManager nodes) throws SSLException {
+    return server(keys)
+        .trustManager(nodes)
+        .ciphers(CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
+        .clientAuth(ClientAuth.REQUIRE)
+        .build();
   }
 
   /// Creates the TLS context of the control port, where a client certificate is optional.
   static SslContext controlServer(ClusterTrust trust) throws SSLException {
-    return server(trust)
+    return server(trust.keyManager())
         .trustManager(trust.trustNodesAndAdmins())
         .clientAuth(ClientAuth.OPTIONAL)
         .build();
@@ -34,17 +47,20 @@ public final class ChannelTls {
 
   /// Creates the TLS context for outgoing connections to nodes.
   public static SslContext client(ClusterTrust trust) throws SSLException {
+    return client(trust.keyManager(), trust.trustNodes());
+  }
+
+  public static SslContext client(KeyManager keys, TrustManager nodes) throws SSLException {
     return GrpcSslContexts.configure(
-            SslContextBuilder.forClient().keyManager(trust.keyManager()), SslProvider.JDK)
-        .trustManager(trust.trustNodes())
+            SslContextBuilder.forClient().keyManager(keys), SslProvider.JDK)
+        .trustManager(nodes)
         .protocols(VERSION)
         .sessionTimeout(SESSION_SECONDS)
         .build();
   }
 
-  private static SslContextBuilder server(ClusterTrust trust) {
-    return GrpcSslContexts.configure(
-            SslContextBuilder.forServer(trust.keyManager()), SslProvider.JDK)
+  private static SslContextBuilder server(KeyManager keys) {
+    return GrpcSslContexts.configure(SslContextBuilder.forServer(keys), SslProvider.JDK)
         .protocols(VERSION)
         .sessionTimeout(SESSION_SECONDS);
   }

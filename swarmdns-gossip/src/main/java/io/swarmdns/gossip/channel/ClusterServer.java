@@ -43,7 +43,12 @@ public final class ClusterServer implements AutoCloseable {
   public static ClusterServer peer(
       InetSocketAddress bind, ClusterTrust trust, List<ServerServiceDefinition> services)
       throws IOException {
-    return start(bind, trust, ChannelTls.peerServer(trust), Set.of(), services);
+    return start(
+        bind,
+        trust,
+        ChannelTls.peerServer(trust.keyManager(), trust.trustNodes()),
+        Set.of(),
+        services);
   }
 
   private static ClusterServer start(

@@ -1,10 +1,13 @@
 package io.swarmdns.gossip.channel;
 
+import io.grpc.ManagedChannel;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioDomainSocketChannel;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.swarmdns.gossip.identity.ClusterTrust;
@@ -76,5 +79,16 @@ public final class LocalControlServer implements AutoCloseable {
       // A leftover socket file is replaced at the next start.
     }
     stop(loops);
+  }
+
+  /// Opens a channel to such a server. The caller must shut down the channel, and then `loop`,
+  /// which must use NIO.
+  public static ManagedChannel connect(Path socket, EventLoopGroup loop) {
+    return NettyChannelBuilder.forAddress(UnixDomainSocketAddress.of(socket))
+        .channelType(NioDomainSocketChannel.class)
+        .eventLoopGroup(loop)
+        .overrideAuthority("localhost")
+        .usePlaintext()
+        .build();
   }
 }

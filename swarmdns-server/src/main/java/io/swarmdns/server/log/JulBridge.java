@@ -10,8 +10,7 @@ import java.util.logging.SimpleFormatter;
 import org.slf4j.LoggerFactory;
 
 /// Redirects `java.util.logging` records to SLF4J, so that the configured level and format apply.
-/// gRPC, including the copy inside Ratis, uses that API and would otherwise write to standard error
-/// in its own format. Thread-safe.
+/// gRPC uses that API and would otherwise write to standard error in its own format. Thread-safe.
 final class JulBridge extends Handler {
   /// The lowest level that is logged. At lower levels gRPC logs every frame, so log records below
   /// this level are not even created.

@@ -18,10 +18,16 @@ import org.jspecify.annotations.Nullable;
 /// Intercepts this node's incoming and outgoing vote requests, to handle cases that Ratis does not.
 /// Persists each vote in the [HardState], and restricts voting if the disk has lost log entries
 /// ([LostLogTail]). Thread-safe.
-final class ElectionGuard implements RaftRpcInterceptor.VoteHandler, VoteRequester {
+final class ElectionGuard {
   private final LostLogTail lostTail;
   private final HardStateFile hardState;
   private final Supplier<RaftServer.@Nullable Division> division;
+
+  /// Passes a RequestVote RPC to its recipient and returns the response.
+  @FunctionalInterface
+  interface VoteRpc {
+    RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException;
+  }
 
   /// @param division supplies this log's Raft group in the Ratis server, or null until the group
   ///   has been created
@@ -34,8 +40,18 @@ final class ElectionGuard implements RaftRpcInterceptor.VoteHandler, VoteRequest
     this.division = division;
   }
 
-  @Override
-  public Optional<RequestVoteReplyProto> answer(RequestVoteRequestProto request)
+  /// Responds to another node's vote request. A granted vote is persisted first.
+  RequestVoteReplyProto vote(RequestVoteRequestProto request, VoteRpc ratis) throws IOException {
+    var own = answer(request);
+    var reply = own.isPresent() ? own.get() : ratis.requestVote(request);
+    if (reply.getServerReply().getSuccess()) {
+      hardState.persistVote();
+    }
+    return reply;
+  }
+
+  /// Responds to a request that Ratis would handle incorrectly, and otherwise returns empty.
+  private Optional<RequestVoteReplyProto> answer(RequestVoteRequestProto request)
       throws IOException {
     var current = division.get();
     if (current == null) {
@@ -56,21 +72,16 @@ final class ElectionGuard implements RaftRpcInterceptor.VoteHandler, VoteRequest
         : snapshot != null ? snapshot.getTermIndex() : TermIndex.INITIAL_VALUE;
   }
 
-  @Override
-  public void beforeGrant() throws IOException {
-    hardState.persistVote();
-  }
-
-  @Override
-  public void beforeConfiguration() {
+  /// Called before Ratis receives a configuration entry, which may promote this node to a voter.
+  void beforeConfiguration() {
     var current = division.get();
     if (current != null) {
       ListenerTimer.end(current);
     }
   }
 
-  @Override
-  public RequestVoteReplyProto requestVote(RequestVoteRequestProto request, VoteRpc rpc)
+  /// Sends this node's vote request.
+  RequestVoteReplyProto requestVote(RequestVoteRequestProto request, VoteRpc rpc)
       throws IOException {
     if (!request.getPreVote()) {
       hardState.persistVote(); // A candidate votes for itself.

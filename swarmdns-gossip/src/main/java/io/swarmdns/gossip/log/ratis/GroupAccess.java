@@ -16,9 +16,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /// Authorizes the requests that make this node join or leave the Raft group.
 ///
-/// The leader's [MemberChanger] sends both requests as a Ratis client. They contain no sender ID,
-/// so only the certificate identifies the caller. A request is accepted only in the exact form that
-/// a SwarmDNS leader sends, and only from a plausible leader:
+/// The leader's [MemberChanger] sends both requests . They contain no sender ID, so only the
+/// certificate identifies the caller. A request is accepted only in the exact form that a SwarmDNS
+/// leader sends, and only from a plausible leader:
 ///
 /// - **Join**: the request is for this log's group, does not format storage, lists this node as a
 ///   non-voting member, and lists the caller as a voter.

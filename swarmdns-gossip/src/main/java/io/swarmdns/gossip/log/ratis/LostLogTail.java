@@ -49,7 +49,7 @@ final class LostLogTail {
   ///
   /// @param voters supplies the other voters
   RequestVoteReplyProto requestVote(
-      RequestVoteRequestProto request, VoteRequester.VoteRpc rpc, Supplier<Set<RaftPeerId>> voters)
+      RequestVoteRequestProto request, ElectionGuard.VoteRpc rpc, Supplier<Set<RaftPeerId>> voters)
       throws IOException {
     var own = TermIndex.valueOf(request.getCandidateLastEntry());
     if (!isBehind(own)) {

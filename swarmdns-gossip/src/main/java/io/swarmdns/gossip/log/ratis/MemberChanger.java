@@ -9,8 +9,8 @@ import io.swarmdns.gossip.log.NotLeaderException;
 import io.swarmdns.gossip.log.OutcomeUnknownException;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,13 +20,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.ratis.client.RaftClient;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.ratis.client.impl.ClientProtoUtils;
+import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.exceptions.AlreadyExistsException;
-import org.apache.ratis.retry.RetryPolicies;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.StagedListeners;
-import org.apache.ratis.util.TimeDuration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,9 +37,9 @@ import org.slf4j.LoggerFactory;
 /// receives a group-remove request. If that node is unreachable, it learns of its removal when it
 /// next requests votes.
 ///
-/// Ratis 3.3 ignores a configuration change that affects only addresses. [PeerAddresses] makes such
-/// a change unnecessary. If some nodes run an older version of SwarmDNS, however, a member whose
-/// address has changed is removed and rejoins with a new peer ID.
+/// Ratis 3.3 ignores a configuration change that affects only addresses. [RaftConnections] makes
+/// such a change unnecessary. If some nodes run an older version of SwarmDNS, however, a member
+/// whose address has changed is removed and rejoins with a new peer ID.
 final class MemberChanger {
   private static final Logger LOG = LoggerFactory.getLogger(MemberChanger.class);
   private static final int CALL_ATTEMPTS = 3;
@@ -47,26 +47,21 @@ final class MemberChanger {
   /// Leadership is transferred only to a voter that has responded within this time.
   private static final long CONTACT_MAX_MILLIS = 1_000;
 
-  private static final TimeDuration CALL_PAUSE = TimeDuration.valueOf(200, TimeUnit.MILLISECONDS);
+  private static final Duration CALL_PAUSE = Duration.ofMillis(200);
 
   private final RatisLogOptions options;
-  private final RatisSettings settings;
   private final RatisRequests requests;
-  private final PeerAddresses addresses;
+  private final RaftConnections connections;
   private final AtomicBoolean busy = new AtomicBoolean();
 
   /// The IDs of peers that were removed because their address changed. These IDs cannot be added
-  /// again, because Ratis keeps using the old addresses until this process exits.
+  /// again, because nodes of older versions keep using the old addresses.
   private final Set<String> moved = ConcurrentHashMap.newKeySet();
 
-  MemberChanger(
-      RatisLogOptions options,
-      RatisSettings settings,
-      RatisRequests requests,
-      PeerAddresses addresses) {
-    this.addresses = addresses;
+  MemberChanger(RatisLogOptions options, RatisRequests requests, RaftConnections connections) {
+
+    this.connections = connections;
     this.options = options;
-    this.settings = settings;
     this.requests = requests;
   }
 
@@ -222,19 +217,13 @@ final class MemberChanger {
   }
 
   private void requestJoin(LogMember joiner, Collection<LogMember> after) {
-    try (var client = client(after)) {
-      // Never request formatting of the joiner's storage, so that a bug in the leader cannot
-      // destroy an existing log.
-      RatisErrors.requireSuccess(
-          client
-              .getGroupManagementApi(RatisPeers.id(joiner.peerId()))
-              .add(RatisPeers.group(options.group(), after), false));
+    try {
+      connections.update(joiner);
+      send(requests.join(joiner.peerId(), after));
     } catch (AlreadyExistsException _) {
       LOG.info("{} has already joined the Raft group", joiner.peerId());
     } catch (IOException | RuntimeException e) {
-      if (RatisErrors.unwrap(e) instanceof AlreadyExistsException) {
-        return;
-      }
+
       throw new LogUnavailableException(
           Reason.TIMEOUT,
           "cannot add "
@@ -250,10 +239,8 @@ final class MemberChanger {
   }
 
   private void requestLeave(LogMember leaver) {
-    try (var client = client(List.of(addresses.current(leaver)))) {
-      client
-          .getGroupManagementApi(RatisPeers.id(leaver.peerId()))
-          .remove(requests.group(), true, false);
+    try {
+      send(requests.leave(leaver.peerId()));
     } catch (IOException | RuntimeException e) {
       LOG.info(
           "member {} was removed from the Raft group, but could not be notified: {}",
@@ -262,13 +249,21 @@ final class MemberChanger {
     }
   }
 
-  private RaftClient client(Collection<LogMember> members) {
-    return RaftClient.newBuilder()
-        .setProperties(settings.client())
-        .setParameters(settings.parameters())
-        .setRaftGroup(RatisPeers.group(options.group(), members))
-        .setRetryPolicy(
-            RetryPolicies.retryUpToMaximumCountWithFixedSleep(CALL_ATTEMPTS, CALL_PAUSE))
-        .build();
+  private void send(GroupManagementRequest request) throws IOException {
+    var message = ClientProtoUtils.toGroupManagementRequestProto(request);
+    for (int attempt = 1; ; attempt++) {
+      try {
+        var reply = connections.call(RaftMethods.JOIN_OR_LEAVE, message.getRpcRequest(), message);
+        if (!reply.getRpcReply().getSuccess()) {
+          throw new IOException("the node rejected the request");
+        }
+        return;
+      } catch (IOException e) {
+        if (e instanceof AlreadyExistsException || attempt == CALL_ATTEMPTS) {
+          throw e;
+        }
+        LockSupport.parkNanos(CALL_PAUSE.toNanos());
+      }
+    }
   }
 }

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -15,7 +16,7 @@ import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
-/// Builds the requests for the Ratis server in this process. Thread-safe.
+/// Builds the requests for Ratis servers. Thread-safe.
 final class RatisRequests {
   private final ClientId client = ClientId.randomId();
   private final RaftPeerId self;
@@ -67,6 +68,22 @@ final class RatisRequests {
             .setListenersInNewConf(RatisPeers.peers(after, false))
             .build();
     return new SetConfigurationRequest(client, self, group, callId.incrementAndGet(), arguments);
+  }
+
+  /// The request never formats the joiner's storage, so that a bug in the leader cannot destroy an
+  /// existing log.
+  GroupManagementRequest join(String joiner, Collection<LogMember> members) {
+    return GroupManagementRequest.newAdd(
+        client,
+        RatisPeers.id(joiner),
+        callId.incrementAndGet(),
+        RatisPeers.group(group.getUuid(), members),
+        false);
+  }
+
+  GroupManagementRequest leave(String leaver) {
+    return GroupManagementRequest.newRemove(
+        client, RatisPeers.id(leaver), callId.incrementAndGet(), group, true, false);
   }
 
   TransferLeadershipRequest transfer(String to, Duration timeout) {

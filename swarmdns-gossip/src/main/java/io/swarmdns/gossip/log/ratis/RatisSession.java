@@ -39,7 +39,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
           Duration.ofMillis(100), Duration.ofSeconds(1), Duration.ofSeconds(1));
 
   static {
-    // By default, Ratis exits the JVM if the log port is in use. Disable that, because this process
+    // By default, Ratis exits the JVM after some failures. Disable that, because this process
     // must keep answering queries.
     ExitUtils.disableSystemExit();
   }
@@ -52,7 +52,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
   private final RaftProperties properties;
   private final RatisRequests requests;
   private final RatisSubmitter submitter;
-  private final PeerAddresses addresses = new PeerAddresses();
+  private final RaftConnections connections;
   private final MemberChanger memberChanger;
   private final Proposals proposals;
   private final SnapshotStore snapshots;
@@ -89,6 +89,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
     var stored = StoredLog.inspect(options, mode);
     var session = new RatisSession(options, machine, leadership, stored, initial);
     if (stored.diskFull().isPresent()) {
+      session.connections.close();
       LogReplay.into(machine, stored.directory(), stored.snapshots(), stored.validation());
     } else {
       session.start(stored.validation().bytes());
@@ -116,31 +117,43 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
     this.settings = new RatisSettings(options);
     this.properties = settings.server(directory.storage());
     this.requests = new RatisRequests(options.peerId(), options.group());
-    this.memberChanger = new MemberChanger(options, settings, requests, addresses);
+    this.connections = new RaftConnections(options);
+    this.memberChanger = new MemberChanger(options, requests, connections);
     this.proposals = new Proposals(options.bounds().entries(), options.bounds().bytes());
     this.snapshotScheduler = new SnapshotScheduler(machine, snapshots, options.snapshots());
     this.hardState = new HardStateFile(directory, options.peerId(), found.lostTail());
     this.disk = new DiskSpaceCheck(directory.storage(), options.diskReserve(), System::nanoTime);
     this.start = stored.startOf(machine);
     this.submitter = new RatisSubmitter(requests, proposals, this::server);
-    var builder =
-        RaftServer.newBuilder()
-            .setServerId(RatisPeers.id(options.peerId()))
-            .setProperties(properties)
-            .setParameters(
-                settings.parameters(
-                    new GroupAccess(options, this),
-                    new ElectionGuard(new LostLogTail(found.lostTail()), hardState, () -> division),
-                    addresses))
-            .setStateMachineRegistry(this::stateMachine);
-    if (!initial.isEmpty()) {
-      builder.setGroup(RatisPeers.group(options.group(), initial));
-    }
-    this.engine = full.isPresent() ? null : new RatisEngine(options, builder.build());
+    this.engine =
+        full.isPresent()
+            ? null
+            : new RatisEngine(options, newServer(initial, new LostLogTail(found.lostTail())));
     this.timer =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name(options.peerId() + "-log-watch").factory());
     this.poller = new AdaptivePoller(timer, POLL_INTERVALS);
+  }
+
+  private RaftServer newServer(List<LogMember> initial, LostLogTail lostTail) throws IOException {
+    var transport =
+        new RaftTransport(
+            options,
+            connections,
+            new GroupAccess(options, this),
+            new ElectionGuard(lostTail, hardState, () -> division));
+    try {
+      return RaftServer.newBuilder()
+          .setServerId(RatisPeers.id(options.peerId()))
+          .setProperties(properties)
+          .setParameters(transport.parameters())
+          .setStateMachineRegistry(this::stateMachine)
+          .setGroup(initial.isEmpty() ? null : RatisPeers.group(options.group(), initial))
+          .build();
+    } catch (IOException | RuntimeException e) {
+      transport.close();
+      throw e;
+    }
   }
 
   private StateMachine stateMachine(RaftGroupId group) {
@@ -343,7 +356,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
 
   @Override
   public void updateAddress(String peerId, String host, int port) {
-    addresses.update(peerId, host, port);
+    connections.update(new LogMember(peerId, host, port, LogMember.Vote.VOTER));
   }
 
   @Override

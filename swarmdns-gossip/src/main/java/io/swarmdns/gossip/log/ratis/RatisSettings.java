@@ -6,14 +6,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
-import org.apache.ratis.client.RaftClientConfigKeys;
-import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
@@ -29,9 +24,6 @@ final class RatisSettings {
   /// The maximum total size of the entries in one AppendEntries request. Also limits the size of an
   /// entry read from a segment.
   static final int APPEND_BYTES_MAX = 2 * (ENTRY_BYTES_MAX + ENTRY_OVERHEAD_BYTES);
-
-  /// Ratis requires the message limit to exceed the size of the entries by at least 1 MiB.
-  private static final int MESSAGE_BYTES_MAX = APPEND_BYTES_MAX + (2 << 20);
 
   /// The size of a snapshot chunk. Chunks are small so that a member with a small heap can receive
   /// a large snapshot: eight chunks are in flight at once, each in several copies, and G1 allocates
@@ -58,24 +50,14 @@ final class RatisSettings {
   /// Returns the settings of a Ratis server that uses the given storage directory.
   RaftProperties server(Path storage) {
     var properties = new RaftProperties();
-    RaftConfigKeys.Rpc.setType(properties, new UniqueAppenders.Type());
-    network(properties);
+    RaftConfigKeys.Rpc.setType(properties, new RaftTransport.Type());
+    RaftServerConfigKeys.Rpc.setRequestTimeout(properties, time(options.timing().requestTimeout()));
     elections(properties);
     log(properties, storage);
     appenders(properties);
     snapshots(properties);
     threads(properties);
     return properties;
-  }
-
-  private void network(RaftProperties properties) {
-    GrpcConfigKeys.Server.setHost(properties, options.bindHost());
-    GrpcConfigKeys.Server.setPort(properties, options.port());
-    GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(MESSAGE_BYTES_MAX));
-    // With the default of 8 outstanding requests, a follower syncs each request separately. A limit
-    // of 1 doubles the throughput, because waiting entries are sent and synced as a batch.
-    GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, 1);
-    RaftServerConfigKeys.Rpc.setRequestTimeout(properties, time(options.timing().requestTimeout()));
   }
 
   private void elections(RaftProperties properties) {
@@ -85,10 +67,6 @@ final class RatisSettings {
     // Pre-vote: a partitioned node must not depose the leader on its return (Ongaro 2014, §9.6).
     RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
     setPauseThreshold(properties);
-    // Ratis treats a follower that is silent for this time as slow, and then retries requests to
-    // that follower less often. This saves CPU time while a member is down.
-    RaftServerConfigKeys.Rpc.setSlownessTimeout(
-        properties, time(timing.electionMax().multipliedBy(2)));
     // Reads are used only to broadcast the commit index (see RatisLog.broadcastCommit).
     RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
   }
@@ -152,13 +130,6 @@ final class RatisSettings {
         properties, TimeDuration.valueOf(5, TimeUnit.SECONDS));
     RaftServerConfigKeys.Log.Appender.setBufferByteLimit(
         properties, SizeInBytes.valueOf(APPEND_BYTES_MAX));
-    RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ONE_MILLISECOND);
-    // Retry without backoff. If a follower has conflicting entries from its time as leader, the new
-    // leader searches backwards by one entry per attempt. With the default backoff, the delay
-    // between attempts soon exceeds the election timeout and the leader steps down; outages of 23 s
-    // were observed. Retries to a dead member remain cheap because the slowness timeout spaces them
-    // out: two nodes used 8 to 12% of a core in total, as with the default policy.
-    RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "1ms,100000");
     RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, true);
     RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(
         properties, SizeInBytes.valueOf(SNAPSHOT_CHUNK_BYTES));
@@ -182,47 +153,9 @@ final class RatisSettings {
     RaftServerConfigKeys.ThreadPool.setProxyCached(properties, true);
     RaftServerConfigKeys.ThreadPool.setServerCached(properties, true);
     RaftServerConfigKeys.ThreadPool.setClientCached(properties, true);
-    GrpcConfigKeys.Server.setAsyncRequestThreadPoolCached(properties, true);
     RaftServerConfigKeys.DataStream.setAsyncRequestThreadPoolCached(properties, true);
     RaftServerConfigKeys.DataStream.setAsyncRequestThreadPoolSize(properties, 1);
     RaftServerConfigKeys.DataStream.setAsyncWriteThreadPoolSize(properties, 1);
-  }
-
-  /// Returns the settings of the Ratis client that sends join and leave requests to other members.
-  RaftProperties client() {
-    var properties = new RaftProperties();
-    RaftClientConfigKeys.Rpc.setRequestTimeout(properties, time(options.timing().requestTimeout()));
-    GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(MESSAGE_BYTES_MAX));
-    return properties;
-  }
-
-  /// Returns parameters that enable mutual TLS 1.3 for all server and client connections.
-  Parameters parameters() {
-    var parameters = new Parameters();
-    var tls =
-        GrpcTlsConfig.newBuilder()
-            .setKeyManager(options.keys())
-            .setTrustManager(options.trust())
-            .setMutualTls(true)
-            // Use the JDK provider: the key and trust managers are JSSE objects, and the OpenSSL
-            // adapter cannot sign with every key type.
-            .setSslProvider(SslProvider.JDK)
-            .setProtocols("TLSv1.3")
-            .build();
-    GrpcConfigKeys.TLS.setConf(parameters, tls);
-    return parameters;
-  }
-
-  /// Returns the server's parameters: mutual TLS, and the hooks for RPC authorization, voting and
-  /// address changes.
-  Parameters parameters(GroupAccess groups, ElectionGuard votes, PeerAddresses addresses) {
-    var parameters = parameters();
-    votes.putInto(parameters);
-    addresses.putInto(parameters);
-    GrpcConfigKeys.Server.setServicesCustomizer(
-        parameters,
-        (builder, _) -> builder.intercept(new RaftRpcInterceptor(options.access(), groups, votes)));
-    return parameters;
   }
 
   private static TimeDuration time(Duration duration) {

@@ -272,11 +272,7 @@ final class RatisGroupAccessTest {
     var channel = channel(follower, leader);
     for (var method : closed) {
       var end = end(channel, method);
-      assertEquals(DENIED, end.getCode(), method.getFullMethodName());
-      assertTrue(
-          String.valueOf(end.getDescription())
-              .contains("other nodes are not allowed to call this method"),
-          end.toString());
+      assertEquals(Status.Code.UNIMPLEMENTED, end.getCode(), method.getFullMethodName());
     }
     cluster.propose("after");
     assertAllHave(List.of("n0", "n1"), List.of("after"));

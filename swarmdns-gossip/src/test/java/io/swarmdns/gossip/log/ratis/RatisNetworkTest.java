@@ -28,8 +28,13 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.apache.ratis.client.RaftClient;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.retry.RetryPolicies;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -175,12 +180,20 @@ final class RatisNetworkTest {
   void notEvenMembersCanUseTheEnginesClientService() throws Exception {
     cluster.start(1);
     var options = cluster.node("n0").options;
-    var settings = new RatisSettings(options);
+    var parameters = new Parameters();
+    GrpcConfigKeys.TLS.setConf(
+        parameters,
+        GrpcTlsConfig.newBuilder()
+            .setKeyManager(options.keys())
+            .setTrustManager(options.trust())
+            .setMutualTls(true)
+            .setSslProvider(SslProvider.JDK)
+            .build());
     var members = cluster.log("n0").members();
     try (var client =
         RaftClient.newBuilder()
-            .setProperties(settings.client())
-            .setParameters(settings.parameters())
+            .setProperties(new RaftProperties())
+            .setParameters(parameters)
             .setRaftGroup(RatisPeers.group(options.group(), members))
             .setRetryPolicy(RetryPolicies.noRetry())
             .build()) {

@@ -1,0 +1,60 @@
+package io.swarmdns.gossip.log.ratis;
+
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+/// A streaming call from the leader to a follower. Confined to the event loop of the follower's
+/// connections.
+import java.util.function.Consumer;
+
+final class RaftStream<Q, R> extends ClientCall.Listener<R> {
+  private final ClientCall<Q, R> call;
+  private final Consumer<R> responses;
+  private final Consumer<Throwable> failures;
+  private boolean isCancelled;
+
+  /// @param failures called if the stream ends for any reason other than [#cancel], including an
+  ///   exception from `responses`
+  RaftStream(
+      ManagedChannel channel,
+      MethodDescriptor<Q, R> method,
+      Consumer<R> responses,
+      Consumer<Throwable> failures) {
+    this.responses = responses;
+    this.failures = failures;
+    channel
+        .resetConnectBackoff(); // A restarted follower must be reached before it starts an
+                                // election.
+    call = channel.newCall(method, CallOptions.DEFAULT);
+    call.start(this, new Metadata());
+    call.request(1);
+  }
+
+  void send(Q request) {
+    call.sendMessage(request);
+  }
+
+  /// Ends the stream. No callback follows.
+  void cancel() {
+    isCancelled = true;
+    call.cancel("the leader has closed the stream", null);
+  }
+
+  @Override
+  public void onMessage(R response) {
+    if (!isCancelled) {
+      call.request(1);
+      responses.accept(response);
+    }
+  }
+
+  @Override
+  public void onClose(Status status, Metadata trailers) {
+    if (!isCancelled) {
+      failures.accept(status.asException());
+    }
+  }
+}
