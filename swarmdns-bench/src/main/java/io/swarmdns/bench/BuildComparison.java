@@ -20,7 +20,7 @@ record BuildComparison(Bench bench, Path archive, int turns) {
   /// A figure in a `RESULT` line is not compared between the builds if its key contains one of
   /// these strings. Such figures depend on another DNS server or on the machine.
   private static final List<String> IGNORED_KEYS =
-      List.of("nsd_", "knot_", "bind_", "powerdns_", "echo_", "fsync_", "ratio");
+      List.of("nsd_", "knot_", "bind_", "powerdns_", "echo_", "etcd_", "fsync_", "ratio");
 
   /// Identifies a figure that is compared between the two builds.
   ///
@@ -88,8 +88,8 @@ record BuildComparison(Bench bench, Path archive, int turns) {
       int equals = words[i].indexOf('=');
       String key = words[i].substring(0, Math.max(0, equals));
       String value = words[i].substring(equals + 1);
-      if (key.equals("case")) {
-        result += " case=" + value;
+      if (key.equals("case") || key.equals("age")) {
+        result += " " + words[i];
       } else if (value.matches("-?[0-9.]+") && IGNORED_KEYS.stream().noneMatch(key::contains)) {
         figures.put(new Figure(result, key), Double.parseDouble(value));
       }

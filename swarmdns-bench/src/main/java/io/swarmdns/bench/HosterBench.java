@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// Measures bulk operations on a hosting provider's zones, in a three-node cluster with small heaps
-/// and on standalone Knot DNS and PowerDNS servers.
+/// Measures bulk operations on a hosting provider's zones, in a three-node cluster and on
+/// standalone Knot DNS and PowerDNS servers.
 @Command(
     name = "hoster",
     description =
@@ -38,8 +38,8 @@ final class HosterBench extends ClusterBenchCommand {
   @Option(
       names = "--java",
       paramLabel = "FLAGS",
-      description = "JVM options for each node; default: ${DEFAULT-VALUE}")
-  String java = "-Xmx256m";
+      description = "JVM options for each node, such as -Xmx256m")
+  String java = "";
 
   @Option(
       names = "--by-calls",
