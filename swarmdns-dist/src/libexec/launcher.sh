@@ -108,7 +108,7 @@ record() {
   mkdir -p "$(dirname "$recording_file")"
   new=$(mktemp -d "$(dirname "$recording_file")/new.XXXXXX")
   trap 'rm -rf "$new"' EXIT
-  echo "creating the AOT cache for $program; this takes several seconds ..."
+  echo "creating the AOT cache for $program; this can take a minute ..."
   if ! "$@" "$new/recording" > "$new/log" 2>&1 || [ ! -s "$new/recording" ]; then
     cat "$new/log" >&2
     echo "$program: could not create the AOT cache; the program still works without it, but starts more slowly" >&2

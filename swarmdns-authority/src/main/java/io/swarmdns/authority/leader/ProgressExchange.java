@@ -71,6 +71,7 @@ public final class ProgressExchange implements AutoCloseable {
   private boolean reportedHeapFull;
   private Optional<MemoryReport> reportedMemory = Optional.empty();
   private boolean retrying;
+  private boolean wasLeader;
 
   private volatile long committedAtLeader = -1;
 
@@ -197,7 +198,7 @@ public final class ProgressExchange implements AutoCloseable {
   private void sendRound() {
     dirty = false;
     poll();
-    if (log.status().isLeader() ? urgentPolls.get() == 0 : leaderThrottles) {
+    if (wasLeader ? urgentPolls.get() == 0 : leaderThrottles) {
       var _ = thread.schedule(this::endRound, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     } else {
       endRound();
@@ -231,7 +232,8 @@ public final class ProgressExchange implements AutoCloseable {
 
   private void send() {
     var status = log.status();
-    if (status.isLeader()) {
+    wasLeader = status.isLeader();
+    if (wasLeader) {
       disconnect();
       broadcast(status.committedIndex(), status.term());
       return;

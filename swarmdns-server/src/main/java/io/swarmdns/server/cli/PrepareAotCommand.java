@@ -1,17 +1,5 @@
 package io.swarmdns.server.cli;
 
-import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.edit.EditRequest;
-import io.swarmdns.authority.leader.LeaderClient;
-import io.swarmdns.cluster.node.ClusterFiles;
-import io.swarmdns.cluster.node.ClusterFounder;
-import io.swarmdns.proto.Changeset;
-import io.swarmdns.proto.Operation;
-import io.swarmdns.proto.Operations;
-import io.swarmdns.proto.RRsetText;
-import io.swarmdns.proto.SubmitRequest;
-import io.swarmdns.proto.ZoneEdit;
-import io.swarmdns.proto.ZoneText;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.LogSection;
 import io.swarmdns.server.daemon.ConfigFileChecks;
@@ -32,19 +20,13 @@ import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 
 /// `swarmdnsd prepare`: runs a training workload while the JVM records an ahead-of-time (AOT) cache
@@ -53,8 +35,8 @@ import picocli.CommandLine.Command;
 ///
 /// The workload must include edited zones, a large import and queries. If the profiles contain no
 /// edited zone, the JVM discards the compiled query code at the node's first edit, and queries take
-/// several times as long until that code is recompiled. Training with several nodes, with bursts of
-/// queries or with TCP gave no measurable gain.
+/// several times as long until that code is recompiled. Training with bursts of queries or with TCP
+/// gave no measurable gain.
 ///
 /// Without the launcher, the command writes no cache.
 @Command(
@@ -64,7 +46,7 @@ import picocli.CommandLine.Command;
     versionProvider = ServerVersion.class,
     footer = {
       "",
-      "Runs a temporary node on a loopback port for a few seconds, and writes the JVM's"
+      "Runs temporary nodes on loopback ports for about half a minute, and writes the JVM's"
           + " ahead-of-time (AOT) cache to cache/swarmdnsd.aot in the installation directory. Run"
           + " this command after installing SwarmDNS and after every Java update, because the JVM"
           + " ignores a cache from another Java version.",
@@ -74,21 +56,13 @@ import picocli.CommandLine.Command;
     })
 public final class PrepareAotCommand implements Callable<Integer> {
   private static final String ORIGIN = "prepare";
-  private static final String EDITED_ORIGIN = "edited";
   private static final int NAMES = 100_000;
   private static final int QUERIES = 20_000;
-  private static final int EDITS = 2_000;
+  private static final int EDITS = 500;
   private static final int TTL_SECONDS = 3600;
   private static final int ANSWER_MAX = 1500;
   private static final int ANSWER_TIMEOUT_MILLIS = 200;
   private static final int UNANSWERED_MAX = 10;
-  private static final int PORT_MIN = 20_000;
-  private static final int PORT_MAX = 30_000;
-  private static final int PORT_ATTEMPTS = 1_000;
-  private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
-  private static final long POLL_MILLIS = 20;
-  private static final String SMALL_ZONE =
-      "$TTL 3600\n@ SOA ns1 hostmaster 1 14400 3600 1209600 300\n@ NS ns1\nns1 A 192.0.2.1\n";
 
   @Override
   public Integer call() throws Exception {
@@ -97,7 +71,7 @@ public final class PrepareAotCommand implements Callable<Integer> {
     try {
       Path zones = Files.createDirectory(directory.resolve("zones"));
       writeZone(zones.resolve(ORIGIN + ".zone"));
-      int port = freePorts(1);
+      int port = TrainingCluster.freePorts(1);
       var configuration = configuration(directory, zones, port);
       // RunCommand does this before it creates the node.
       new Signals(Thread.currentThread()).handle();
@@ -105,7 +79,9 @@ public final class PrepareAotCommand implements Callable<Integer> {
       var _ = ConfigFileChecks.ambiguousAddresses(configuration).toList();
       runNode(configuration, port); // parses the zone file
       runNode(configuration, port); // reads the zone image that the first run wrote
-      runCluster(directory, zones);
+      try (var cluster = new TrainingCluster(directory)) {
+        cluster.train(zones, ZoneId.ofOrigin(ORIGIN));
+      }
     } finally {
       FileTrees.delete(directory);
     }
@@ -136,112 +112,6 @@ public final class PrepareAotCommand implements Callable<Integer> {
       edit(node.store());
       sendQueries(port);
       node.reload(configuration);
-    }
-  }
-
-  /// Creates a one-node cluster, edits one zone, imports a large zone from its file, and then
-  /// restarts the node.
-  private static void runCluster(Path directory, Path zones) throws Exception {
-    Path data = Files.createDirectory(directory.resolve("member"));
-    ClusterFounder.found(
-        new ClusterFiles(data),
-        ORIGIN,
-        directory.resolve("root.key"),
-        directory.resolve("admin.pem"));
-    Path file = directory.resolve("member.yaml");
-    Files.writeString(
-        file,
-        """
-        node: {data-directory: "%s"}
-        listen: {addresses: ["127.0.0.1:%d"], event-loops: 1}
-        swarm: {port: %d, follow: true}
-        zones: {directory: "%s"}
-        metrics: {enabled: false}
-        log: {level: warn}
-        """
-            .formatted(data, freePorts(1), freePorts(3), zones));
-    var configuration = Configuration.read(file, Map.of());
-    for (boolean first : new boolean[] {true, false}) {
-      try (var node = new Node(configuration)) {
-        node.start();
-        node.awaitReady(READY_TIMEOUT);
-        if (first) {
-          edit(node.leader());
-          awaitZone(node.store(), ZoneId.ofOrigin(ORIGIN));
-        }
-      }
-    }
-  }
-
-  private static void awaitZone(ZoneStore store, ZoneId zone) throws InterruptedException {
-    long begun = System.nanoTime();
-    while (store.current().get(zone) == null) {
-      if (System.nanoTime() - begun > READY_TIMEOUT.toNanos()) {
-        throw new IllegalStateException("timed out waiting for the training zone to be imported");
-      }
-      Thread.sleep(POLL_MILLIS);
-    }
-  }
-
-  private static void edit(LeaderClient leader) throws Exception {
-    var zone =
-        ZoneEdit.newBuilder()
-            .setOrigin(EDITED_ORIGIN)
-            .setCreate(ZoneText.newBuilder().setText(SMALL_ZONE));
-    submit(leader, zone).get();
-    var edits = new ArrayList<CompletableFuture<EditOutcome>>();
-    for (int i = 0; i < EDITS; i++) {
-      var set =
-          RRsetText.newBuilder().setOwner("n" + i).setType("A").addRecords("192.0.2." + i % 256);
-      edits.add(
-          submit(
-              leader,
-              ZoneEdit.newBuilder()
-                  .setOrigin(EDITED_ORIGIN)
-                  .setOperations(
-                      Operations.newBuilder().addOperations(Operation.newBuilder().setSet(set)))));
-    }
-    for (var edit : edits) {
-      if (!(edit.get() instanceof EditOutcome.Committed)) {
-        throw new IllegalStateException(
-            "a change to the training zone was not committed: " + edit.get());
-      }
-    }
-  }
-
-  private static CompletableFuture<EditOutcome> submit(LeaderClient leader, ZoneEdit.Builder edit) {
-    return leader.submit(
-        SubmitRequest.newBuilder()
-            .setAuthor(ORIGIN)
-            .setAllZonesAllowed(true)
-            .setChangeset(
-                Changeset.newBuilder()
-                    .setRequestId(EditRequest.newId(ThreadLocalRandom.current()))
-                    .addZones(edit))
-            .build());
-  }
-
-  /// Finds `count` consecutive ports that are free for both UDP and TCP, and returns the first. The
-  /// ports lie below the ephemeral range, because an outgoing connection could take an ephemeral
-  /// port while the node restarts.
-  private static int freePorts(int count) throws IOException {
-    for (int attempt = 0; attempt < PORT_ATTEMPTS; attempt++) {
-      int first = ThreadLocalRandom.current().nextInt(PORT_MIN, PORT_MAX);
-      if (IntStream.range(first, first + count).allMatch(PrepareAotCommand::isFree)) {
-        return first;
-      }
-    }
-    throw new IOException(
-        "cannot find " + count + " consecutive free ports on the loopback address");
-  }
-
-  private static boolean isFree(int port) {
-    var loopback = InetAddress.getLoopbackAddress();
-    try (var tcp = new ServerSocket(port, 1, loopback);
-        var udp = new DatagramSocket(port, loopback)) {
-      return tcp.isBound() && udp.isBound();
-    } catch (IOException e) {
-      return false;
     }
   }
 

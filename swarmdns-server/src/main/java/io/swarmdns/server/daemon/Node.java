@@ -1,7 +1,6 @@
 package io.swarmdns.server.daemon;
 
 import io.swarmdns.admin.http.ApiMetrics;
-import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.cluster.backup.BackupScheduler;
 import io.swarmdns.cluster.health.PoolHealth;
@@ -227,15 +226,6 @@ public final class Node implements AutoCloseable {
   /// @throws IOException if the node is not ready within `max`
   public void awaitReady(Duration max) throws IOException, InterruptedException {
     state.awaitReady(max);
-  }
-
-  /// Returns the client that submits edits to the cluster's leader.
-  ///
-  /// @throws IllegalStateException if this node has no replicated log, or has not started
-  public LeaderClient leader() {
-    return mode.cluster()
-        .orElseThrow(() -> new IllegalStateException("this standalone node has no replicated log"))
-        .leader();
   }
 
   private Optional<ClusterReadiness> readiness() {
