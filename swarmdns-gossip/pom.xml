@@ -13,6 +13,10 @@
   <artifactId>swarmdns-gossip</artifactId>
   <name>SwarmDNS gossip: identities, membership, the replicated log, relayed queries</name>
 
+  <properties>
+    <test.jit>${test.jit.baseline}</test.jit>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.swarmdns</groupId>

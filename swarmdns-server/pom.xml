@@ -13,6 +13,10 @@
   <artifactId>swarmdns-server</artifactId>
   <name>SwarmDNS server: the daemon</name>
 
+  <properties>
+    <test.jit>${test.jit.baseline}</test.jit>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.swarmdns</groupId>

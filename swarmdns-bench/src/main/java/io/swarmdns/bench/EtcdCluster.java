@@ -3,8 +3,6 @@ package io.swarmdns.bench;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import com.google.protobuf.UnknownFieldSet;
-/// An etcd cluster on loopback with default settings, as the reference for replicated commits. As
-/// with SwarmDNS, the writers send plaintext gRPC calls to a follower.
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
@@ -27,6 +25,8 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+/// An etcd cluster on loopback with default settings, as the reference for replicated commits. As
+/// with SwarmDNS, the writers send plaintext gRPC calls to a follower.
 final class EtcdCluster implements AutoCloseable {
   static final Program ETCD = new Program("etcd", "etcd-server");
 

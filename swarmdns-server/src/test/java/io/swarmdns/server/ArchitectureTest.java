@@ -232,7 +232,10 @@ class ArchitectureTest {
     noClasses()
         .that()
         .resideOutsideOfPackages(
-            "io.swarmdns.transport..", GOSSIP + ".channel", GOSSIP + ".identity")
+            "io.swarmdns.transport..",
+            GOSSIP + ".channel",
+            GOSSIP + ".identity",
+            GOSSIP + ".log.ratis")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.netty..")

@@ -19,6 +19,9 @@ import java.util.concurrent.TimeUnit;
 /// connections. Like gRPC's default threads, they use epoll if it is available. Thread-safe.
 
 public final class EventLoops implements AutoCloseable {
+  private static final long QUIET_MILLIS = 500;
+  private static final long CLOSE_MILLIS_MAX = 2_000;
+
   private final EventLoopGroup group;
 
   /// Starts all threads immediately, so that they inherit the caller's priority.
@@ -52,9 +55,17 @@ public final class EventLoops implements AutoCloseable {
         .channelType(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class);
   }
 
+  /// Stops the threads, and waits for them. With NIO, only this guarantees that the port of a
+  /// closed server is free again.
+  public void closeAndWait() {
+    group
+        .shutdownGracefully(0, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        .awaitUninterruptibly(CLOSE_MILLIS_MAX);
+  }
+
   /// Stops the threads once connections that are closing have submitted their last tasks.
   @Override
   public void close() {
-    var _ = group.shutdownGracefully(500, 2_000, TimeUnit.MILLISECONDS);
+    var _ = group.shutdownGracefully(QUIET_MILLIS, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
   }
 }

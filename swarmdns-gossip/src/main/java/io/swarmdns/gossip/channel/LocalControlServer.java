@@ -81,9 +81,11 @@ public final class LocalControlServer implements AutoCloseable {
     stop(loops);
   }
 
-  /// Opens a channel to such a server. The caller must shut down the channel, and then `loop`,
-  /// which must use NIO.
-  public static ManagedChannel connect(Path socket, EventLoopGroup loop) {
+  /// Opens a channel to such a server, with a daemon thread that lasts until the process exits.
+  public static ManagedChannel connect(Path socket) {
+    var loop =
+        new MultiThreadIoEventLoopGroup(
+            1, new DefaultThreadFactory("admin-client", true), NioIoHandler.newFactory());
     return NettyChannelBuilder.forAddress(UnixDomainSocketAddress.of(socket))
         .channelType(NioDomainSocketChannel.class)
         .eventLoopGroup(loop)

@@ -1,9 +1,6 @@
 package io.swarmdns.server.cli;
 
 import io.grpc.ManagedChannel;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.swarmdns.cluster.node.ClusterFiles;
 import io.swarmdns.cluster.node.ClusterFounder;
 import io.swarmdns.gossip.channel.LocalControlServer;
@@ -23,9 +20,6 @@ import io.swarmdns.proto.StatusRequest;
 import io.swarmdns.proto.Wait;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
-/// The part of the AOT training that covers changes: three nodes in this process import, change and
-/// sign zones. Changes are rare in production, so without this training they would often wait for
-/// class loading.
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.daemon.Node;
 import io.swarmdns.zone.name.ZoneId;
@@ -45,10 +39,12 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
+/// The part of the AOT training that covers changes: three nodes in this process import, change and
+/// sign zones. Changes are rare in production, so without this training they would often wait for
+/// class loading.
 final class TrainingCluster implements AutoCloseable {
   private static final String ORIGIN = "edited.test";
   private static final String ZONE =
@@ -65,7 +61,6 @@ final class TrainingCluster implements AutoCloseable {
   private final Path directory;
   private final Deque<Node> nodes = new ArrayDeque<>();
   private final List<ManagedChannel> channels = new ArrayList<>();
-  private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
 
   /// The API port of the node that was configured last.
   private int apiPort;
@@ -127,7 +122,7 @@ final class TrainingCluster implements AutoCloseable {
   }
 
   private AdminGrpc.AdminBlockingStub connect(String name) {
-    channels.add(LocalControlServer.connect(directory.resolve(name + "/admin.sock"), loop));
+    channels.add(LocalControlServer.connect(directory.resolve(name + "/admin.sock")));
     return AdminGrpc.newBlockingStub(channels.getLast())
         .withWaitForReady()
         .withDeadlineAfter(TIMEOUT);
@@ -244,6 +239,5 @@ final class TrainingCluster implements AutoCloseable {
     for (var node : nodes.reversed()) {
       node.close();
     }
-    var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
   }
 }

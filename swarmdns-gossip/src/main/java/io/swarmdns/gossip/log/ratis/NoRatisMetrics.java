@@ -10,10 +10,10 @@ import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.metrics.MetricRegistryInfo;
 import org.apache.ratis.metrics.RatisMetricRegistry;
 import org.apache.ratis.metrics.Timekeeper;
-/// Discards the internal metrics of Ratis. Nodes do not export them, and the default implementation
-/// updates a dozen histograms for each entry. Ratis finds this class through `META-INF/services`.
 import org.apache.ratis.util.TimeDuration;
 
+/// Discards the internal metrics of Ratis. Nodes do not export them, and the default implementation
+/// updates a dozen histograms for each entry. Ratis finds this class through `META-INF/services`.
 public final class NoRatisMetrics extends MetricRegistries {
   @Override
   public RatisMetricRegistry create(MetricRegistryInfo info) {

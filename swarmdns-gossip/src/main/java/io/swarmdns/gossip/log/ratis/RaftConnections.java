@@ -5,7 +5,6 @@ import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
-/// The outgoing connections of one replicated log, by peer ID. Thread-safe.
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.netty.channel.ChannelOption;
@@ -29,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+/// The outgoing connections of one replicated log, by peer ID. Thread-safe.
 final class RaftConnections implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RaftConnections.class);
 

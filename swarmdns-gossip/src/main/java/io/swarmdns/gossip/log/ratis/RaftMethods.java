@@ -4,13 +4,6 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
-/// The gRPC methods of the log port. They are wire-compatible with the `ratis-grpc` module, which
-/// earlier releases use.
-///
-/// The other methods of that module are deliberately missing. With the client and admin methods, a
-/// node could append unvalidated entries or change the membership. With `readIndex`, a deposed
-/// leader would forward the read of [RatisLog#broadcastCommit] to the new leader, and mistake the
-/// response for a confirmation of its own leadership.
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,6 +20,13 @@ import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
 
+/// The gRPC methods of the log port. They are wire-compatible with the `ratis-grpc` module, which
+/// earlier releases use.
+///
+/// The other methods of that module are deliberately missing. With the client and admin methods, a
+/// node could append unvalidated entries or change the membership. With `readIndex`, a deposed
+/// leader would forward the read of [RatisLog#broadcastCommit] to the new leader, and mistake the
+/// response for a confirmation of its own leadership.
 final class RaftMethods {
   static final String RAFT_SERVICE = "ratis.grpc.RaftServerProtocolService";
   static final String ADMIN_SERVICE = "ratis.grpc.AdminProtocolService";

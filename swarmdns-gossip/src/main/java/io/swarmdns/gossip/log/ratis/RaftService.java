@@ -13,10 +13,6 @@ import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-/// Serves the [RaftMethods]: authorizes each request, and passes it to the Ratis server.
-///
-/// A Raft message is accepted only if the sender's certificate matches the peer ID in the message.
-/// Requests to join or leave the group must pass [GroupAccess]. Any failure closes the call.
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +34,10 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 
+/// Serves the [RaftMethods]: authorizes each request, and passes it to the Ratis server.
+///
+/// A Raft message is accepted only if the sender's certificate matches the peer ID in the message.
+/// Requests to join or leave the group must pass [GroupAccess]. Any failure closes the call.
 final class RaftService {
   private final RaftServer server;
   private final PeerAccess access;

@@ -6,10 +6,10 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-/// A streaming call from the leader to a follower. Confined to the event loop of the follower's
-/// connections.
 import java.util.function.Consumer;
 
+/// A streaming call from the leader to a follower. Confined to the event loop of the follower's
+/// connections.
 final class RaftStream<Q, R> extends ClientCall.Listener<R> {
   private final ClientCall<Q, R> call;
   private final Consumer<R> responses;
@@ -25,9 +25,8 @@ final class RaftStream<Q, R> extends ClientCall.Listener<R> {
       Consumer<Throwable> failures) {
     this.responses = responses;
     this.failures = failures;
-    channel
-        .resetConnectBackoff(); // A restarted follower must be reached before it starts an
-                                // election.
+    channel.resetConnectBackoff(); // A restarted follower must be reached before it starts an
+    // election.
     call = channel.newCall(method, CallOptions.DEFAULT);
     call.start(this, new Metadata());
     call.request(1);

@@ -6,6 +6,7 @@ import io.swarmdns.gossip.channel.CallExecutors;
 import io.swarmdns.gossip.channel.ChannelTls;
 import io.swarmdns.gossip.channel.EventLoops;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.ref.WeakReference;
 import java.net.InetSocketAddress;
 import java.util.Collection;
@@ -123,8 +124,13 @@ public final class RaftTransport implements ServerFactory, RaftServerRpc {
   }
 
   @Override
-  public void start() throws IOException {
-    listener = builder.build().start();
+  public void start() {
+    try {
+      listener = builder.build().start();
+    } catch (IOException e) {
+      // After an IOException, Ratis would consider itself unstarted, and never close its log.
+      throw new UncheckedIOException(e.getMessage(), e);
+    }
   }
 
   @Override
@@ -166,8 +172,7 @@ public final class RaftTransport implements ServerFactory, RaftServerRpc {
   @Override
   public void close() {
     var server = listener;
-    try (connections;
-        loops) {
+    try (connections) {
       if (server != null) {
         server
             .shutdownNow()
@@ -176,6 +181,7 @@ public final class RaftTransport implements ServerFactory, RaftServerRpc {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    loops.closeAndWait();
     blockingCalls.shutdown();
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.gossip.log.LogHealth;
@@ -20,6 +21,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -465,7 +467,11 @@ final class RatisDamageTest {
             options.keys(),
             options.trust(),
             options.access());
-    assertThrows(IOException.class, () -> RatisLog.create(taken, new RecordingMachine()));
+    // A log that fails to close would block for a minute.
+    assertTimeout(
+        Duration.ofSeconds(40),
+        () ->
+            assertThrows(IOException.class, () -> RatisLog.create(taken, new RecordingMachine())));
     propose("n0", "still here");
   }
 
