@@ -75,7 +75,7 @@ zoneLookup:
   enabled: true
 
 # DNS is open to everyone, and replication only to the pods of this release. The lists contain
-# NetworkPolicyPeers; an empty list admits nobody.
+# NetworkPolicyPeers; an empty list denies all access.
 networkPolicy:
   enabled: true
   # The clients of swarmctl's port and of the API. Default: all pods in this namespace.

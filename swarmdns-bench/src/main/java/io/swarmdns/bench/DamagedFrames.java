@@ -67,7 +67,8 @@ final class DamagedFrames {
   private byte[] damagedHeaders() {
     byte[] frame = frame(query);
     byte[] headers = corrupt(Arrays.copyOf(frame, frame.length - query.length), ETHERNET_BYTES);
-    return setChecksums(ByteBuffer.wrap(frame).put(0, headers));
+    System.arraycopy(headers, 0, frame, 0, headers.length);
+    return setChecksums(frame);
   }
 
   private byte[] corrupt(byte[] bytes, int from) {
@@ -107,11 +108,11 @@ final class DamagedFrames {
     }
     frame.putShort((short) random.nextInt(1024, 65_536)).putShort((short) port);
     frame.putShort((short) udpLength).putShort((short) 0).put(payload);
-    return setChecksums(frame);
+    return setChecksums(frame.array());
   }
 
-  private byte[] setChecksums(ByteBuffer frame) {
-    byte[] bytes = frame.array();
+  private byte[] setChecksums(byte[] bytes) {
+    var frame = ByteBuffer.wrap(bytes);
     boolean ipv4 = frame.getShort(ETHER_TYPE_AT) == IPV4;
     int udpAt = ETHERNET_BYTES + (ipv4 ? IPV4_BYTES : IPV6_BYTES);
     if (ipv4) {

@@ -2,6 +2,7 @@ package io.swarmdns.bench;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +18,7 @@ record OccasionalPatches(int port, String key) {
   static void warmUpClient() throws IOException, InterruptedException {
     var server =
         HttpServer.create(
-            new InetSocketAddress("127.0.0.1", 0),
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             0,
             "/",
             exchange -> {

@@ -110,7 +110,7 @@ final class XdpBench extends BenchCommand {
     return 0;
   }
 
-  /// Each server answers through XDP on a link of its own, and through sockets on a shared link.
+  /// Each server answers through XDP on a separate link, and through sockets on a shared link.
   private void measureZone(VethNetwork network, BenchZone zone, SigningMode signing)
       throws IOException, InterruptedException {
     Path file = zone.file(bench.home().data(), signing);

@@ -1,7 +1,6 @@
 package io.swarmdns.transport.xdp;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -105,7 +104,9 @@ final class BpfAssembler {
       int target = Objects.requireNonNull(labels.get(label), label);
       code.putShort(at + 2, (short) ((target - at) / Long.BYTES - 1));
     });
-    return Arrays.copyOf(code.array(), code.position());
+    byte[] program = new byte[code.position()];
+    code.get(0, program);
+    return program;
   }
 
   private void emit(int opcode, int destination, int source, int offset, int constant) {

@@ -201,7 +201,8 @@ final class RRsetWriter {
   private int writeName(byte[] rdata, int from, int length, int to) {
     int name = knownBytes;
     knownBytes += length;
-    byte[] lowered = known = ensure(known, knownBytes);
+    known = ensure(known, knownBytes);
+    byte[] lowered = known;
     byte[] out = records;
     for (int i = 0; i < length; i++) {
       byte b = rdata[from + i];

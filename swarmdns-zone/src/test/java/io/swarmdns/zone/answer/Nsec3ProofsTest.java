@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,7 +50,8 @@ class Nsec3ProofsTest {
     var edit =
         new RRsetEdit(DenialChains.nsec3Owner(origin, hash), RrType.NSEC3, 300, List.of(rdata));
     // Without a signature for the new SOA record, the zone would count as unsigned.
-    int serial = store.current().get(origin).current().serial() + 1;
+    var zone = Objects.requireNonNull(store.current().get(origin));
+    int serial = zone.current().serial() + 1;
     var soa = apexEdit(RrType.SOA, "0000%08x".formatted(serial) + "00000e10".repeat(4));
     var signature =
         apexEdit(
@@ -62,7 +64,7 @@ class Nsec3ProofsTest {
                 + "00".repeat(64));
     var commit = store.commit(List.of(new ZoneChange.Edit(origin, List.of(edit, soa, signature))));
     assertFalse(commit instanceof Commit.Refused, commit::toString);
-    assertTrue(store.current().get(origin).current().isSigned());
+    assertTrue(zone.current().isSigned());
   }
 
   private static RRsetEdit apexEdit(int type, String hex) {

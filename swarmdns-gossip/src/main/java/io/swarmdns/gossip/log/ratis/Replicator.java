@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
 /// Replicates the leader's log to one follower (AppendEntries, Raft §5.3).
 ///
 /// Only one request with entries is in flight at a time, so that the follower syncs all entries
-/// that arrive meanwhile as one batch. The replicator has no thread of its own, because wake-ups
-/// are the largest cost of an edit: each event runs [#step] on the event loop of the follower's
+/// that arrive meanwhile as one batch. The replicator has no dedicated thread, because wake-ups are
+/// the largest cost of an edit: each event runs [#step] on the event loop of the follower's
 /// connections. Non-volatile fields are confined to that loop.
 final class Replicator extends LogAppenderBase {
   private static final Logger LOGGER = LoggerFactory.getLogger(Replicator.class);
