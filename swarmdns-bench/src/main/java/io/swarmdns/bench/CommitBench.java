@@ -1,14 +1,11 @@
 package io.swarmdns.bench;
 
-import io.grpc.StatusException;
 import io.swarmdns.bench.cluster.BenchCluster;
 import io.swarmdns.bench.cluster.ClosedLoop;
 import io.swarmdns.bench.cluster.DiskSync;
 import io.swarmdns.bench.cluster.ExternalCommand;
 import io.swarmdns.bench.cluster.NodeEditWriters;
 import io.swarmdns.bench.cluster.RecordEdits;
-import io.swarmdns.proto.AdminPolicy;
-import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.Wait;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -29,7 +26,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "commit",
     description =
-        "Measures changes in a three-node cluster, compared" + " with etcd, PowerDNS and Knot DNS.",
+        "Measures changes in a three-node cluster, compared with etcd, PowerDNS and Knot DNS.",
     footer = "%nExample:%n  scripts/bench commit --quick")
 final class CommitBench extends ClusterBenchCommand {
   private static final String ORIGIN = "commit.test.";
@@ -111,7 +108,7 @@ final class CommitBench extends ClusterBenchCommand {
             .removeLast()
             .withExtraConfig("api: {enabled: true, addresses: ['127.0.0.1:" + apiPort + "']}\n"));
     try (var cluster = BenchCluster.create(program(), homes)) {
-      var patches = new OccasionalPatches(apiPort, createApiKey(cluster));
+      var patches = new OccasionalPatches(apiPort, cluster.node(0).admin().createApiKey());
       cluster.edit(RecordEdits.create(ORIGIN));
       Thread.sleep(NEW_KEY_PAUSE);
       patches.measure("young", 2 * seconds);
@@ -142,11 +139,6 @@ final class CommitBench extends ClusterBenchCommand {
       plainEtcd = EtcdCluster.measure(home, bench.firstPort + 30, nodes, "http", writers, seconds);
       etcd = EtcdCluster.measure(home, bench.firstPort + 30, nodes, "https", writers, seconds);
     }
-  }
-
-  private static String createApiKey(BenchCluster cluster) throws StatusException {
-    var key = ApiKey.newBuilder().setName("bench").setLevel(AdminPolicy.Level.EDITOR).build();
-    return cluster.node(0).admin().withDeadline().createApiKey(key).getSecret();
   }
 
   private void measureAges(BenchCluster cluster) throws IOException, InterruptedException {

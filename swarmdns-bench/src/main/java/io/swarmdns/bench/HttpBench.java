@@ -5,8 +5,6 @@ import io.swarmdns.bench.cluster.BenchQuery;
 import io.swarmdns.bench.cluster.ClosedLoop;
 import io.swarmdns.bench.cluster.ExternalCommand;
 import io.swarmdns.bench.cluster.HostedZones;
-import io.swarmdns.proto.AdminPolicy;
-import io.swarmdns.proto.ApiKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,14 +55,7 @@ final class HttpBench extends ClusterBenchCommand {
         BenchCluster.create(
             program("-Xmx1g"), List.of(homes(home, 1).getFirst().withExtraConfig(configuration)))) {
       hosted.create(cluster);
-      var key =
-          cluster
-              .node(0)
-              .admin()
-              .withDeadline()
-              .createApiKey(
-                  ApiKey.newBuilder().setName("bench").setLevel(AdminPolicy.Level.EDITOR).build());
-      try (var edits = new PdnsApiEditClient(port, key.getSecret())) {
+      try (var edits = new PdnsApiEditClient(port, cluster.node(0).admin().createApiKey())) {
         edits.createZone();
         var _ = patches(edits, WRITERS.getFirst(), WARM_UP_SECONDS);
         measure("ours", edits, home);

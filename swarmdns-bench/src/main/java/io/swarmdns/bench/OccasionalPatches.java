@@ -37,8 +37,8 @@ record OccasionalPatches(int port, String key) {
     }
   }
 
-  /// Sends one request per second on a new connection. A response arrives once all nodes serve the
-  /// change.
+  /// Opens a connection, and sends one request per second. A response arrives once all nodes serve
+  /// the change.
   void measure(String age, int count) throws IOException, InterruptedException {
     try (var client = new PdnsApiEditClient(port, key)) {
       var writer = client.writer(ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE));

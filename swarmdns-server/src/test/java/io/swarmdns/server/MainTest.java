@@ -35,6 +35,7 @@ class MainTest {
         "check-config",
         "check-zone",
         "sample-config",
+        "kubernetes-zone",
         "prepare"
       })
   void everyCommandHasHelpWithAnExample(String command) {
@@ -45,8 +46,7 @@ class MainTest {
 
   @Test
   void everyCommandIsCoveredByTheHelpTest() {
-    var commands = Main.commandLine().getSubcommands().keySet().stream();
-    assertEquals(10, commands.filter(name -> !name.equals("kubernetes-zone")).count());
+    assertEquals(11, Main.commandLine().getSubcommands().size());
   }
 
   @Test

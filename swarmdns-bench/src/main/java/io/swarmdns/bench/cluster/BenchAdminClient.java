@@ -14,6 +14,8 @@ import io.netty.channel.socket.nio.NioDomainSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingV2Stub;
+import io.swarmdns.proto.AdminPolicy;
+import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.CreateTokenRequest;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.ExportRequest;
@@ -165,6 +167,12 @@ public final class BenchAdminClient implements AutoCloseable {
   /// Creates a token that allows one node to join the cluster.
   public String token() throws StatusException {
     return withDeadline().createToken(CreateTokenRequest.getDefaultInstance()).getToken();
+  }
+
+  /// Creates an API key that may edit all zones, and returns its secret.
+  public String createApiKey() throws StatusException {
+    var key = ApiKey.newBuilder().setName("bench").setLevel(AdminPolicy.Level.EDITOR).build();
+    return withDeadline().createApiKey(key).getSecret();
   }
 
   /// Removes a node from the cluster permanently.

@@ -145,10 +145,7 @@ final class TrainingCluster implements AutoCloseable {
                     .build());
       }
       var rrset =
-          RRsetText.newBuilder()
-              .setOwner("n" + i % 100)
-              .setType("A")
-              .addRecords("192.0.2." + i % 256);
+          RRsetText.newBuilder().setOwner("n" + i).setType("A").addRecords("192.0.2." + i % 256);
       var operations = Operations.newBuilder().addOperations(Operation.newBuilder().setSet(rrset));
       edit(admin, ZoneEdit.newBuilder().setOperations(operations), Wait.COMMITTED);
       patch(key.getSecret(), i);
@@ -164,9 +161,9 @@ final class TrainingCluster implements AutoCloseable {
     admin
         .edit(EditRequest.newBuilder().setChangeset(changeset).setWait(wait).build())
         .forEachRemaining(progress -> {
-          if (progress.hasRefused()) {
+          if (progress.hasRefused() || progress.hasUnknown()) {
             throw new IllegalStateException(
-                "a change to the training zone was rejected: " + progress);
+                "a change to the training zone was not committed:  " + progress);
           }
         });
   }
@@ -178,7 +175,7 @@ final class TrainingCluster implements AutoCloseable {
         {"rrsets": [{"name": "h%d.%s.", "type": "A", "ttl": 60, "changetype": "REPLACE",
           "records": [{"content": "192.0.2.%d", "disabled": false}]}]}
         """
-            .formatted(number % 100, ORIGIN, number % 256);
+            .formatted(number, ORIGIN, number % 256);
     var request =
         String.join(
             "\r\n",

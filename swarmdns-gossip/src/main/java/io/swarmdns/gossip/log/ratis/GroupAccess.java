@@ -16,7 +16,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /// Authorizes the requests that make this node join or leave the Raft group.
 ///
-/// The leader's [MemberChanger] sends both requests . They contain no sender ID, so only the
+/// The leader's [MemberChanger] sends both requests. They contain no sender ID, so only the
 /// certificate identifies the caller. A request is accepted only in the exact form that a SwarmDNS
 /// leader sends, and only from a plausible leader:
 ///

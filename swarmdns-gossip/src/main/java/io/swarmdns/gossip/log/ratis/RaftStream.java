@@ -25,8 +25,8 @@ final class RaftStream<Q, R> extends ClientCall.Listener<R> {
       Consumer<Throwable> failures) {
     this.responses = responses;
     this.failures = failures;
-    channel.resetConnectBackoff(); // A restarted follower must be reached before it starts an
-    // election.
+    // A restarted follower must be reached before it starts an election.
+    channel.resetConnectBackoff();
     call = channel.newCall(method, CallOptions.DEFAULT);
     call.start(this, new Metadata());
     call.request(1);

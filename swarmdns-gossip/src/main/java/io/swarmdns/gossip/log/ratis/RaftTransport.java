@@ -38,6 +38,12 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.jspecify.annotations.Nullable;
 
+/// The network layer of one Ratis server: the [RaftService] on the log port, and a [Replicator] for
+/// each follower. Thread-safe.
+///
+/// This transport replaces the `ratis-grpc` module, which needs a second copy of gRPC and Netty.
+/// That module also cannot follow address changes, holds every snapshot chunk for 24 s, and can
+/// abort a snapshot transfer if a response arrives very quickly.
 public final class RaftTransport implements ServerFactory, RaftServerRpc {
   /// The HTTP/2 flow control window. A fixed size avoids the pings with which gRPC would tune it.
   static final int FLOW_WINDOW_BYTES = 1 << 20;
