@@ -17,11 +17,14 @@ import java.util.zip.CRC32C;
 /// Memory use depends on the owner name with the most data, not on the size of the zone. Equal
 /// content produces identical bytes, except that names in RDATA keep their upper or lower case.
 public final class CanonicalZoneWriter {
-  /// The initial buffer size. The buffer grows if a record is larger.
+  /// The buffer size for a large zone. The buffer grows further if a record is larger.
   private static final int BUFFER_BYTES = 16 << 10;
 
+  /// Enough for the header, and for most small zones.
+  private static final int INITIAL_BYTES = 1 << 10;
+
   private final OutputStream out;
-  private byte[] bytes = new byte[BUFFER_BYTES];
+  private byte[] bytes = new byte[INITIAL_BYTES];
   private ByteBuffer buffer = ByteBuffer.wrap(bytes);
   private final CRC32C checksum = new CRC32C();
 
@@ -128,10 +131,11 @@ public final class CanonicalZoneWriter {
   private void ensureCapacity(int needed) throws IOException {
     if (needed > buffer.remaining()) {
       flush();
-    }
-    if (needed > buffer.remaining()) {
-      bytes = new byte[needed];
-      buffer = ByteBuffer.wrap(bytes);
+      int size = Math.max(needed, BUFFER_BYTES);
+      if (size > bytes.length) {
+        bytes = new byte[size];
+        buffer = ByteBuffer.wrap(bytes);
+      }
     }
   }
 

@@ -8,12 +8,14 @@ import java.util.zip.CRC32C;
 /// Reads a zone stream field by field, and tracks the offset and the checksum. Rejects a stream
 /// that is longer than the configured limit.
 final class StreamSource {
-  /// The initial buffer size. The buffer grows if a field is larger.
+  /// The buffer size for a large zone. The buffer grows further if a field is larger.
   private static final int BUFFER_BYTES = 16 << 10;
+
+  private static final int INITIAL_BYTES = 1 << 10;
 
   private final InputStream in;
   private final long bytesMax;
-  private byte[] bytes = new byte[BUFFER_BYTES];
+  private byte[] bytes = new byte[INITIAL_BYTES];
   private ByteBuffer fields = ByteBuffer.wrap(bytes);
   private final CRC32C checksum = new CRC32C();
   private int end;
@@ -42,8 +44,9 @@ final class StreamSource {
     updateChecksum();
     int from = fields.position();
     byte[] old = bytes;
-    if (length > bytes.length) {
-      bytes = new byte[length];
+    int size = Math.max(length, offset() == 0 ? INITIAL_BYTES : BUFFER_BYTES);
+    if (size > bytes.length) {
+      bytes = new byte[size];
       fields = ByteBuffer.wrap(bytes);
     }
     System.arraycopy(old, from, bytes, 0, end - from);

@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Not thread-safe. The buffer has a fixed size, regardless of the size of the RRset.
 public final class DigestSum {
-  private static final int BUFFER_BYTES = 4096;
+  /// Small, because each edit creates instances. The longest owner name and its RRset header must
+  /// fit.
+  private static final int BUFFER_BYTES = 512;
 
   private final MessageDigest sha256;
   private final byte[] buffer = new byte[BUFFER_BYTES];

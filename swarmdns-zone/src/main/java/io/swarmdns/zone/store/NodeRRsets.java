@@ -27,8 +27,8 @@ public final class NodeRRsets {
   private int ownerLength;
 
   // The RDATA as stored in the node, and its canonical form at the same offsets.
-  private byte[] written = new byte[1024];
-  private byte[] folded = new byte[1024];
+  private byte[] written = new byte[256];
+  private byte[] folded = new byte[256];
   private int used;
   private int[] recordType = new int[16];
   private int[] recordTtl = new int[16];
