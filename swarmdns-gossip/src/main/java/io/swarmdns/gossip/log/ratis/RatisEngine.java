@@ -54,6 +54,7 @@ final class RatisEngine implements AutoCloseable {
             () -> {
               try {
                 server.start();
+                RatisThreads.stopPauseMonitor(server);
                 started.complete(null);
               } catch (Throwable e) {
                 // Pass every failure, including errors, to the waiting thread.

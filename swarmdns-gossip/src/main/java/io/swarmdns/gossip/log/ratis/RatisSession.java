@@ -21,7 +21,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.StateMachine;
@@ -48,8 +47,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
   private final LogDirectory directory;
   private final LogStateMachine machine;
   private final LeadershipTracker leadership;
-  private final RatisSettings settings;
-  private final RaftProperties properties;
+
   private final RatisRequests requests;
   private final RatisSubmitter submitter;
   private final RaftConnections connections;
@@ -114,8 +112,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
     this.repairs = found.repairs();
     this.health = full.<LogHealth>map(disk -> disk).orElseGet(this::healthy);
     this.closing = full.isPresent();
-    this.settings = new RatisSettings(options);
-    this.properties = settings.server(directory.storage());
+
     this.requests = new RatisRequests(options.peerId(), options.group());
     this.connections = new RaftConnections(options);
     this.memberChanger = new MemberChanger(options, requests, connections);
@@ -145,7 +142,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
     try {
       return RaftServer.newBuilder()
           .setServerId(RatisPeers.id(options.peerId()))
-          .setProperties(properties)
+          .setProperties(new RatisSettings(options).server(directory.storage()))
           .setParameters(transport.parameters())
           .setStateMachineRegistry(this::stateMachine)
           .setGroup(initial.isEmpty() ? null : RatisPeers.group(options.group(), initial))
@@ -160,10 +157,6 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
     if (!group.equals(requests.group())) {
       throw new IllegalArgumentException("this node has no replicated log for Raft group " + group);
     }
-    // Ratis uses one key for the pause threshold and the step-down wait. The server has already
-    // read the key as the threshold. Change the value now, before the new group reads it as the
-    // wait.
-    settings.setStepDownWait(properties);
     return new RatisStateMachine(machine, snapshots, snapshotScheduler, proposals, this, start);
   }
 

@@ -66,28 +66,13 @@ final class RatisSettings {
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, time(timing.electionMax()));
     // Pre-vote: a partitioned node must not depose the leader on its return (Ongaro 2014, §9.6).
     RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
-    setPauseThreshold(properties);
+    // A leader that lost its majority waits this long before an election. The default of 10 s turns
+    // a brief
+    // interruption into an outage of 20 s.
+    RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
+        properties, time(timing.stepDownWait()));
     // Reads are used only to broadcast the commit index (see RatisLog.broadcastCommit).
     RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
-  }
-
-  /// Disables the Ratis feature that makes a leader step down after a long JVM pause. The pause
-  /// threshold is set so high that Ratis closes the server at the same point. The step-down is
-  /// unnecessary, because a leader that was replaced during a pause learns of the new term from its
-  /// peers.
-  ///
-  /// Ratis uses the same key for this threshold and for [#setStepDownWait].
-  private static void setPauseThreshold(RaftProperties properties) {
-    RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
-        properties, RaftServerConfigKeys.closeThreshold(properties));
-  }
-
-  /// Sets the time that a former leader waits before starting an election, if it stepped down
-  /// because it could not reach a majority. Each Raft group reads this setting when the group is
-  /// created. The default of 10 s turns a brief interruption into an outage of 20 s.
-  void setStepDownWait(RaftProperties properties) {
-    RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
-        properties, time(options.timing().stepDownWait()));
   }
 
   private void log(RaftProperties properties, Path storage) {

@@ -322,7 +322,7 @@ final class RatisStateMachine extends BaseStateMachine {
     super.close();
     var closing = division;
     if (closing != null) {
-      CacheEviction.stop(closing.getRaftLog());
+      RatisThreads.stopCacheEviction(closing.getRaftLog());
     }
     synchronized (lock) {
       if (!abandoned && !needsClear && !failed) {

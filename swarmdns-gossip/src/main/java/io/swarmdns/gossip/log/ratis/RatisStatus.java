@@ -50,7 +50,7 @@ final class RatisStatus {
               info.getLastAppliedIndex(),
               snapshotIndex,
               RatisPeers.members(division.getRaftConf()),
-              RatisPeers.followers(division),
+              info.isLeader() ? RatisPeers.followers(division) : Map.of(),
               health));
     } catch (IllegalStateException _) {
       return Optional.empty();

@@ -16,7 +16,8 @@ final class CacheEvictionTest {
   private static final int ENTRIES = 20;
 
   /// The test holds the read lock so that both threads queue for the write lock, the closing thread
-  /// first. Without [CacheEviction] the log never closes, and its directory stays locked.
+  /// first. Without [RatisThreads#stopCacheEviction] the log never closes, and its directory stays
+  /// locked.
   @Test
   void aLogClosesWhileItsCacheIsBeingEvicted(@TempDir Path directory) throws Exception {
     try (var cluster = new RatisCluster(directory, options -> options)) {
