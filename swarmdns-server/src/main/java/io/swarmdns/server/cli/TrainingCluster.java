@@ -163,7 +163,7 @@ final class TrainingCluster implements AutoCloseable {
         .forEachRemaining(progress -> {
           if (progress.hasRefused() || progress.hasUnknown()) {
             throw new IllegalStateException(
-                "a change to the training zone was not committed:  " + progress);
+                "a change to the training zone was not committed: " + progress);
           }
         });
   }
