@@ -47,7 +47,6 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
   private final LogDirectory directory;
   private final LogStateMachine machine;
   private final LeadershipTracker leadership;
-
   private final RatisRequests requests;
   private final RatisSubmitter submitter;
   private final RaftConnections connections;
@@ -112,7 +111,6 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
     this.repairs = found.repairs();
     this.health = full.<LogHealth>map(disk -> disk).orElseGet(this::healthy);
     this.closing = full.isPresent();
-
     this.requests = new RatisRequests(options.peerId(), options.group());
     this.connections = new RaftConnections(options);
     this.memberChanger = new MemberChanger(options, requests, connections);

@@ -67,8 +67,7 @@ final class RatisSettings {
     // Pre-vote: a partitioned node must not depose the leader on its return (Ongaro 2014, §9.6).
     RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
     // A leader that lost its majority waits this long before an election. The default of 10 s turns
-    // a brief
-    // interruption into an outage of 20 s.
+    // a brief interruption into an outage of 20 s.
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
         properties, time(timing.stepDownWait()));
     // Reads are used only to broadcast the commit index (see RatisLog.broadcastCommit).

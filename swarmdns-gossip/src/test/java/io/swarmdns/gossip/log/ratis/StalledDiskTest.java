@@ -30,10 +30,8 @@ final class StalledDiskTest {
           (peer, _, _) -> FOLLOWER.equals(String.valueOf(peer)) && diskResumed.join());
       try {
         cluster.restart(FOLLOWER);
-        Thread.sleep(
-            RatisCluster.TIMING
-                .requestTimeout()
-                .plusSeconds(2)); // The leader times out and resends.
+        // Wait until the leader has timed out and resent the entries.
+        Thread.sleep(RatisCluster.TIMING.requestTimeout().plusSeconds(2));
         assertFalse(leader.status().isCaughtUp(FOLLOWER, 0));
       } finally {
         diskResumed.complete(true);
