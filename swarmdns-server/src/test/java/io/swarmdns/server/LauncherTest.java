@@ -10,6 +10,8 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Checks the JVM options that `bin/swarmdnsd` sets.
 class LauncherTest {
@@ -36,6 +38,19 @@ class LauncherTest {
     assertEquals("fs 600", memoryLimit("0::/"));
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {25, 26})
+  void onlyJava25ReceivesItsDiagnosticOptions(int version) throws Exception {
+    write("jdk/release", "JAVA_VERSION=\"" + version + ".0.1\"");
+    write("jdk/bin/java", "#!/bin/sh\necho \"$@\"");
+    assertTrue(root.resolve("jdk/bin/java").toFile().setExecutable(true));
+
+    var options = shell("JAVA_HOME=jdk sh \"$0\" run", "bin/swarmdnsd");
+
+    assertTrue(options.endsWith("Main run"), options);
+    assertEquals(version == 25, options.contains("ProfileDelayFactor"), options);
+  }
+
   private void write(String file, String text) throws Exception {
     Files.createDirectories(root.resolve(file).getParent());
     Files.writeString(root.resolve(file), text + "\n");
@@ -43,11 +58,17 @@ class LauncherTest {
 
   private String memoryLimit(String groups) throws Exception {
     write("groups", groups);
-    var library = Path.of("../swarmdns-dist/src/libexec/launcher.sh").toAbsolutePath();
+
     var script =
         "program=test home=.; . \"$0\"; find_memory_limit groups fs; echo ${cgroup:+$cgroup $limit_bytes}";
+    return shell(script, "libexec/launcher.sh");
+  }
+
+  /// Returns the output of a script, in which `$0` is the given file of the distribution.
+  private String shell(String script, String file) throws Exception {
+    var path = Path.of("../swarmdns-dist/src", file).toAbsolutePath();
     var shell =
-        new ProcessBuilder("sh", "-euc", script, library.toString())
+        new ProcessBuilder("sh", "-euc", script, path.toString())
             .directory(root.toFile())
             .redirectErrorStream(true)
             .start();
