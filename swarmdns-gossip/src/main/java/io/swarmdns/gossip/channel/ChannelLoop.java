@@ -1,10 +1,6 @@
 package io.swarmdns.gossip.channel;
 
 import io.netty.channel.EventLoop;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -14,18 +10,14 @@ import javax.net.ssl.SSLException;
 /// without waking another thread. The node's other connections use other threads, so this code
 /// cannot delay them. Thread-safe.
 public final class ChannelLoop implements AutoCloseable {
-  private final MultiThreadIoEventLoopGroup group;
+  private final EventLoops group;
   private final EventLoop loop;
   private final PeerChannels channels;
 
   public ChannelLoop(String threadName, ClusterTrust trust) throws SSLException {
-    group =
-        new MultiThreadIoEventLoopGroup(
-            1, new DefaultThreadFactory(threadName, true), NioIoHandler.newFactory());
+    group = new EventLoops(threadName, 1);
     loop = group.next();
-    channels =
-        new PeerChannels(
-            trust, builder -> builder.eventLoopGroup(group).channelType(NioSocketChannel.class));
+    channels = new PeerChannels(trust, builder -> EventLoops.configure(builder, loop));
   }
 
   /// Returns this loop's connections. Their callbacks run on the loop's thread, but a failure to
@@ -50,6 +42,6 @@ public final class ChannelLoop implements AutoCloseable {
   @Override
   public void close() {
     channels.close();
-    var _ = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    group.close();
   }
 }
