@@ -2,6 +2,7 @@ package io.swarmdns.gossip.log.ratis;
 
 import java.io.IOException;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -13,6 +14,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.ListenerTimer;
 import org.apache.ratis.server.impl.UnpromotedVotes;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 
 /// Intercepts this node's incoming and outgoing vote requests, to handle cases that Ratis does not.
@@ -87,6 +89,21 @@ final class ElectionGuard {
       hardState.persistVote(); // A candidate votes for itself.
     }
     return lostTail.requestVote(request, rpc, this::otherVoters);
+  }
+
+  /// Returns whether this leader's log has stopped growing at the given index during a leadership
+  /// transfer. Ratis appends a metadata entry after each commit. A successor that starts its
+  /// election without that entry loses, because its log is shorter.
+  boolean isLogComplete(long lastIndex) throws IOException {
+    var log = Objects.requireNonNull(division.get()).getRaftLog();
+    long recordedCommit = RaftLog.INVALID_LOG_INDEX;
+    var entry = log.get(lastIndex);
+    while (entry != null && entry.hasMetadataEntry()) {
+      recordedCommit = Math.max(recordedCommit, entry.getMetadataEntry().getCommitIndex());
+      entry = log.get(entry.getIndex() - 1);
+    }
+    return log.getNextIndex() == lastIndex + 1
+        && (entry == null || entry.getIndex() <= recordedCommit);
   }
 
   /// Returns all voters except this node. During a membership change, the result includes the

@@ -158,6 +158,10 @@ public final class RaftTransport implements ServerFactory, RaftServerRpc {
   @Override
   public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
       throws IOException {
+    if (!votes.isLogComplete(request.getLeaderLastEntry().getIndex())) {
+      // Ratis repeats the request when the successor acknowledges the next entry.
+      return StartLeaderElectionReplyProto.getDefaultInstance();
+    }
     return connections.call(RaftMethods.START_ELECTION, request.getServerRequest(), request);
   }
 
