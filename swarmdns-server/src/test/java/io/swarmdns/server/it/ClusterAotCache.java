@@ -7,8 +7,8 @@ import java.util.Map;
 
 /// Creates the AOT cache that the nodes of the integration tests start with.
 ///
-/// `swarmdnsd prepare` trains on a single node with a large zone. These tests start over a hundred
-/// nodes that mostly talk to each other, so this cache is trained in a small cluster instead.
+/// `swarmdnsd prepare` loads a large zone, and its training does not include backups. These
+/// tests start over a hundred nodes with small zones, so they use their own training.
 final class ClusterAotCache {
   private static boolean attempted;
 
