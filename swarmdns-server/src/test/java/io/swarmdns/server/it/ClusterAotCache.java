@@ -7,8 +7,8 @@ import java.util.Map;
 
 /// Creates the AOT cache that the nodes of the integration tests start with.
 ///
-/// `swarmdnsd prepare` loads a large zone, and its training does not include backups. These
-/// tests start over a hundred nodes with small zones, so they use their own training.
+/// `swarmdnsd prepare` loads a large zone, and its training does not include backups. These tests
+/// start over a hundred nodes with small zones, so they use their own training.
 final class ClusterAotCache {
   private static boolean attempted;
 
