@@ -89,7 +89,7 @@ final class RatisSettings {
     RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
     RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
     // Persist the commit index. Otherwise a node that restarts without its peers cannot apply the
-    // committed entries.
+    // committed entries. ElectionGuard.isLogComplete also relies on these metadata entries.
     RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, true);
     // If this option is enabled, each append is chained to the previous one, so one failure fails
     // all later appends. The node would stay in contact with the leader, but would accept no
