@@ -43,6 +43,7 @@ final class RaftService {
   private final PeerAccess access;
   private final GroupAccess groups;
   private final ElectionGuard votes;
+  private final SnapshotReceiver snapshots;
   private final DeniedCallLogger denials = new DeniedCallLogger();
 
   @FunctionalInterface
@@ -56,6 +57,7 @@ final class RaftService {
     this.access = access;
     this.groups = groups;
     this.votes = votes;
+    this.snapshots = new SnapshotReceiver(server);
   }
 
   /// AppendEntries runs on the connection's event loop. It can wait for the lock of the Ratis
@@ -120,7 +122,7 @@ final class RaftService {
       InstallSnapshotRequestProto request, PeerAccess.PeerPrincipal caller)
       throws IOException, StatusException {
     authorize(request.getServerRequest(), caller);
-    return CompletableFuture.completedFuture(server.installSnapshot(request));
+    return CompletableFuture.completedFuture(snapshots.receive(request));
   }
 
   private CompletableFuture<RaftClientReplyProto> joinOrLeave(

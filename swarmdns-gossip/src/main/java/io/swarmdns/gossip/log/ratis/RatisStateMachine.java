@@ -162,6 +162,12 @@ final class RatisStateMachine extends BaseStateMachine {
     getLifeCycle().transition(LifeCycle.State.PAUSED);
   }
 
+  /// Called if Ratis fails between [#pause] and [#reinitialize].
+  void installationFailed(Exception cause) {
+    failed = true;
+    observer.failed("cannot install the snapshot received from the leader", cause);
+  }
+
   /// Called after Ratis has replaced the local snapshots with a snapshot from the leader.
   @Override
   public void reinitialize() throws IOException {

@@ -11,7 +11,6 @@ import org.apache.ratis.statemachine.SnapshotInfo;
 
 /// Sends a snapshot to a follower in chunks (InstallSnapshot, Raft §7). Only the unacknowledged
 /// chunks are held in memory. Confined to the event loop of the follower's connections.
-
 final class SnapshotSender {
   static final int CHUNKS_IN_FLIGHT_MAX = 8;
 
