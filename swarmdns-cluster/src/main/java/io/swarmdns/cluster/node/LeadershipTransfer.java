@@ -2,9 +2,12 @@ package io.swarmdns.cluster.node;
 
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.gossip.log.LogMember.Vote;
+import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.system.ExceptionText;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -40,7 +43,7 @@ public final class LeadershipTransfer {
             .filter(member -> member.vote() == Vote.VOTER && !member.peerId().equals(self))
             .filter(member -> eligible.test(PeerIds.node(member.peerId())))
             .filter(member -> status.isCaughtUp(member.peerId(), lagMax))
-            .findFirst();
+            .min(Comparator.comparingLong(member -> silentSeconds(status, member.peerId())));
     if (successor.isEmpty()) {
       return;
     }
@@ -55,5 +58,12 @@ public final class LeadershipTransfer {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /// In an idle log, a failed voter still counts as caught up. Its silence distinguishes it from
+  /// the running voters, which respond to a heartbeat at least once a second.
+  private static long silentSeconds(LogStatus status, String peerId) {
+    var follower = Objects.requireNonNull(status.followers().get(peerId));
+    return TimeUnit.MILLISECONDS.toSeconds(follower.lastContactMillis());
   }
 }
