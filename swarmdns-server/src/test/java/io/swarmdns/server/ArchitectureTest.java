@@ -23,6 +23,8 @@ class ArchitectureTest {
       new ClassFileImporter()
           .withImportOption(
               location -> !location.contains("/test-classes/") && !location.contains("-tests.jar"))
+          // The rules need only the names of the generated classes, which are very large.
+          .withImportOption(location -> !location.contains("/io/swarmdns/proto/"))
           .importPackages("io.swarmdns");
 
   /// All classes except those of `swarmctl`, which is a separate program.

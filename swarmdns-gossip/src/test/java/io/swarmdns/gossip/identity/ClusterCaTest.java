@@ -37,6 +37,8 @@ class ClusterCaTest {
     KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
     if (!curve.isEmpty()) {
       generator.initialize(new ECGenParameterSpec(curve));
+    } else if (algorithm.equals("RSA")) {
+      generator.initialize(1024); // Generating a key of the default size can take 20 s.
     }
     return generator.generateKeyPair();
   }

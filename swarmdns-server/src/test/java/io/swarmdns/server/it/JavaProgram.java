@@ -31,7 +31,9 @@ public record JavaProgram(String launcher, String mainClass) {
   /// Several nodes share the machine with the tests and live for seconds, so the optimizing
   /// compiler and a concurrent collector would cost more than they save.
   private static final String JVM_OPTIONS =
-      "-XX:-UseG1GC -XX:+UseSerialGC -Xms96m -Xmx256m -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -XX:ArchiveRelocationMode=0";
+      "-XX:-UseG1GC -XX:+UseSerialGC -Xms96m -Xmx256m -XX:TieredStopAtLevel=1"
+          + " -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -XX:ArchiveRelocationMode=0"
+          + " -XX:+UseTransparentHugePages -Xlog:pagesize=off";
 
   static final Optional<Path> INSTALL =
       Optional.ofNullable(System.getProperty("swarmdns.install")).map(Path::of);
