@@ -35,6 +35,7 @@ import io.swarmdns.transport.udp.NettyUdpHandler;
 import io.swarmdns.transport.xdp.XdpFrontend;
 import io.swarmdns.zone.answer.Responder;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,6 +60,9 @@ public final class Frontends implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Frontends.class);
   private static final Duration DRAIN_POLL = Duration.ofMillis(10);
   private static final Duration SHUTDOWN_MAX = Duration.ofSeconds(5);
+
+  /// For port 0, the kernel chooses a port that is free for TCP, but may be in use for UDP.
+  private static final int ANY_PORT_ATTEMPTS = 10;
 
   private final FrontendOptions options;
   private final IoTransport transport;
@@ -107,19 +111,24 @@ public final class Frontends implements AutoCloseable {
   /// @param relay receives the queries that only other nodes can answer
   /// @param onLoopFailure runs if an event loop terminates unexpectedly, leaving its sockets open
   ///   but unread
-  /// @throws IOException if an address cannot be bound (a [java.net.BindException] that names the
-  ///   address), a TLS file is unusable, or the transport is not supported on this system
+  /// @throws IOException if an address cannot be bound (a [BindException] that names the address),
+  ///   a TLS file is unusable, or the transport is not supported on this system
   public static Frontends start(
       FrontendOptions options, Supplier<Responder> responders, Relay relay, Runnable onLoopFailure)
       throws IOException {
-    Frontends frontends = new Frontends(options, relay, onLoopFailure);
-    try {
-      frontends.open(responders);
-    } catch (IOException | RuntimeException e) {
-      frontends.close();
-      throw e;
+    boolean isAnyPort = options.listen().stream().anyMatch(address -> address.getPort() == 0);
+    for (int attempt = 1; ; attempt++) {
+      Frontends frontends = new Frontends(options, relay, onLoopFailure);
+      try {
+        frontends.open(responders);
+        return frontends;
+      } catch (IOException | RuntimeException e) {
+        frontends.close();
+        if (!isAnyPort || !(e instanceof BindException) || attempt == ANY_PORT_ATTEMPTS) {
+          throw e;
+        }
+      }
     }
-    return frontends;
   }
 
   /// Validates the TLS certificate and key by loading them as [#start] would.

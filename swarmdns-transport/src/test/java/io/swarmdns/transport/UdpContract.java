@@ -209,6 +209,23 @@ public abstract class UdpContract {
     assertTrue(refused.toString().contains("UDP"), refused.toString());
   }
 
+  @Test
+  void portZeroSelectsAPortThatIsAlsoFreeForUdp() throws IOException {
+    var others = new ArrayList<DatagramSocket>();
+    try {
+      while (others.size() < 3000) { // about a tenth of the ephemeral ports
+        others.add(new DatagramSocket(address("127.0.0.77", 0)));
+      }
+      for (int i = 0; i < 15; i++) {
+        try (Frontends frontends = start("127.0.0.77")) {
+          assertEquals(frontends.tcpAddresses(), frontends.udpAddresses());
+        }
+      }
+    } finally {
+      others.forEach(DatagramSocket::close);
+    }
+  }
+
   private BindException bindFailureWithUdpInUse() throws IOException {
     try (DatagramSocket other = new DatagramSocket(null)) {
       other.setOption(StandardSocketOptions.SO_REUSEPORT, true);

@@ -5,6 +5,7 @@ import io.swarmdns.authority.client.TargetServer;
 import io.swarmdns.authority.tsig.TsigSession;
 import io.swarmdns.authority.tsig.TsigSession.Received;
 import io.swarmdns.authority.tsig.TsigSharedKey;
+import io.swarmdns.testkit.peer.FreePort;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -39,7 +40,7 @@ final class ScriptedPrimary implements AutoCloseable {
 
   /// @param key the TSIG key that the server accepts; empty if it does not use TSIG
   ScriptedPrimary(Optional<TsigSharedKey> key, Script script) throws IOException {
-    listening = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+    listening = new ServerSocket(FreePort.choose(), 10, InetAddress.getLoopbackAddress());
     Thread.ofVirtual()
         .start(() -> {
           while (!listening.isClosed()) {

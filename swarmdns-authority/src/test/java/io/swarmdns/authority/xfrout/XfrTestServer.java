@@ -1,6 +1,7 @@
 package io.swarmdns.authority.xfrout;
 
 import io.swarmdns.authority.xfrout.XfrResult.Kind;
+import io.swarmdns.testkit.peer.FreePort;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -22,7 +23,8 @@ import org.xbill.DNS.Type;
 /// Serves transfers of one zone to any client on a loopback port, over UDP and TCP.
 final class XfrTestServer implements AutoCloseable {
   private final EditedZone zone;
-  private final ServerSocket streams = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+  private final ServerSocket streams =
+      new ServerSocket(FreePort.choose(), 50, InetAddress.getLoopbackAddress());
   private final DatagramSocket datagrams;
 
   /// The kinds of the transfers that were sent over TCP.
