@@ -17,7 +17,9 @@ public final class ChannelLoop implements AutoCloseable {
   public ChannelLoop(String threadName, ClusterTrust trust) throws SSLException {
     group = new EventLoops(threadName, 1);
     loop = group.next();
-    channels = new PeerChannels(trust, builder -> EventLoops.configure(builder, loop));
+    channels =
+        new PeerChannels(
+            ChannelTls.busyClient(trust), builder -> EventLoops.configure(builder, loop));
   }
 
   /// Returns this loop's connections. Their callbacks run on the loop's thread, but a failure to

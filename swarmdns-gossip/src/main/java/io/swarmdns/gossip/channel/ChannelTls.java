@@ -46,17 +46,26 @@ public final class ChannelTls {
   }
 
   /// Creates the TLS context for outgoing connections to nodes.
-  public static SslContext client(ClusterTrust trust) throws SSLException {
-    return client(trust.keyManager(), trust.trustNodes());
+  public static SslContext client(KeyManager keys, TrustManager nodes) throws SSLException {
+    return clientBuilder(keys, nodes).build();
   }
 
-  public static SslContext client(KeyManager keys, TrustManager nodes) throws SSLException {
+  /// Creates the TLS context for outgoing connections that carry queries. It offers only AES-GCM,
+  /// which is faster than ChaCha20 in fully optimized code.
+  static SslContext busyClient(ClusterTrust trust) throws SSLException {
+    return clientBuilder(trust.keyManager(), trust.trustNodes())
+        .ciphers(
+            CIPHERS.stream().filter(cipher -> cipher.contains("AES")).toList(),
+            SupportedCipherSuiteFilter.INSTANCE)
+        .build();
+  }
+
+  private static SslContextBuilder clientBuilder(KeyManager keys, TrustManager nodes) {
     return GrpcSslContexts.configure(
             SslContextBuilder.forClient().keyManager(keys), SslProvider.JDK)
         .trustManager(nodes)
         .protocols(VERSION)
-        .sessionTimeout(SESSION_SECONDS)
-        .build();
+        .sessionTimeout(SESSION_SECONDS);
   }
 
   private static SslContextBuilder server(KeyManager keys) {

@@ -36,12 +36,12 @@ public final class PeerChannels implements AutoCloseable {
   private boolean closed;
 
   public PeerChannels(ClusterTrust trust) throws SSLException {
-    this(trust, UnaryOperator.identity());
+    this(ChannelTls.client(trust.keyManager(), trust.trustNodes()), UnaryOperator.identity());
   }
 
   /// @param threads configures the event loop group of each channel
-  PeerChannels(ClusterTrust trust, UnaryOperator<NettyChannelBuilder> threads) throws SSLException {
-    this.tls = ChannelTls.client(trust);
+  PeerChannels(SslContext tls, UnaryOperator<NettyChannelBuilder> threads) {
+    this.tls = tls;
     this.threads = threads;
   }
 
