@@ -119,7 +119,8 @@ public final class OneNodeLog implements ReplicatedLog {
   @Override
   public Optional<CommittedEntries> committedAfter(long after, long bytesMax) {
     long last = index;
-    var found = entries.subList((int) after + 1, (int) last + 1);
+    // A sublist of the live list would become invalid at the next commit.
+    var found = List.copyOf(entries).subList((int) after + 1, (int) last + 1);
     return Optional.of(new CommittedEntries(after, last, found));
   }
 
