@@ -10,7 +10,7 @@ x-cluster: &cluster
   ZONE_GROUPS: ${ZONE_GROUPS:-3}
 
 x-node: &node
-  image: swarmdns:0.1.0
+  image: swarmdns:0.2.0
   build:
     context: .
     args:

@@ -6,7 +6,7 @@
 
   <groupId>io.swarmdns</groupId>
   <artifactId>swarmdns</artifactId>
-  <version>0.1.0</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>SwarmDNS</name>
   <description>A clustered authoritative DNS server</description>
@@ -34,6 +34,8 @@
   </modules>
 
   <properties>
+    <!-- The version of the jars, packages, chart and image. Change it with scripts/version. -->
+    <revision>0.2.0</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
@@ -527,6 +529,26 @@
       </activation>
       <build>
         <plugins>
+          <!-- Replaces ${revision} in the POMs that "mvn install" publishes, because other builds cannot
+               resolve that property. -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <version>1.7.3</version>
+            <executions>
+              <execution>
+                <phase>verify</phase>
+                <goals>
+                  <goal>flatten</goal>
+                </goals>
+                <configuration>
+                  <flattenMode>resolveCiFriendliesOnly</flattenMode>
+                  <updatePomFile>true</updatePomFile>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>

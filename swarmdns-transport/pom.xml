@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.swarmdns</groupId>
     <artifactId>swarmdns</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
   </parent>
 
   <artifactId>swarmdns-transport</artifactId>
