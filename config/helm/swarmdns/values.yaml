@@ -1,5 +1,8 @@
 # The manual for this chart is docs/kubernetes.md.
 
+# For a parent chart that declares this dependency with "condition: swarmdns.enabled".
+enabled: true
+
 # The number of nodes, from 3 to 16. Pods 0 to 2 vote. A change restarts no pod.
 replicaCount: 3
 
@@ -31,10 +34,19 @@ resources:
   requests: {cpu: 250m, memory: 1Gi}
   limits: {cpu: 2, memory: 1Gi}
 
+# Overrides fields of the pods' securityContext; the value "" removes a field. By default, runAsUser, runAsGroup and
+# fsGroup are 5353, and the pods meet the Pod Security level "restricted". They need an fsGroup, from the chart or
+# from the platform. Choose the user before the installation, because the user must own the files on the volumes.
+podSecurityContext: {}
+
 # The Service for DNS on port 53.
 service:
   type: LoadBalancer
   annotations: {}
+  # Empty: the default load balancer. Kubernetes does not allow changing the class of an existing Service.
+  loadBalancerClass: ""
+  # A fixed address. Some load balancers expect an annotation instead.
+  loadBalancerIP: ""
   # Local preserves the client's address, on which rate limits, views and grants depend.
   externalTrafficPolicy: Local
   # PreferDualStack or RequireDualStack adds IPv6.
@@ -48,6 +60,8 @@ service:
     enabled: false
     # Additional annotations, as a list with one entry per pod, for example to request fixed addresses.
     annotations: []
+    # Fixed addresses, as a list with one entry per pod. These Services do not use service.loadBalancerIP.
+    loadBalancerIPs: []
 
 # The HTTP API and the web page, over HTTPS at the ClusterIP Service NAME-api, port 8081.
 api:

@@ -24,6 +24,20 @@ metadata:
   labels: {{- include "swarmdns.labels" $root | nindent 4 }}
 {{- end }}
 
+{{/* The defaults are not in values.yaml, because "helm upgrade --reuse-values" ignores additions to that file. */}}
+{{- define "swarmdns.podSecurityContext" -}}
+{{- $context := dict "runAsNonRoot" true "runAsUser" 5353 "runAsGroup" 5353 "fsGroup" 5353
+  "fsGroupChangePolicy" "OnRootMismatch" "seccompProfile" (dict "type" "RuntimeDefault") -}}
+{{- range $field, $value := .Values.podSecurityContext }}
+  {{- if has $value (list "" nil) }}
+    {{- $_ := unset $context $field }}
+  {{- else }}
+    {{- $_ := set $context $field $value }}
+  {{- end }}
+{{- end }}
+{{- toJson $context -}}
+{{- end }}
+
 {{/* The fields that all containers share, ending with their volume mounts. */}}
 {{- define "swarmdns.container" -}}
 image: {{ printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) | quote }}

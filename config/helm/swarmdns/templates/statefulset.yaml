@@ -1,3 +1,6 @@
+{{- if eq (toString .Values.enabled) "false" }}
+  {{- fail "enabled=false requires a parent chart that declares this dependency with \"condition: swarmdns.enabled\"" }}
+{{- end }}
 {{- $name := include "swarmdns.name" . -}}
 apiVersion: apps/v1
 kind: StatefulSet
@@ -25,13 +28,7 @@ spec:
       # A Service named swarmdns would define SWARMDNS_* variables, which the node reads as configuration.
       enableServiceLinks: false
       terminationGracePeriodSeconds: {{ add .Values.shutdownDelaySeconds 30 }}
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 5353
-        runAsGroup: 5353
-        fsGroup: 5353
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: {type: RuntimeDefault}
+      securityContext: {{ include "swarmdns.podSecurityContext" . }}
       {{- range $key, $value := pick .Values "imagePullSecrets" "priorityClassName" "nodeSelector" "tolerations" }}
       {{- if $value }}
       {{ $key }}: {{ toJson $value }}
