@@ -4,6 +4,7 @@ import io.swarmdns.ctl.command.ProcessContext;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Terminal;
+import io.swarmdns.system.ChildJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -75,13 +76,11 @@ final class SwarmctlPrepareCommand implements Callable<Integer> {
 
   private static Process startNode(Path socket, Path identity) throws IOException {
     return new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "--enable-native-access=ALL-UNNAMED",
-            "-cp",
-            System.getProperty("swarmctl.libraries", System.getProperty("java.class.path")),
-            AotTrainingNode.class.getName(),
-            socket.toString(),
-            identity.toString())
+            ChildJvm.command(
+                System.getProperty("swarmctl.libraries", System.getProperty("java.class.path")),
+                AotTrainingNode.class.getName(),
+                socket.toString(),
+                identity.toString()))
         .redirectError(ProcessBuilder.Redirect.INHERIT)
         .start();
   }

@@ -284,7 +284,8 @@ final class BackupRestoreCommands {
     /// Summarizes the result of a drill.
     static String outcome(BackupDrill drill) {
       if (!drill.getFailure().isEmpty()) {
-        return "failed: " + drill.getFailure();
+        // Version 0.1.0 stored a stack trace after the first line.
+        return "failed: " + drill.getFailure().lines().findFirst().orElseThrow();
       }
       return succeeded(drill)
           ? "good"

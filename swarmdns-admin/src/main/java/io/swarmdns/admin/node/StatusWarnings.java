@@ -8,6 +8,7 @@ import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.ClockSkew;
 import io.swarmdns.gossip.log.LogHealth;
+import io.swarmdns.proto.BackupDrill;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.NodeStatus.Liveness;
@@ -76,6 +77,10 @@ final class StatusWarnings {
     checkIssuer();
     checkAdministrators();
     checkBackups();
+    settings
+        .get(Kind.BACKUP_DRILL, Settings.SINGLETON)
+        .flatMap(last -> ofDrill(last.getBackupDrill()))
+        .ifPresent(warnings::add);
     quorums.forEach(quorum -> quorum.warning().ifPresent(warnings::add));
     warnings.addAll(new HsmReport(context).warnings());
     warnings.addAll(CatalogWarnings.problems(settings));
@@ -337,6 +342,19 @@ final class StatusWarnings {
                 "a backup is "
                     + late.toMinutes()
                     + " minutes overdue; swarmctl backup list shows the placement group and the reason"));
+  }
+
+  /// Warns if the drill failed, or restored data that differs from the live zones.
+  static Optional<String> ofDrill(BackupDrill drill) {
+    if (drill.getFailure().isEmpty() && drill.getDifferingCount() == 0) {
+      return Optional.empty();
+    }
+    var difference = "the restored data differs for placement groups " + drill.getDifferingList();
+    return Optional.of(
+        prefix(drill.getNode(), drill.getTimeMillis())
+            + "the last restore drill failed ("
+            + drill.getFailure().lines().findFirst().orElse(difference)
+            + "). Fix the cause, then run swarmctl backup drill again");
   }
 
   private void checkRegions(List<NodeStatus> voters) {

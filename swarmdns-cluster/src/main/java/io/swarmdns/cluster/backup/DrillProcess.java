@@ -6,6 +6,7 @@ import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.DrillOrder;
 import io.swarmdns.proto.DrillStep;
 import io.swarmdns.proto.DrilledGroup;
+import io.swarmdns.system.ChildJvm;
 import io.swarmdns.zone.memory.Region;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,12 +14,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Runs the restore of a backup drill in a separate process with the lowest priority and a small
 /// heap, so that a failure does not affect the node.
 ///
 /// @param vault a combined view of all vaults that this node can read
 public record DrillProcess(Vault vault) implements BackupDrill.Restorer {
+  private static final Logger LOG = LoggerFactory.getLogger(DrillProcess.class);
+
+  /// The start of the line in which the process reports why it failed.
+  private static final String FAILURE_PREFIX = "swarmdnsd: ";
+
   private static final String HEAP_MAX = "-Xmx256m";
   private static final int ERROR_BYTES_MAX = 10_000;
 
@@ -30,17 +38,8 @@ public record DrillProcess(Vault vault) implements BackupDrill.Restorer {
     if (Files.isExecutable(Path.of("/usr/bin/nice"))) {
       command.addAll(List.of("/usr/bin/nice", "-n", "19"));
     }
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(
-        List.of(
-            HEAP_MAX,
-            "-XX:+UseSerialGC",
-            "--sun-misc-unsafe-memory-access=allow",
-            "--enable-native-access=ALL-UNNAMED",
-            "-cp",
-            System.getProperty("java.class.path"),
-            "io.swarmdns.server.Main",
-            "drill"));
+    var classPath = System.getProperty("java.class.path");
+    command.addAll(ChildJvm.command(classPath, HEAP_MAX, "io.swarmdns.server.Main", "drill"));
     return command;
   }
 
@@ -66,8 +65,7 @@ public record DrillProcess(Vault vault) implements BackupDrill.Restorer {
           while (restored.size() < order.getGroupsCount()) {
             var step = DrillStep.parseDelimitedFrom(out);
             if (step == null) {
-              process.waitFor();
-              throw new IOException(text(errors));
+              throw new IOException(failureReason(process.waitFor(), errors));
             }
             if (step.hasRestored()) {
               restored.add(step.getRestored());
@@ -86,10 +84,16 @@ public record DrillProcess(Vault vault) implements BackupDrill.Restorer {
     }
   }
 
-  private static String text(Path errors) throws IOException {
+  /// Logs the error output of the process, and returns a reason of one line for the drill's result.
+  static String failureReason(int exitCode, Path errors) throws IOException {
     try (var in = Files.newInputStream(errors)) {
       String text = new String(in.readNBytes(ERROR_BYTES_MAX), StandardCharsets.UTF_8).strip();
-      return text.isEmpty() ? "the drill process exited before it had restored all groups" : text;
+      LOG.warn("the drill process exited with code {}; its output: {}", exitCode, text);
+      return text.lines()
+          .filter(line -> line.startsWith(FAILURE_PREFIX))
+          .map(line -> line.substring(FAILURE_PREFIX.length()))
+          .findFirst()
+          .orElse("the drill process exited with code " + exitCode + "; see the node's log");
     }
   }
 }

@@ -1,0 +1,32 @@
+package io.swarmdns.admin.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.proto.BackupDrill;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class DrillWarningTest {
+  private final BackupDrill.Builder drill = BackupDrill.newBuilder().setNode("n1");
+
+  @Test
+  void aGoodDrillCausesNoWarning() {
+    assertEquals(Optional.empty(), StatusWarnings.ofDrill(drill.build()));
+  }
+
+  @Test
+  void theWarningOmitsAStackTraceThatAnEarlierReleaseStored() {
+    assertEquals(
+        Optional.of(
+            "at n1 since 1970-01-01T00:00:00Z: the last restore drill failed (no zstd)."
+                + " Fix the cause, then run swarmctl backup drill again"),
+        StatusWarnings.ofDrill(drill.setFailure("no zstd\n\tat Main.main").build()));
+  }
+
+  @Test
+  void theWarningNamesTheDifferingGroups() {
+    var warning = StatusWarnings.ofDrill(drill.addDiffering(2).build()).orElseThrow();
+    assertTrue(warning.contains("differs for placement groups [2]"), warning);
+  }
+}
