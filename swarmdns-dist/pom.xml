@@ -18,6 +18,7 @@
     <archive.format>tar.gz</archive.format>
     <archive.name>swarmdns-${project.version}</archive.name>
     <archive.baseDirectory>true</archive.baseDirectory>
+    <sbom.phase>prepare-package</sbom.phase>
   </properties>
 
   <dependencies>
@@ -101,7 +102,36 @@
                 </macrodef>
                 <native machine="x86_64" netty="x86_64" zstd="amd64"/>
                 <native machine="aarch64" netty="aarch_64" zstd="aarch64"/>
+
+                <mkdir dir="${project.build.directory}/metadata/libexec"/>
+                <exec executable="bash" osfamily="unix" failonerror="true" logError="true"
+                      output="${project.build.directory}/metadata/libexec/commit">
+                  <arg file="${project.basedir}/../scripts/version"/>
+                  <arg value="--commit"/>
+                </exec>
               </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Lists the Java libraries. scripts/package adds the Java runtime and the native libraries. -->
+      <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>${sbom.phase}</phase>
+            <goals>
+              <goal>makeBom</goal>
+            </goals>
+            <configuration>
+              <projectType>application</projectType>
+              <includeProvidedScope>false</includeProvidedScope>
+              <includeBomSerialNumber>false</includeBomSerialNumber>
+              <outputDirectory>${project.build.directory}/metadata</outputDirectory>
+              <outputName>sbom.cdx</outputName>
+              <outputFormat>json</outputFormat>
+              <skipAttach>true</skipAttach>
             </configuration>
           </execution>
         </executions>
@@ -147,6 +177,7 @@
         <archive.format>dir</archive.format>
         <archive.name>install</archive.name>
         <archive.baseDirectory>false</archive.baseDirectory>
+        <sbom.phase>none</sbom.phase>
       </properties>
     </profile>
   </profiles>

@@ -44,6 +44,7 @@
       <includes>
         <include>LICENSE</include>
         <include>CHANGELOG.md</include>
+        <include>SECURITY.md</include>
         <include>docs/**</include>
       </includes>
       <fileMode>0644</fileMode>
@@ -56,6 +57,11 @@
     <fileSet>
       <directory>${project.build.directory}/native</directory>
       <outputDirectory>lib/native</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet> <!-- the commit and the SBOM -->
+      <directory>${project.build.directory}/metadata</directory>
+      <outputDirectory>/</outputDirectory>
       <fileMode>0644</fileMode>
     </fileSet>
   </fileSets>

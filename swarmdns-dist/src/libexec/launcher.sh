@@ -99,6 +99,17 @@ esac
 # shellcheck disable=SC2034 # used by the scripts that source this file
 native=$home/lib/native/$(uname -m)
 
+# The Git commit of this build, for --version.
+commit=unknown
+# shellcheck disable=SC2034 # used by the scripts that source this file
+[ ! -s "$home/libexec/commit" ] || read -r commit < "$home/libexec/commit"
+
+# The JVM options for creating an AOT cache without machine code. The JVM would run cached machine code without
+# checking the CPU, and would crash on a CPU that is older than the one that created the cache.
+# shellcheck disable=SC2034 # used by the scripts that source this file
+readonly PORTABLE_CACHE="-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching
+  -XX:-AOTStubCaching"
+
 # record FILE COMMAND...: creates the AOT cache FILE. The command receives a temporary path as its last
 # argument, and its JVM writes the cache there on exit. FILE is then replaced atomically, so programs that
 # start in the meantime see a complete cache.

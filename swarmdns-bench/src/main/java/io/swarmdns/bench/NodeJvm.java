@@ -26,8 +26,6 @@ final class NodeJvm {
                 "-XX:MinHeapFreeRatio=10",
                 "-XX:MaxHeapFreeRatio=30",
                 "-Dio.netty.leakDetection.level=disabled",
-                "-Dio.netty.buffer.checkAccessible=false",
-                "-Dio.netty.buffer.checkBounds=false",
                 "-cp",
                 System.getProperty("java.class.path"),
                 program.getName()));

@@ -1,6 +1,7 @@
 package io.swarmdns.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
@@ -41,6 +42,17 @@ class LauncherTest {
   @ParameterizedTest
   @ValueSource(ints = {25, 26})
   void onlyJava25ReceivesItsDiagnosticOptions(int version) throws Exception {
+    var options = nodeOptions(version);
+    assertEquals(version == 25, options.contains("ProfileDelayFactor"), options);
+  }
+
+  @Test
+  void nettyKeepsItsBoundsAndReferenceChecks() throws Exception {
+    var options = nodeOptions(25);
+    assertFalse(options.contains("io.netty.buffer."), options);
+  }
+
+  private String nodeOptions(int version) throws Exception {
     write("jdk/release", "JAVA_VERSION=\"" + version + ".0.1\"");
     write("jdk/bin/java", "#!/bin/sh\necho \"$@\"");
     assertTrue(root.resolve("jdk/bin/java").toFile().setExecutable(true));
@@ -48,7 +60,7 @@ class LauncherTest {
     var options = shell("JAVA_HOME=jdk sh \"$0\" run", "bin/swarmdnsd");
 
     assertTrue(options.endsWith("Main run"), options);
-    assertEquals(version == 25, options.contains("ProfileDelayFactor"), options);
+    return options;
   }
 
   private void write(String file, String text) throws Exception {

@@ -1,15 +1,16 @@
 package io.swarmdns.ctl.command;
 
-import java.util.Objects;
+import io.swarmdns.system.BuildInfo;
 import picocli.CommandLine.IVersionProvider;
 
-/// Provides the SwarmDNS and Java versions for `--version`.
+/// Provides the SwarmDNS and Java versions and the commit for `--version`.
 public final class SwarmctlVersion implements IVersionProvider {
   @Override
   public String[] getVersion() {
-    String ours =
-        Objects.requireNonNullElse(
-            SwarmctlVersion.class.getPackage().getImplementationVersion(), "development");
-    return new String[] {"SwarmDNS " + ours + ", swarmctl", "Java " + Runtime.version()};
+    return new String[] {
+      "SwarmDNS " + BuildInfo.version() + ", swarmctl",
+      "Java " + Runtime.version(),
+      "Commit " + BuildInfo.commit()
+    };
   }
 }

@@ -19,6 +19,7 @@ import io.swarmdns.server.observe.NodeMetrics;
 import io.swarmdns.server.observe.NodeStatus;
 import io.swarmdns.server.observe.StatusServer;
 import io.swarmdns.server.observe.TopQueries;
+import io.swarmdns.system.BuildInfo;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
@@ -147,7 +148,7 @@ public final class Bootstrap {
     try (var _ = DataDirectory.lockPrivate(files.dataDirectory());
         var metrics =
             new Metrics(
-                List.of(new NodeMetrics(ServerVersion.current(), name, () -> NodeState.SETUP)));
+                List.of(new NodeMetrics(BuildInfo.version(), name, () -> NodeState.SETUP)));
         var _ = healthEndpoint(metrics)) {
       if (wasStandalone) {
         files.requestZoneImport();

@@ -27,6 +27,7 @@ import io.swarmdns.server.observe.TransferMetrics;
 import io.swarmdns.server.observe.ZoneMetrics;
 import io.swarmdns.server.observe.ZoneTotals;
 import io.swarmdns.server.zones.ZoneImageCache;
+import io.swarmdns.system.BuildInfo;
 import io.swarmdns.system.SharedTimer;
 import io.swarmdns.transport.core.SocketAddressText;
 import io.swarmdns.zone.check.ZoneChecks;
@@ -165,7 +166,7 @@ public final class Node implements AutoCloseable {
     sources.add(new HealthMetrics(health::snapshot));
     sources.add(
         new NodeMetrics(
-            ServerVersion.current(), new NodeOptions(startupConfig).nodeName(), state::state));
+            BuildInfo.version(), new NodeOptions(startupConfig).nodeName(), state::state));
     sources.add(new RelayMetrics(() -> mode.relaying().map(RelayEndpoints::counters)));
     sources.add(
         new ClusterMetrics(
@@ -241,10 +242,11 @@ public final class Node implements AutoCloseable {
   public synchronized void start() throws IOException, InterruptedException {
     var name = new NodeOptions(startupConfig).nodeName();
     LOG.info(
-        "starting SwarmDNS {} as node {}, on {}",
-        ServerVersion.current(),
+        "starting SwarmDNS {} as node {}, on {}; commit {}",
+        BuildInfo.version(),
         name,
-        ServerVersion.platform());
+        ServerVersion.platform(),
+        BuildInfo.commit());
     state.enter(NodeState.CONFIGURE);
     if (metrics.isPresent()) {
       var address = startupConfig.metrics().address();

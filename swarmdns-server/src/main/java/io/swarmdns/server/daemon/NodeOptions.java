@@ -16,6 +16,7 @@ import io.swarmdns.server.config.ListenSection;
 import io.swarmdns.server.config.TcpSection;
 import io.swarmdns.server.config.TlsSection;
 import io.swarmdns.server.zones.ZoneFileLayout;
+import io.swarmdns.system.BuildInfo;
 import io.swarmdns.transport.core.FrontendOptions;
 import io.swarmdns.transport.core.HttpOptions;
 import io.swarmdns.transport.core.IoTransport;
@@ -169,7 +170,7 @@ public record NodeOptions(Configuration configuration) {
         cluster.freeBytesMin(),
         configuration.signing().hsm(),
         configuration.bootstrap().plan(),
-        ServerVersion.current());
+        BuildInfo.version());
   }
 
   /// Returns the wildcard address of the same IP family as `address`. Binding to the wildcard lets

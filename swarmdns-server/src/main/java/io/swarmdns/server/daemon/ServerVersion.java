@@ -1,16 +1,10 @@
 package io.swarmdns.server.daemon;
 
-import java.util.Objects;
+import io.swarmdns.system.BuildInfo;
 import picocli.CommandLine.IVersionProvider;
 
-/// Reports the versions of SwarmDNS, Java and the operating system.
+/// Reports the versions of SwarmDNS, Java and the operating system, and the commit.
 public final class ServerVersion implements IVersionProvider {
-  /// Returns the SwarmDNS version from the jar's manifest, or `development` if there is none.
-  static String current() {
-    return Objects.requireNonNullElse(
-        ServerVersion.class.getPackage().getImplementationVersion(), "development");
-  }
-
   /// Describes the Java version, the operating system and the number of processors.
   static String platform() {
     return "Java "
@@ -28,6 +22,8 @@ public final class ServerVersion implements IVersionProvider {
 
   @Override
   public String[] getVersion() {
-    return new String[] {"SwarmDNS " + current(), platform()};
+    return new String[] {
+      "SwarmDNS " + BuildInfo.version(), platform(), "Commit " + BuildInfo.commit()
+    };
   }
 }

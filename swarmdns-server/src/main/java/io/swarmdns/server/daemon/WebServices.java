@@ -21,6 +21,7 @@ import io.swarmdns.admin.http.own.WebUiFiles;
 import io.swarmdns.admin.http.pdns.PowerDnsRoutes;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.server.config.Configuration;
+import io.swarmdns.system.BuildInfo;
 import io.swarmdns.transport.core.SocketAddressText;
 import io.swarmdns.transport.http.WebServer;
 import java.io.IOException;
@@ -127,7 +128,7 @@ final class WebServices implements AutoCloseable {
   private List<Route> routes(Supplier<String> metrics) {
     var geoDatabase = configuration.geo().database();
     var routes =
-        new ArrayList<>(new PowerDnsRoutes(ServerVersion.current(), metrics, geoDatabase).all());
+        new ArrayList<>(new PowerDnsRoutes(BuildInfo.version(), metrics, geoDatabase).all());
     routes.addAll(ChangeRoutes.routes());
     routes.addAll(BrowseRoutes.routes());
     routes.addAll(InputRoutes.routes());
@@ -135,7 +136,7 @@ final class WebServices implements AutoCloseable {
     routes.addAll(AdminRoutes.routes(service));
     routes.addAll(new ServerSentEvents(context, authenticator.keys()).routes());
     routes.addAll(new SessionRoutes(authenticator, openId).routes());
-    routes.add(OpenApi.route(List.copyOf(routes), ServerVersion.current()));
+    routes.add(OpenApi.route(List.copyOf(routes), BuildInfo.version()));
     return routes;
   }
 
