@@ -128,17 +128,6 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <forkCount>${waiting.forks}</forkCount>
-          <!-- These integration tests mostly wait for timers. They run with the unit tests, because Failsafe
-               runs one class at a time and would otherwise finish last. -->
-          <includes>
-            <include>**/*Test.java</include>
-            <include>**/BackupIT.java</include>
-            <include>**/BootstrapIT.java</include>
-            <include>**/CopiedDiskIT.java</include>
-            <include>**/FullDiskIT.java</include>
-            <include>**/GroupRecoveryIT.java</include>
-            <include>**/IssuerRotationIT.java</include>
-          </includes>
         </configuration>
       </plugin>
       <plugin>
@@ -149,14 +138,7 @@
                each plugin deletes its directory. -->
           <tempDir>failsafe</tempDir>
           <excludedGroups>${long.tests}</excludedGroups>
-          <excludes>
-            <exclude>**/BackupIT.java</exclude>
-            <exclude>**/BootstrapIT.java</exclude>
-            <exclude>**/CopiedDiskIT.java</exclude>
-            <exclude>**/FullDiskIT.java</exclude>
-            <exclude>**/GroupRecoveryIT.java</exclude>
-            <exclude>**/IssuerRotationIT.java</exclude>
-          </excludes>
+          <forkCount>${waiting.forks}</forkCount>
         </configuration>
         <executions>
           <execution>

@@ -1,6 +1,7 @@
 package io.swarmdns.server.it;
 
 import io.swarmdns.server.it.JavaProgram.Result;
+import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,13 +13,12 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// A cluster of real nodes on this machine. The nodes use a random subnet of 127.0.0.0/8, so that
+/// A cluster of real nodes on this machine. Each cluster has its own subnet of 127.0.0.0/8, so that
 /// concurrent test runs do not collide.
 final class TestCluster implements AutoCloseable {
   /// The timeout for every wait; long enough for a slow machine.
@@ -51,12 +51,11 @@ final class TestCluster implements AutoCloseable {
 
   /// @param vaults the external vaults of all nodes
   TestCluster(UnaryOperator<String> regions, List<String> vaults) throws Exception {
-    ClusterAotCache.createOnce();
     this.regions = regions;
     this.vaults = vaults;
     directory = Files.createTempDirectory("swarm");
-    var random = ThreadLocalRandom.current();
-    network = "127." + random.nextInt(1, 255) + "." + random.nextInt(1, 255) + ".";
+    int unique = FreePort.choose(); // no concurrent test receives the same number
+    network = "127." + unique / 100 + "." + unique % 100 + ".";
   }
 
   /// Adds these configuration sections to all nodes that are added later. See [TestNode#configure].

@@ -52,7 +52,6 @@ final class XdpNetwork implements AutoCloseable {
   private final int queues;
 
   XdpNetwork(Path directory, int queues) throws Exception {
-    ClusterAotCache.createOnce();
     this.queues = queues;
     server.ip(
         """
