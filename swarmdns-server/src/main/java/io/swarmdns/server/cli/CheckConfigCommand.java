@@ -4,12 +4,14 @@ import io.swarmdns.cluster.node.ClusterFiles;
 import io.swarmdns.server.config.ConfigProblem;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.ConfigurationException;
+import io.swarmdns.server.config.LogSection;
 import io.swarmdns.server.daemon.Bootstrap;
 import io.swarmdns.server.daemon.ConfigFileChecks;
 import io.swarmdns.server.daemon.FailureText;
 import io.swarmdns.server.daemon.MemberMarkerFile;
 import io.swarmdns.server.daemon.NodeOptions;
 import io.swarmdns.server.daemon.ServerVersion;
+import io.swarmdns.server.log.Logging;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
@@ -55,6 +57,7 @@ public final class CheckConfigCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    Logging.configure(LogSection.Level.WARN, LogSection.Format.TEXT); // the TLS check loads Netty
     PrintWriter err = spec.commandLine().getErr();
     for (ConfigProblem warning : Configuration.unknownVariables(System.getenv())) {
       err.println("warning: " + warning);
