@@ -112,7 +112,7 @@ class ManualTest {
   private static List<Path> pages() throws IOException {
     try (var docs = Files.walk(ROOT.resolve("docs"))) {
       return Stream.concat(
-              Stream.of(ROOT.resolve("CHANGELOG.md")),
+              Stream.of(ROOT.resolve("CHANGELOG.md"), ROOT.resolve("SECURITY.md")),
               docs.filter(file -> file.toString().endsWith(".md")))
           .toList();
     }
