@@ -79,6 +79,11 @@ listen:
     # [list of: text of at most 15 characters] SWARMDNS_LISTEN_XDP_INTERFACES
     #interfaces: []
 
+    # Whether to use zero-copy mode if the driver supports it. false forces copy mode, which is
+    # slower but avoids faults in the zero-copy code of a driver.
+    # [true or false] SWARMDNS_LISTEN_XDP_ZERO_COPY
+    #zero-copy: true
+
 # DNS over TCP (RFC 7766, RFC 9210). These limits also apply to TLS connections.
 tcp:
   # Maximum concurrent connections from all clients. At the limit, the longest-idle connection

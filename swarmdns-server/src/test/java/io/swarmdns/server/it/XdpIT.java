@@ -7,9 +7,9 @@ import static io.swarmdns.server.it.XdpNetwork.V6;
 import static io.swarmdns.server.it.XdpNetwork.exchange;
 import static io.swarmdns.server.it.XdpNetwork.query;
 import static io.swarmdns.server.it.XdpNetwork.rdata;
-import static java.lang.foreign.ValueLayout.ADDRESS;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.server.it.XdpNetwork.Flow;
@@ -65,6 +65,8 @@ final class XdpIT {
       cookiesLiftTheRateLimit(network);
       asymmetricRoutesUseTheKernel(network);
       reloadingKeepsTheProgram(network);
+      unsuitableDevicesAreReported(network);
+      socketsAnswerWhileTheInterfaceIsAPort(network);
 
       network.kill();
       Poll.until(() -> !network.server.ip("link show xdp0").contains("prog/xdp"));
@@ -107,7 +109,7 @@ final class XdpIT {
       aFullRingIsCounted(network);
 
       network.kill();
-      network.start(XdpNetwork.CAPABILITIES);
+      network.start(XdpNetwork.dropInCapabilities());
       network.await(V4, Outcome.XDP);
       network.server.ip("link delete xdp0");
       Poll.until(() -> network.logLines("no Ethernet interface") == 1);
@@ -156,12 +158,14 @@ final class XdpIT {
     assertEquals(Rcode.REFUSED, www(network, V4).getRcode());
     assertEquals(1, network.logLines("cannot use XDP on xdp0, using sockets instead"));
     assertEquals(0, network.logLines("through XDP"));
+    assertTrue(network.logLines("the node needs CAP_BPF, CAP_PERFMON") > 0, network.node::logTail);
+    assertTrue(XdpNetwork.dropInCapabilities().contains("+bpf,+perfmon"));
     network.kill();
   }
 
   private static void start(XdpNetwork network) throws Exception {
     network.node.init();
-    network.start(XdpNetwork.CAPABILITIES);
+    network.start(XdpNetwork.dropInCapabilities());
     assertEquals(
         1, network.logLines("answering UDP queries through XDP on xdp0"), network.node::logTail);
     network.ctl(
@@ -299,6 +303,33 @@ final class XdpIT {
           return Files.exists(log) && Files.size(log) > 0;
         });
     assertEquals(attached, network.server.ip("link show xdp0"));
+  }
+
+  private static void unsuitableDevicesAreReported(XdpNetwork network) throws Exception {
+    for (String warning :
+        List.of(
+            "bridge0, using sockets instead: the interface receives through other devices",
+            "port0, using sockets instead: the interface is a port",
+            "macvlan0, using sockets instead: attaching",
+            "the device has no native XDP")) {
+      assertEquals(1, network.logLines(warning), warning);
+    }
+    assertFalse(network.server.ip("link show port0").contains("prog/xdp"));
+  }
+
+  private static void socketsAnswerWhileTheInterfaceIsAPort(XdpNetwork network) throws Exception {
+    network.client.ip("address add 10.9.0.2/24 dev xdp0");
+    network.server.ip(
+        """
+        link set xdp0 master bridge0
+        link set bridge0 up
+        address add 10.9.0.1/24 dev bridge0
+        """);
+    Poll.until(() -> network.logLines("xdp0, using sockets instead: the interface is a port") == 1);
+    network.await(new Flow("10.9.0.2", "10.9.0.1"), Outcome.SOCKET);
+    network.server.ip("link delete bridge0");
+    network.client.ip("neighbor flush dev xdp0");
+    network.await(V4, Outcome.XDP);
   }
 
   private static void aFullRingIsCounted(XdpNetwork network) throws Exception {

@@ -16,7 +16,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.xbill.DNS.DClass;
@@ -29,7 +31,7 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /// A node and a client in their own network namespaces, joined by two veth pairs. The node uses XDP
-/// on `xdp0` and sockets on `plain0`.
+/// on `xdp0` and sockets on `plain0`. Its configuration also names devices that cannot use XDP.
 final class XdpNetwork implements AutoCloseable {
   record Flow(String from, String to) {}
 
@@ -43,7 +45,7 @@ final class XdpNetwork implements AutoCloseable {
 
   static final int PORT = 5400;
   static final int PROXY_PORT = 5401;
-  static final String CAPABILITIES = "-all,+bpf,+net_admin,+net_raw,+ipc_lock";
+  private static final Path DROP_IN = Path.of("../swarmdns-dist/src/systemd/xdp.conf");
 
   final NetworkNamespace server = new NetworkNamespace();
   final NetworkNamespace client = new NetworkNamespace();
@@ -57,6 +59,9 @@ final class XdpNetwork implements AutoCloseable {
         """
         link add xdp0 %1$s type veth peer xdp0 %1$s netns %2$d
         link add plain0 type veth peer plain0 netns %2$d
+        link add bridge0 type bridge
+        link add port0 master bridge0 type veth peer parent0
+        link add macvlan0 link parent0 type macvlan
         """
             .formatted("numrxqueues " + queues + " numtxqueues " + queues, client.id()));
     configureLinks(server, 1);
@@ -93,6 +98,17 @@ final class XdpNetwork implements AutoCloseable {
             .formatted(host));
   }
 
+  /// Returns the capabilities of the systemd drop-in, in the syntax of setpriv.
+  static String dropInCapabilities() throws IOException {
+    var settings = new Properties();
+    try (var reader = Files.newBufferedReader(DROP_IN)) {
+      settings.load(reader);
+    }
+    String names = settings.getProperty("AmbientCapabilities", "");
+    assertEquals(names, settings.getProperty("CapabilityBoundingSet"));
+    return "-all," + names.toLowerCase(Locale.ROOT).replace("cap_", "+").replace(' ', ',');
+  }
+
   /// Starts the node with an empty log and only these capabilities, and waits until it is ready.
   void start(String capabilities) throws Exception {
     // The node may have to read a checkout that belongs to another user.
@@ -119,7 +135,7 @@ final class XdpNetwork implements AutoCloseable {
                 "SWARMDNS_LISTEN_RECEIVE_BUFFER",
                 "4MiB",
                 "SWARMDNS_LISTEN_XDP_INTERFACES",
-                "xdp0"));
+                "bridge0,port0,macvlan0,xdp0"));
     processes.add(server.call(builder::start));
     awaitReady(node);
   }

@@ -11,12 +11,17 @@ import java.util.List;
 /// @param segmentation whether several responses may be sent as one message that the kernel splits
 ///   into datagrams (see [UdpGsoGroups])
 /// @param xdpInterfaces the network interfaces on which AF_XDP bypasses the sockets
-
+/// @param xdpZeroCopy whether AF_XDP uses zero-copy mode if the driver supports that mode
 public record UdpOptions(
-    int receiveBufferBytes, int sendBufferBytes, boolean segmentation, List<String> xdpInterfaces) {
+    int receiveBufferBytes,
+    int sendBufferBytes,
+    boolean segmentation,
+    List<String> xdpInterfaces,
+    boolean xdpZeroCopy) {
   public static final int BUFFER_BYTES_MIN = 4096;
   public static final int BUFFER_BYTES_MAX = 1 << 30;
-  public static final UdpOptions DEFAULTS = new UdpOptions(16 << 20, 4 << 20, true, List.of());
+  public static final UdpOptions DEFAULTS =
+      new UdpOptions(16 << 20, 4 << 20, true, List.of(), true);
 
   public UdpOptions {
     xdpInterfaces = List.copyOf(xdpInterfaces);

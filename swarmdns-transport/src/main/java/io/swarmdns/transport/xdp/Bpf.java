@@ -18,6 +18,8 @@ final class Bpf {
   private static final int NO_PREALLOC = 1;
   private static final int PROGRAM_NAME_AT = 48;
   private static final int ATTRIBUTE_BYTES = 64;
+  private static final int EPERM = 1;
+  private static final int EACCES = 13;
 
   enum MapType {
     HASH(1, 0),
@@ -82,7 +84,22 @@ final class Bpf {
   }
 
   private static int run(String action, int command, Struct request) throws IOException {
-    return LinuxSyscalls.require(
-        action, "syscall", SYS_BPF, command, request.address, request.size);
+    int result = LinuxSyscalls.attempt("syscall", SYS_BPF, command, request.address, request.size);
+    if (result < 0) {
+      throw new IOException(
+          action + ": " + LinuxSyscalls.message(-result) + hint(command, -result));
+    }
+    return result;
+  }
+
+  private static String hint(int command, int errno) {
+    // Without CAP_PERFMON, the verifier of Linux 6.1 rejects the bounds checks with EACCES.
+    if (errno == EPERM || errno == EACCES) {
+      return " (the node needs CAP_BPF, CAP_PERFMON, CAP_NET_ADMIN, CAP_NET_RAW and CAP_IPC_LOCK,"
+          + " which the systemd drop-in xdp.conf grants)";
+    }
+    return command == LINK_CREATE && errno == LinuxSyscalls.EOPNOTSUPP
+        ? " (the device has no native XDP, or a setting such as its MTU prevents XDP)"
+        : "";
   }
 }

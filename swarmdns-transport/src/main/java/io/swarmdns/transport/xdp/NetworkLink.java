@@ -23,10 +23,13 @@ record NetworkLink(String name, int index, long mac, int mtu) {
   // struct ifinfomsg
   private static final int LINK_BYTES = 16;
   private static final int LINK_TYPE_AT = 2;
+  private static final int LINK_FLAGS_AT = 8;
+  private static final int IFF_MASTER = 0x400;
   private static final int ARPHRD_ETHER = 1;
   private static final int IFLA_ADDRESS = 1;
   private static final short IFLA_IFNAME = 3;
   private static final int IFLA_MTU = 4;
+  private static final int IFLA_MASTER = 10;
   private static final int NAME_BYTES = 16;
 
   // struct ndmsg
@@ -42,11 +45,13 @@ record NetworkLink(String name, int index, long mac, int mtu) {
   private static final int SIOCETHTOOL = 0x8946;
   private static final int ETHTOOL_GCHANNELS = 0x3c;
   private static final int RX_COUNT_AT = 20;
+  private static final int TX_COUNT_AT = 24;
   private static final int COMBINED_COUNT_AT = 32;
 
   /// A resolved entry of the ARP or IPv6 neighbor cache.
   record Neighbor(long mac, boolean isStale) {}
 
+  /// @throws IOException if the interface does not exist or cannot use AF_XDP
   static NetworkLink read(String name) throws IOException {
     var request = Struct.buffer(LINK_BYTES + 4 + NAME_BYTES).position(LINK_BYTES);
     request.putShort((short) (4 + NAME_BYTES)).putShort(IFLA_IFNAME).put(encode(name));
@@ -55,13 +60,35 @@ record NetworkLink(String name, int index, long mac, int mtu) {
       var address = attributes.get(IFLA_ADDRESS);
       var mtu = attributes.get(IFLA_MTU);
       if (link.getShort(LINK_TYPE_AT) == ARPHRD_ETHER && address != null && mtu != null) {
+        requireStandalone(link);
         return new NetworkLink(name, link.getInt(INDEX_AT), decodeMac(address), mtu.getInt(0));
       }
     }
     throw new IOException("there is no Ethernet interface of that name");
   }
 
-  /// Returns the number of receive queues; 1 if the driver does not report it.
+  /// The receive queues and the routes must belong to the same interface. With a bond, for example,
+  /// the ports have the queues and the master has the routes.
+  private static void requireStandalone(ByteBuffer link) throws IOException {
+    if (Netlink.attributes(link, LINK_BYTES).containsKey(IFLA_MASTER)) {
+      throw new IOException("the interface is a port of another device, such as a bond or bridge");
+    }
+    // The flag identifies a bond that has no ports yet. Most other masters do not set the flag.
+    if ((link.getInt(LINK_FLAGS_AT) & IFF_MASTER) != 0 || hasPorts(link.getInt(INDEX_AT))) {
+      throw new IOException(
+          "the interface receives through other devices"
+              + " (it is a bond, team or bridge, or is paired with an SR-IOV virtual function)");
+    }
+  }
+
+  private static boolean hasPorts(int index) throws IOException {
+    var request = Struct.buffer(LINK_BYTES + 4 + Integer.BYTES).position(LINK_BYTES);
+    request.putShort((short) (4 + Integer.BYTES)).putShort((short) IFLA_MASTER).putInt(index);
+    return !Netlink.request(RTM_GETLINK, Netlink.DUMP, request).isEmpty();
+  }
+
+  /// Returns the number of queue pairs; 1 if the driver does not report it. On a receive queue
+  /// without a transmit queue, a socket would accept responses and never send them.
   int queueCount() throws IOException {
     int fd = LinuxSyscalls.require("opening a socket", "socket", LinuxAddress.AF_INET, SOCK_DGRAM);
     try (var request = new Struct(40);
@@ -69,7 +96,8 @@ record NetworkLink(String name, int index, long mac, int mtu) {
       var counts = channels.fields.putInt(ETHTOOL_GCHANNELS);
       request.fields.put(encode(name)).putLong(channels.address);
       LinuxSyscalls.attempt("ioctl", fd, SIOCETHTOOL, request.address);
-      return Math.max(1, counts.getInt(RX_COUNT_AT) + counts.getInt(COMBINED_COUNT_AT));
+      int separate = Math.min(counts.getInt(RX_COUNT_AT), counts.getInt(TX_COUNT_AT));
+      return Math.max(1, separate + counts.getInt(COMBINED_COUNT_AT));
     } finally {
       LinuxSyscalls.attempt("close", fd);
     }

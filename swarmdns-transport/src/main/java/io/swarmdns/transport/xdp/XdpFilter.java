@@ -31,7 +31,8 @@ final class XdpFilter implements AutoCloseable {
       listenerMap = addressMap(Bpf.MapType.HASH, LISTENERS_MAX);
       routeMap = addressMap(Bpf.MapType.LPM_TRIE, ROUTES_MAX);
       socketMap = own(Bpf.createMap(Bpf.MapType.XSKMAP, Integer.BYTES, Integer.BYTES, queues));
-      int program = own(Bpf.loadProgram(XdpProgram.assemble(listenerMap, routeMap, socketMap)));
+      byte[] code = XdpProgram.assemble(interfaceIndex, listenerMap, routeMap, socketMap);
+      int program = own(Bpf.loadProgram(code));
       own(Bpf.attach(program, interfaceIndex));
     } catch (IOException e) {
       close();

@@ -61,7 +61,7 @@ public final class XdpFrontend implements AutoCloseable {
   private synchronized boolean open(UdpOptions options, List<List<NativeUdpListener>> loops) {
     for (String name : new LinkedHashSet<>(options.xdpInterfaces())) {
       try {
-        interfaces.add(new XdpInterface(name, loops, options.receiveBufferBytes()));
+        interfaces.add(new XdpInterface(name, loops, options));
         // The next interface starts with the first event loop that has fewer queues.
         Collections.rotate(loops, -interfaces.getLast().queueCount());
       } catch (IOException | RuntimeException e) {

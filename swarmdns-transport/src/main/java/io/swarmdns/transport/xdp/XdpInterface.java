@@ -1,6 +1,7 @@
 package io.swarmdns.transport.xdp;
 
 import io.swarmdns.transport.core.ClientPrefix;
+import io.swarmdns.transport.core.UdpOptions;
 import io.swarmdns.transport.udp.NativeUdpListener;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -31,7 +32,7 @@ final class XdpInterface implements AutoCloseable {
   /// Attaches to an interface. No query is redirected before the first [#refresh].
   ///
   /// @param loops the UDP sockets of each event loop; the queues are assigned in turn
-  XdpInterface(String name, List<List<NativeUdpListener>> loops, int receiveBufferBytes)
+  XdpInterface(String name, List<List<NativeUdpListener>> loops, UdpOptions options)
       throws IOException {
     listeners = loops.getFirst();
     attached = NetworkLink.read(name);
@@ -39,7 +40,7 @@ final class XdpInterface implements AutoCloseable {
     filter = new XdpFilter(attached.index(), queueCount);
     try {
       for (int i = 0; i < queueCount; i++) {
-        var socket = new XdpSocket(attached.index(), i, receiveBufferBytes);
+        var socket = new XdpSocket(attached.index(), i, options);
         isZeroCopy &= socket.isZeroCopy();
         queues.add(new XdpQueue(socket, loops.get(i % loops.size())));
         queues.getLast().start();

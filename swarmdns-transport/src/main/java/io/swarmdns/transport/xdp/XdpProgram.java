@@ -42,6 +42,7 @@ final class XdpProgram {
   // struct xdp_md
   private static final int DATA_AT = 0;
   private static final int DATA_END_AT = 4;
+  private static final int INTERFACE_AT = 12;
   private static final int QUEUE_AT = 16;
 
   private static final int MAP_LOOKUP_ELEM = 1;
@@ -64,9 +65,10 @@ final class XdpProgram {
 
   private XdpProgram() {}
 
-  /// Returns the instructions, given the file descriptors of the maps.
-  static byte[] assemble(int listenerMap, int routeMap, int socketMap) {
+  /// Returns the instructions for one interface, given the file descriptors of the maps.
+  static byte[] assemble(int interfaceIndex, int listenerMap, int routeMap, int socketMap) {
     var program = new XdpProgram();
+    program.passOtherInterfaces(interfaceIndex);
     program.parse();
     program.select(listenerMap, routeMap);
     program.redirect(socketMap);
@@ -96,6 +98,13 @@ final class XdpProgram {
   private static byte[] key(int first, InetAddress address) {
     byte[] bytes = address.getAddress();
     return Struct.buffer(KEY_BYTES).putInt(first).putInt(bytes.length).put(bytes).array();
+  }
+
+  /// The bonding and Hyper-V drivers also run the program on their ports. The kernel drops a frame
+  /// that is redirected to the socket of another interface (`xsk_rcv_check`).
+  private void passOtherInterfaces(int interfaceIndex) {
+    code.load(U32, R2, R1, INTERFACE_AT);
+    code.jumpIf(R2, NOT_EQUAL, interfaceIndex, PASS);
   }
 
   private void parse() {

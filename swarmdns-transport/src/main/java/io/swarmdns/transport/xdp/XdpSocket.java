@@ -3,6 +3,7 @@ package io.swarmdns.transport.xdp;
 import io.netty.channel.unix.FileDescriptor;
 import io.swarmdns.system.SystemCall;
 import io.swarmdns.transport.core.LinuxSyscalls;
+import io.swarmdns.transport.core.UdpOptions;
 import io.swarmdns.zone.memory.Memory;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -17,7 +18,8 @@ import java.util.concurrent.locks.LockSupport;
 ///
 /// Query frames circulate through the fill and receive rings. Response frames circulate through the
 /// transmit and completion rings, and wait on a stack in between, so that the most recently cached
-/// frames are reused first. Each ring can hold all frames of its kind. Confined to one thread.
+/// frames are reused first. Each ring except the receive ring can hold all frames of its kind.
+/// Confined to one thread.
 final class XdpSocket implements AutoCloseable {
   private static final int AF_XDP = 44;
   private static final int SOL_XDP = 283;
@@ -26,6 +28,7 @@ final class XdpSocket implements AutoCloseable {
   private static final int STATISTICS = 7;
   private static final int OPTIONS = 8;
   private static final int OPTIONS_ZEROCOPY = 1;
+  private static final short FORCE_COPY = 2;
   private static final short USE_NEED_WAKEUP = 8;
   private static final int STATISTICS_BYTES = 48;
   private static final int RX_RING_FULL_AT = 24;
@@ -36,8 +39,12 @@ final class XdpSocket implements AutoCloseable {
   private static final int MADV_HUGEPAGE = 14;
 
   private static final int CHUNK_BYTES = 2048;
-  private static final int QUERY_FRAMES_MIN = 2048;
+  private static final int RECEIVE_FRAMES_MIN = 2048;
   private static final int RESPONSE_FRAMES = 1024;
+
+  /// The query frames beyond the capacity of the receive ring. A zero-copy driver fills the card's
+  /// ring from the fill ring, and receives no traffic of any kind while it lacks frames.
+  private static final int DRIVER_FRAMES = 4096;
 
   /// Holds the largest response of the engine, although only the first chunk can be transmitted.
   private static final long RESPONSE_STRIDE = 3L * CHUNK_BYTES;
@@ -86,10 +93,12 @@ final class XdpSocket implements AutoCloseable {
   private final long[] freeFrames = new long[RESPONSE_FRAMES];
   private int freeCount;
 
-  /// Binds in zero-copy mode if the driver supports that mode, and otherwise in copy mode.
-  XdpSocket(int interfaceIndex, int queue, int receiveBufferBytes) throws IOException {
-    int queryFrames =
-        Math.max(QUERY_FRAMES_MIN, Integer.highestOneBit(receiveBufferBytes / CHUNK_BYTES));
+  /// Binds in zero-copy mode if the options and the driver allow it, and otherwise in copy mode.
+  XdpSocket(int interfaceIndex, int queue, UdpOptions options) throws IOException {
+    int receiveFrames =
+        Math.max(
+            RECEIVE_FRAMES_MIN, Integer.highestOneBit(options.receiveBufferBytes() / CHUNK_BYTES));
+    int queryFrames = receiveFrames + DRIVER_FRAMES;
     long queryBytes = (long) queryFrames * CHUNK_BYTES;
     fd =
         new FileDescriptor(
@@ -97,8 +106,8 @@ final class XdpSocket implements AutoCloseable {
                 "opening an AF_XDP socket", "socket", AF_XDP, LinuxSyscalls.RAW_SOCKET));
     try {
       umem = registerMemory(queryBytes + RESPONSE_FRAMES * RESPONSE_STRIDE);
-      receive = ring(RingKind.RECEIVE, queryFrames);
-      fill = ring(RingKind.FILL, queryFrames);
+      receive = ring(RingKind.RECEIVE, receiveFrames);
+      fill = ring(RingKind.FILL, 2 * Integer.highestOneBit(queryFrames));
       transmit = ring(RingKind.TRANSMIT, RESPONSE_FRAMES);
       completion = ring(RingKind.COMPLETION, RESPONSE_FRAMES);
       for (long offset = 0; offset < queryBytes; offset += CHUNK_BYTES) {
@@ -109,7 +118,7 @@ final class XdpSocket implements AutoCloseable {
         // Staggering the frames by up to seven cache lines spreads them over more cache sets.
         freeFrame(umem + queryBytes + i * RESPONSE_STRIDE + (i / 2 % 8) * 64L);
       }
-      bind(interfaceIndex, queue);
+      bind(interfaceIndex, queue, USE_NEED_WAKEUP | (options.xdpZeroCopy() ? 0 : FORCE_COPY));
     } catch (IOException e) {
       close();
       throw e;
@@ -155,9 +164,9 @@ final class XdpSocket implements AutoCloseable {
     return address;
   }
 
-  private void bind(int interfaceIndex, int queue) throws IOException {
+  private void bind(int interfaceIndex, int queue, int flags) throws IOException {
     try (var name = new Struct(16)) {
-      name.fields.putShort((short) AF_XDP).putShort(USE_NEED_WAKEUP);
+      name.fields.putShort((short) AF_XDP).putShort((short) flags);
       name.fields.putInt(interfaceIndex).putInt(queue);
       for (int attempt = 1; ; attempt++) {
         int result = LinuxSyscalls.attempt("bind", fd.intValue(), name.address, name.size);
@@ -195,7 +204,7 @@ final class XdpSocket implements AutoCloseable {
     return (Memory.getByte(option(OPTIONS, Integer.BYTES)) & OPTIONS_ZEROCOPY) != 0;
   }
 
-  /// Returns the total number of queries that the kernel has dropped for lack of a free frame.
+  /// Returns the total number of queries that the kernel has dropped for lack of buffer space.
   long drops() {
     long statistics = option(STATISTICS, STATISTICS_BYTES);
     return Memory.getLong(statistics) + Memory.getLong(statistics + RX_RING_FULL_AT);

@@ -31,7 +31,7 @@ class LinuxUdpSocketTest {
   void bufferSizesAreForcedWithCapNetAdmin() throws IOException {
     int receiveMax = limit("rmem_max");
     int sendMax = limit("wmem_max");
-    UdpOptions asked = new UdpOptions(receiveMax + 65_536, sendMax + 65_536, true, List.of());
+    UdpOptions asked = new UdpOptions(receiveMax + 65_536, sendMax + 65_536, true, List.of(), true);
     Epoll.ensureAvailability(); // load the native library that closes sockets
     FileDescriptor socket = LinuxUdpSocket.open(UdpContract.address("127.0.0.1", 0), asked);
     try {
@@ -50,7 +50,7 @@ class LinuxUdpSocketTest {
   void nettyBufferSizesAreForcedWithCapNetAdmin() throws IOException {
     int receiveMax = limit("rmem_max");
     UdpOptions asked =
-        new UdpOptions(receiveMax + 65_536, UdpOptions.BUFFER_BYTES_MIN, true, List.of());
+        new UdpOptions(receiveMax + 65_536, UdpOptions.BUFFER_BYTES_MIN, true, List.of(), true);
     NettyChannels channels = new NettyChannels(IoTransport.NETTY);
     EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, channels.ioHandlers());
     try {
