@@ -28,6 +28,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// A placement group whose only node is its leader.
 final class TestGroup implements AutoCloseable {
@@ -40,6 +42,7 @@ final class TestGroup implements AutoCloseable {
   final GroupContext context;
 
   private final ProgressExchange progress;
+  private final AtomicLong skippedNanos = new AtomicLong();
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final ExecutorService serial = Executors.newSingleThreadExecutor();
   private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
@@ -62,7 +65,8 @@ final class TestGroup implements AutoCloseable {
         new PeerService(
             editor, parser, uploader, log, progress, state::settings, Optional::empty, workers);
     leader =
-        new LeaderClient("n1", log, peer, uploader, _ -> Optional.empty(), timer, Runnable::run);
+        new LeaderClient(
+            "n1", log, peer, uploader, _ -> Optional.empty(), timer, Runnable::run, this::nanoTime);
     context =
         new GroupContext(
             number,
@@ -74,6 +78,12 @@ final class TestGroup implements AutoCloseable {
             board,
             new EditPreview(parser, state, store),
             () -> false);
+  }
+
+  /// Without a leader, each reading skips a second, because no election will end the client's wait.
+  private long nanoTime() {
+    long skip = log.leader().isEmpty() ? TimeUnit.SECONDS.toNanos(1) : 0;
+    return System.nanoTime() + skippedNanos.addAndGet(skip);
   }
 
   @Override

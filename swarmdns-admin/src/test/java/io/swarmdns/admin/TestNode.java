@@ -64,6 +64,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.system.SharedTimer;
+import io.swarmdns.system.Sleeper;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.NameHash;
@@ -141,6 +142,7 @@ public final class TestNode implements AutoCloseable {
   final Map<String, String> liveNodes;
   public volatile Caller caller = OWNER;
   volatile boolean hasIssuerKey = true;
+  volatile Sleeper sleeper = _ -> {};
   final AtomicLong clockAheadMillis = new AtomicLong();
 
   volatile ClockSkew clocks = new ClockSkew(Map.of());
@@ -269,6 +271,7 @@ public final class TestNode implements AutoCloseable {
             workers,
             timer,
             clock,
+            duration -> sleeper.sleep(duration),
             random);
     service = new AdminService(context);
     server =

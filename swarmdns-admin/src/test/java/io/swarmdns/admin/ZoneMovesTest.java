@@ -18,6 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.edit.EditOutcome;
@@ -38,9 +39,12 @@ import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.name.ZoneId;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -116,6 +120,20 @@ class ZoneMovesTest {
     assertEquals(0, n1.state.settings().placedZones().size());
   }
 
+  @Test
+  void theOldCopyIsKeptForASecondAfterTheLocationChanges() {
+    assertCommitted(edit(n1, createZone("example.", 1)));
+    List<Duration> pauses = new CopyOnWriteArrayList<>();
+    n1.sleeper =
+        pause -> {
+          if (placed(n1, "example.").getGroup() == 2 && groups.get(1).state.has(EXAMPLE)) {
+            pauses.add(pause);
+          }
+        };
+    move(n1, "example", 2);
+    assertEquals(List.of(Duration.ofSeconds(1)), pauses);
+  }
+
   /// The IXFR history must reach further back than the limited zone history that a move copies.
   @Test
   void aNodeThatHoldsBothGroupsKeepsTheIxfrHistory() throws Exception {
@@ -138,6 +156,8 @@ class ZoneMovesTest {
   void aMoveLosesNoEditAndKeepsTheZoneAvailable() throws Exception {
     assertCommitted(edit(n1, createZone("example.", 0)));
     var moving = new AtomicBoolean(true);
+    var committed = new AtomicInteger();
+    var checked = new AtomicInteger();
     var edits =
         CompletableFuture.supplyAsync(() -> {
           int last = 0;
@@ -150,6 +170,7 @@ class ZoneMovesTest {
               last = i;
               assertEquals(
                   done.getCommitted().getZones(0).getSerial(), zone(n1, "example").getSerial());
+              committed.incrementAndGet();
             } else {
               assertRefused(Refused.Kind.MOVING, done);
             }
@@ -158,7 +179,6 @@ class ZoneMovesTest {
         });
     var looks =
         CompletableFuture.supplyAsync(() -> {
-          int count = 0;
           while (moving.get()) {
             var cluster = n1.state.settings();
             int group = placed(n1, "example.").getGroup();
@@ -168,10 +188,17 @@ class ZoneMovesTest {
                   n1.state.settings(),
                   "the zone is missing from its recorded group " + group);
             }
-            count++;
+            checked.incrementAndGet();
           }
-          return count;
+          return checked.get();
         });
+    // The grace period lasts until the requests in flight have ended, however long they take.
+    n1.sleeper =
+        _ -> {
+          awaitProgress(edits, committed);
+          awaitProgress(looks, checked);
+        };
+    n2.sleeper = n1.sleeper;
     for (int i = 1; i <= 9; i++) {
       move(i % 2 == 0 ? n1 : n2, "example", i % 3);
     }
@@ -180,6 +207,12 @@ class ZoneMovesTest {
     assertTrue(last > 0 && looks.get() > 0, "edits: " + last);
     var text = exportText(n1, "example");
     assertTrue(text.contains("IN A 10.0." + last / 250 + "." + last % 250 + "\n"), text);
+  }
+
+  private static void awaitProgress(CompletableFuture<?> task, AtomicInteger iterations) {
+    int wanted = iterations.get() + 2;
+    Poll.until(
+        "the task completes a new iteration", () -> iterations.get() >= wanted || task.isDone());
   }
 
   /// Returns a mover that simulates a node crash by throwing an exception at the given step.
@@ -196,6 +229,7 @@ class ZoneMovesTest {
               return n1.context.leaders().apply(group);
             },
             (_, _, _) -> Coverage.ALL,
+            n1.context.sleeper(),
             new SecureRandom()),
         n1.context.settings());
   }
@@ -225,8 +259,15 @@ class ZoneMovesTest {
   void aMoveContinuesAfterItsCallIsCancelled() throws Exception {
     assertCommitted(edit(n1, createZone("example.", 1)));
     var request = MoveZoneRequest.newBuilder().setOrigin("example").setGroup(2).build();
-    var hasty = n1.admin().withDeadlineAfter(500, TimeUnit.MILLISECONDS);
-    assertFails(Status.Code.DEADLINE_EXCEEDED, "", () -> hasty.moveZone(request));
+    try (var call = Context.current().withCancellation()) {
+      n1.sleeper =
+          gracePeriod -> {
+            call.cancel(new TimeoutException());
+            Thread.sleep(gracePeriod); // The cancellation reaches the server in the meantime.
+          };
+      call.run(
+          () -> assertFails(Status.Code.DEADLINE_EXCEEDED, "", () -> n1.admin().moveZone(request)));
+    }
     Poll.until(
         "the move is complete",
         () ->

@@ -23,6 +23,7 @@ import io.swarmdns.gossip.relay.PeerPheromone;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.system.SharedTimer;
+import io.swarmdns.system.Sleeper;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.steer.AddressGuard;
 import io.swarmdns.zone.store.ServedZones;
@@ -97,6 +98,7 @@ public record AdminContext(
     Executor workers,
     SharedTimer timer,
     InstantSource clock,
+    Sleeper sleeper,
     SecureRandom random) {
   /// The zones of placement group 0. Only the group's state machine modifies this store.
   public ZoneStore store() {

@@ -32,6 +32,7 @@ public final class ZoneMoveHandler {
             context.groups(),
             context.leaders(),
             this::coverage,
+            context.sleeper(),
             context.random());
     moves = new ZoneMove(moveContext, context.settings());
   }

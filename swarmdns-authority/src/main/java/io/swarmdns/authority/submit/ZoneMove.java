@@ -8,6 +8,7 @@ import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.system.Sleeper;
 import io.swarmdns.zone.name.ZoneId;
 import java.security.SecureRandom;
 import java.util.Optional;
@@ -41,11 +42,13 @@ public final class ZoneMove {
   /// @param groups returns a group that this node holds, by number
   /// @param leaders returns the client that sends edits to the leader of any group
   /// @param replicas queries nodes for their copies of a zone
+  /// @param sleeper waits for the grace period before the old copy is removed
   public record MoveContext(
       GroupContext rootGroup,
       IntFunction<Optional<GroupContext>> groups,
       IntFunction<LeaderClient> leaders,
       ReplicaCheck replicas,
+      Sleeper sleeper,
       SecureRandom random) {}
 
   /// Checks which nodes have a copy of a zone.

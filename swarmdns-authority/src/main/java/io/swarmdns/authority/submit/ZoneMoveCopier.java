@@ -15,6 +15,7 @@ import io.swarmdns.proto.ZoneText;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -35,7 +36,7 @@ record ZoneMoveCopier(ZoneMove.MoveContext context) {
 
   /// How long the old copy is kept after every node knows the new location, so that queries already
   /// in flight can be answered.
-  private static final long GRACE_MILLIS = 1_000;
+  private static final Duration GRACE_PERIOD = Duration.ofSeconds(1);
 
   private static Setting mark(ZoneId zone, PlacedZone move) {
     return ZoneNameRegistry.setting(zone, PlacedZone.newBuilder().setMove(move.getMove()).build());
@@ -140,7 +141,7 @@ record ZoneMoveCopier(ZoneMove.MoveContext context) {
           zone,
           "not all live nodes have learned the zone's new placement group yet");
     }
-    Thread.sleep(GRACE_MILLIS);
+    context.sleeper().sleep(GRACE_PERIOD);
     var removal = ZoneEdit.newBuilder().setRemove(true);
     var edit = edit(author, zone, move, removal, "moved to placement group " + move.getGroup());
     var outcome = Submissions.await(context.leaders().apply(from).submit(edit.build()));

@@ -94,6 +94,7 @@ record AdminServiceFactory(
             context.workers(),
             context.timer(),
             context.clock(),
+            Thread::sleep,
             context.random());
     context.options().bootstrap().ifPresent(plan -> new ScaleDownJob(admin, plan).start());
     return new AdminService(admin);
