@@ -14,9 +14,11 @@ ARG ARCHIVE=
 ARG FAST_START
 WORKDIR /source
 COPY . .
+# swarmdns-dist/target may contain archives of earlier builds, which a build from source must not use.
 RUN set -eu; \
     archive=$ARCHIVE; \
     if [ -z "$archive" ]; then \
+      rm -rf swarmdns-dist/target; \
       if [ -n "$FAST_START" ]; then scripts/package; else scripts/package --quick; fi; \
       archive=$(find swarmdns-dist/target/packages -name 'swarmdns-*.tar.gz'); \
     fi; \

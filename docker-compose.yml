@@ -11,12 +11,8 @@ x-cluster: &cluster
 
 x-node: &node
   image: swarmdns:0.2.0
-  build:
-    context: .
-    args:
-      BASE_IMAGE: ${BASE_IMAGE:-debian:12-slim}
-      BUILD_IMAGE: ${BUILD_IMAGE:-maven:3-eclipse-temurin-25}
-      ARCHIVE: ${ARCHIVE:-}
+  # The image is in no registry; the service n1 builds it.
+  pull_policy: never
   # Creates the shared secret, runs the node, and loads the demo zones into a new cluster.
   entrypoint: [bash, /opt/swarmdns/config/compose/node.sh]
   init: true
@@ -38,6 +34,14 @@ x-node: &node
 services:
   n1:
     <<: *node
+    # Only one service builds the image, because concurrent builds of a tag can fail with "image already exists".
+    # It must be the first service, because docker-compose 1.29 ignores pull_policy and proceeds in order.
+    build:
+      context: .
+      args:
+        BASE_IMAGE: ${BASE_IMAGE:-debian:12-slim}
+        BUILD_IMAGE: ${BUILD_IMAGE:-maven:3-eclipse-temurin-25}
+        ARCHIVE: ${ARCHIVE:-}
     hostname: n1
     environment:
       <<: *cluster

@@ -36,7 +36,7 @@ exec_in_namespaces() {
 # Makes /sys and /proc/sys read-only, except for the cgroups and the network settings of the new namespaces.
 confine_mounts() {
   local controllers setting copy
-  [ $$ -eq 1 ] || fail "$0 is internal; use: scripts/kubernetes/cluster up DIRECTORY"
+  [ $$ -eq 1 ] || fail "$0 is internal; use scripts/soak or scripts/kubernetes/cluster"
   mount -n -t tmpfs -o mode=755 tmpfs /run
   umount --lazy /sys
   mount -t sysfs -o ro sysfs /sys

@@ -34,9 +34,10 @@ resources:
   requests: {cpu: 250m, memory: 1Gi}
   limits: {cpu: 2, memory: 1Gi}
 
-# Overrides fields of the pods' securityContext; the value "" removes a field. By default, runAsUser, runAsGroup and
-# fsGroup are 5353, and the pods meet the Pod Security level "restricted". They need an fsGroup, from the chart or
-# from the platform. Choose the user before the installation, because the user must own the files on the volumes.
+# Overrides fields of the pods' securityContext. To remove a field, set it to ""; Helm 3 forgets null in upgrades.
+# By default, runAsUser, runAsGroup and fsGroup are 5353, and the pods meet the Pod Security level "restricted".
+# The pods need an fsGroup, from the chart or from the platform. Choose the user before the installation, because
+# the user must own the files on the volumes.
 podSecurityContext: {}
 
 # The Service for DNS on port 53.
