@@ -15,10 +15,12 @@ ARG FAST_START
 WORKDIR /source
 COPY . .
 # swarmdns-dist/target may contain archives of earlier builds, which a build from source must not use.
+# The Maven profile "checked" is disabled, because its static analysis would take most of the build time.
 RUN set -eu; \
     archive=$ARCHIVE; \
     if [ -z "$archive" ]; then \
       rm -rf swarmdns-dist/target; \
+      echo '-P!checked' >> .mvn/maven.config; \
       if [ -n "$FAST_START" ]; then scripts/package; else scripts/package --quick; fi; \
       archive=$(find swarmdns-dist/target/packages -name 'swarmdns-*.tar.gz'); \
     fi; \
@@ -33,7 +35,8 @@ FROM ${BASE_IMAGE}
 ARG FAST_START
 # The user and group IDs are fixed, so that the ownership of volumes stays valid when the image changes.
 RUN groupadd --system --gid 5353 swarmdns && \
-    useradd --system --uid 5353 --gid 5353 --no-create-home --shell /usr/sbin/nologin swarmdns && \
+    useradd --system --key SYS_UID_MAX=5353 --uid 5353 --gid 5353 \
+      --no-create-home --shell /usr/sbin/nologin swarmdns && \
     install -d -o swarmdns -g swarmdns -m 0700 /var/lib/swarmdns /bootstrap && \
     install -d -o swarmdns -g swarmdns -m 0755 /etc/swarmdns /etc/swarmdns/zones /run/swarmdns
 # Debian's slim images have no CA store. If none can be installed, the node uses the CAs in its Java runtime.
