@@ -38,7 +38,7 @@ build_image() {
     "$WORK/context" &> "$WORK/build.log" || fail "cannot build the image '$1': $(tail -n 40 "$WORK/build.log")"
 }
 
-# check_image NAME [COMMIT]: runs both programs in the image.
+# check_image NAME COMMIT CHECK...: runs smoke-test in the image. COMMIT may be empty.
 check_image() {
   local container
   container=$(buildah from --pull-never "localhost/$1")
@@ -46,15 +46,15 @@ check_image() {
   export -f buildah
   # Like Docker, allow every user to bind to port 53 in the container's network namespace.
   unshare --net bash -c 'ip link set lo up && echo 0 > /proc/sys/net/ipv4/ip_unprivileged_port_start && buildah "$@"' - \
-    run "$container" bash -c "$(< scripts/compose/smoke-test)" smoke-test "${@:2}" ||
+    run --env "COMMIT=$2" "$container" bash -c "$(< scripts/compose/smoke-test)" smoke-test "${@:3}" ||
     fail "the programs do not work in the image '$1'"
   buildah rm "$container" > /dev/null
 }
 
-# Builds and checks the image with the archive of add_archive.
+# check_archive_image CHECK...: builds and checks the image with the archive of add_archive.
 check_archive_image() {
   build_image archive --build-arg BUILD_IMAGE=localhost/base --build-arg ARCHIVE=$CONTEXT_ARCHIVE
-  check_image archive
+  check_image archive "" "$@"
 }
 
 # Prints the commit that a build from source must report.
