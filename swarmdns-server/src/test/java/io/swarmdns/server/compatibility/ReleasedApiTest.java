@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /// Compares each library with the baseline of its last release. With `-Dapi.record=true`, a library
-/// that passes becomes the new baseline, so a baseline also covers all earlier releases.
+/// that passes becomes the new baseline, so no recorded declaration is ever lost.
 class ReleasedApiTest {
   private static final Path BASELINES = Path.of("src/test/resources/released-api");
   private static final String CLASS_PATH = System.getProperty("java.class.path");
