@@ -22,21 +22,14 @@ class BackupIT {
   @SuppressWarnings("NullAway.Init") // injected by JUnit
   Path directory;
 
-  /// Returns the URL of the bucket in the form that operators use.
-  private String bucketOf(S3Server store) throws IOException {
-    var credentials = directory.resolve("credentials");
-    Files.writeString(credentials, "[default]\naws_access_key_id = a\naws_secret_access_key = b\n");
-    return "s3://%s/dns?endpoint=%s&credentials=%s"
-        .formatted(S3Server.BUCKET, store.url(), credentials);
-  }
-
   @Test
   void aClusterIsRestoredFromABucket() throws Exception {
     var alice = directory.resolve("alice");
     var identity = directory.resolve("alice.key");
     try (var store = S3Server.mock(directory);
         var cluster =
-            new TestCluster(_ -> "default", List.of(TestCluster.SHARED_VAULT, bucketOf(store)))) {
+            new TestCluster(
+                _ -> "default", List.of(TestCluster.SHARED_VAULT, store.vaultUrl(directory)))) {
       cluster.inProcessExcept("n1", "risen");
       var n1 = cluster.found("n1");
       var n2 = cluster.join(n1, "n2");
@@ -103,7 +96,7 @@ class BackupIT {
           Files.readString(n3.configuration()),
           Files.readString(files.resolve(n3.configuration().toString().substring(1))));
       assertNotEquals(0, risen.restore("" + directory, identity).code()); // not a vault
-      String told = risen.restore(bucketOf(store), identity).mustSucceed();
+      String told = risen.restore(store.vaultUrl(directory), identity).mustSucceed();
       assertTrue(told.contains("restoring 4 zones"), told);
       risen.start();
       for (int group = 0; group <= 2; group++) {

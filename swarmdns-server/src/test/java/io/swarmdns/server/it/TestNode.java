@@ -222,6 +222,12 @@ final class TestNode implements AutoCloseable {
     process = JavaProgram.SWARMDNSD.start(log(), command("run"), environment);
   }
 
+  /// Starts the node with a complete command line.
+  void start(List<String> command) throws IOException {
+    var output = ProcessBuilder.Redirect.appendTo(log().toFile());
+    process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output).start();
+  }
+
   /// Sends SIGKILL and waits for the process to exit.
   void kill() throws InterruptedException {
     awaitExit(running().destroyForcibly());

@@ -84,6 +84,15 @@ public final class S3Server implements AutoCloseable {
     return "http://127.0.0.1:" + port;
   }
 
+  /// Returns the URL of a vault in the [#mock] server's bucket, in the form that operators use.
+  ///
+  /// @param directory receives the credentials file
+  public String vaultUrl(Path directory) throws IOException {
+    var credentials = directory.resolve("credentials");
+    Files.writeString(credentials, "[default]\naws_access_key_id = a\naws_secret_access_key = b\n");
+    return "s3://%s/dns?endpoint=%s&credentials=%s".formatted(BUCKET, url(), credentials);
+  }
+
   /// Waits until the server accepts connections.
   public void await() throws IOException {
     if (!Poll.holdsWithin(Poll.TIMEOUT, () -> !process.isAlive() || isListening())
