@@ -15,13 +15,11 @@ ARG FAST_START
 WORKDIR /source
 COPY . .
 # swarmdns-dist/target may contain archives of earlier builds, which a build from source must not use.
-# The Maven profile "checked" is disabled, because its static analysis would take most of the build time.
 RUN set -eu; \
     archive=$ARCHIVE; \
     if [ -z "$archive" ]; then \
       rm -rf swarmdns-dist/target; \
-      echo '-P!checked' >> .mvn/maven.config; \
-      if [ -n "$FAST_START" ]; then scripts/package; else scripts/package --quick; fi; \
+      if [ -n "$FAST_START" ]; then scripts/package --draft; else scripts/package --quick; fi; \
       archive=$(find swarmdns-dist/target/packages -name 'swarmdns-*.tar.gz'); \
     fi; \
     mkdir /swarmdns; \

@@ -24,6 +24,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
+      - run: git config --global --add safe.directory '*'
       - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v4
