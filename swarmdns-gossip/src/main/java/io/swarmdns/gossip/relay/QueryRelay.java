@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLException;
 
@@ -52,6 +53,7 @@ public final class QueryRelay implements AutoCloseable {
 
   private static final long QUIET_AFTER_NANOS = 10_000_000_000L;
 
+  private final LongSupplier nanoClock;
   private final ChannelLoop loop;
   private final RelayDispatcher dispatcher;
   private final UnverifiedLimiter limiter;
@@ -66,7 +68,7 @@ public final class QueryRelay implements AutoCloseable {
   // Confined to the relay thread.
   private int pollGeneration;
   private boolean idle;
-  private long relayedNanos = System.nanoTime();
+  private long relayedNanos;
 
   /// @param trust authenticates this node and its peers
   /// @param unverifiedPerSecond the rate limit behind [#unverifiedAllowance]
@@ -79,9 +81,22 @@ public final class QueryRelay implements AutoCloseable {
       int comparedPeers,
       RandomGenerator random)
       throws SSLException {
-    seen = new SeenEdits(local, System::nanoTime);
+    this(trust, local, unverifiedPerSecond, comparedPeers, random, System::nanoTime);
+  }
+
+  QueryRelay(
+      ClusterTrust trust,
+      LocalCopies local,
+      int unverifiedPerSecond,
+      int comparedPeers,
+      RandomGenerator random,
+      LongSupplier nanoClock)
+      throws SSLException {
+    this.nanoClock = nanoClock;
+    relayedNanos = nanoClock.getAsLong();
+    seen = new SeenEdits(local, nanoClock);
     loop = new ChannelLoop(THREAD_NAME, trust);
-    limiter = new UnverifiedLimiter(unverifiedPerSecond, System.nanoTime());
+    limiter = new UnverifiedLimiter(unverifiedPerSecond, nanoClock.getAsLong());
     var retries = new RetryBudget(RETRY_SHARE, RETRIES_SAVED_MAX);
     dispatcher =
         new RelayDispatcher(
@@ -91,7 +106,7 @@ public final class QueryRelay implements AutoCloseable {
             limiter,
             counters,
             seen,
-            System::nanoTime,
+            nanoClock,
             random);
     loop.run(this::poll);
   }
@@ -109,7 +124,7 @@ public final class QueryRelay implements AutoCloseable {
   }
 
   private boolean isQuiet() {
-    return System.nanoTime() - relayedNanos > QUIET_AFTER_NANOS && dispatcher.isLinked();
+    return nanoClock.getAsLong() - relayedNanos > QUIET_AFTER_NANOS && dispatcher.isLinked();
   }
 
   /// Schedules the next poll, and supersedes any poll that was scheduled earlier.
@@ -145,7 +160,7 @@ public final class QueryRelay implements AutoCloseable {
       reply.failed();
       return;
     }
-    long now = System.nanoTime();
+    long now = nanoClock.getAsLong();
     if (query.transport() == ClientQuery.Transport.UDP) {
       limiter.acquire(now);
     }
@@ -175,7 +190,7 @@ public final class QueryRelay implements AutoCloseable {
       }
     }
     dispatcher.flush();
-    relayedNanos = System.nanoTime();
+    relayedNanos = nanoClock.getAsLong();
     if (idle && !closed) {
       idle = false;
       schedulePoll(RelayDispatcher.OVERDUE_MIN_NANOS);
@@ -194,7 +209,7 @@ public final class QueryRelay implements AutoCloseable {
   /// against the limit, even one with a valid DNS cookie. Queries over the limit should be answered
   /// with TC=1, so that real clients retry over TCP.
   public int unverifiedAllowance() {
-    return limiter.available(System.nanoTime());
+    return limiter.available(nanoClock.getAsLong());
   }
 
   /// Returns the last edit of a placement group that was seen in a recent relayed answer, or -1 if

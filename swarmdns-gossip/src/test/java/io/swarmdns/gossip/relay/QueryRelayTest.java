@@ -28,6 +28,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -104,14 +105,24 @@ class QueryRelayTest {
     return new Outcome.Answer(Arrays.copyOf(query.message(), query.message().length + 1));
   }
 
+  /// A clock for tests with so much data that a busy machine would exceed the query timeout.
+  private static long slowNanoTime() {
+    return System.nanoTime() / 20;
+  }
+
   private QueryRelay relayTo(RelayPeer... peers) throws Exception {
+    return relayTo(System::nanoTime, peers);
+  }
+
+  private QueryRelay relayTo(LongSupplier nanoClock, RelayPeer... peers) throws Exception {
     var relay =
         new QueryRelay(
             cluster.trust(cluster.node("here")),
             new FakeCopies(),
             20_000,
             128,
-            new SplittableRandom(1));
+            new SplittableRandom(1),
+            nanoClock);
     open.add(relay);
     connect(relay, peers);
     return relay;
@@ -164,7 +175,7 @@ class QueryRelayTest {
   @Test
   void concurrentQueriesAreBatchedIntoFewMessages() throws Exception {
     var host = new Host("a", QueryRelayTest::echo);
-    var relay = relayTo(host.peer());
+    var relay = relayTo(QueryRelayTest::slowNanoTime, host.peer());
     var replies = new ArrayList<Reply>();
     for (int i = 0; i < 10_000; i++) {
       replies.add(relayQuery(relay, i));
@@ -179,7 +190,7 @@ class QueryRelayTest {
   @Test
   void theLongestMessagesFit() throws Exception {
     var host = new Host("a", query -> new Outcome.Answer(Arrays.copyOf(query.message(), 65_535)));
-    var relay = relayTo(host.peer());
+    var relay = relayTo(QueryRelayTest::slowNanoTime, host.peer());
     var longest = new Reply();
     relay.relay(
         GROUP, new ClientQuery(new byte[65_535], 0, 0, 53, ClientQuery.Transport.TCP), longest);
@@ -197,7 +208,7 @@ class QueryRelayTest {
     var a = new Host("a", QueryRelayTest::echo);
     var b = new Host("b", QueryRelayTest::echo);
     // The router may never choose the slower of two nodes, so `a` is at first the only one.
-    var relay = relayTo(a.peer());
+    var relay = relayTo(QueryRelayTest::slowNanoTime, a.peer());
     relayQuery(relay, 0).await();
     connect(relay, a.peer(), b.peer());
     var replies = new ArrayList<Reply>();

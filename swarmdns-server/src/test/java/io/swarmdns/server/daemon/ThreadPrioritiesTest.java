@@ -1,6 +1,7 @@
 package io.swarmdns.server.daemon;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.swarmdns.testkit.thread.CurrentThread;
 import io.swarmdns.transport.Frontends;
@@ -46,8 +47,11 @@ class ThreadPrioritiesTest {
     }
   }
 
-  private static ExecutorService thread(String name) {
-    return Executors.newSingleThreadExecutor(Thread.ofPlatform().name(name).factory());
+  private static ExecutorService thread(String name) throws Exception {
+    var thread =
+        Executors.newSingleThreadExecutor(Thread.ofPlatform().name(name).daemon().factory());
+    assumeTrue(on(thread, CurrentThread::resetNice) == 0, "only root can raise a priority");
+    return thread;
   }
 
   private static int on(ExecutorService thread, Callable<Integer> task)
@@ -63,7 +67,7 @@ class ThreadPrioritiesTest {
   }
 
   private static int niceOfAChild() throws Exception {
-    try (ExecutorService child = thread("zone-load-2")) {
+    try (ExecutorService child = Executors.newSingleThreadExecutor()) {
       return on(child, CurrentThread::nice);
     }
   }

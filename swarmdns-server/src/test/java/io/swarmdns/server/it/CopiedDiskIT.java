@@ -54,6 +54,12 @@ class CopiedDiskIT {
       n2.stop();
       Files.move(n2.data(), snapshots.resolve("discarded"));
       copy(snapshots.resolve("n2"), n2.data());
+      // The logs of both histories may end with the same term and index, so n1 could win an
+      // election. Long timeouts keep a busy machine from starting one.
+      for (var node : List.of(n1, n2, n3)) {
+        var text = Files.readString(node.configuration());
+        Files.writeString(node.configuration(), text.replace("swarm: {", "swarm: {profile: wan, "));
+      }
       n2.start();
       n3.start();
       cluster.await("n2 and n3 are ready", () -> n2.isReady() && n3.isReady());

@@ -29,11 +29,12 @@ public record JavaProgram(String launcher, String mainClass) {
   static final Map<String, String> ENVIRONMENT = Map.of("SWARMDNS_PASSPHRASE", PASSPHRASE);
 
   /// Several nodes share the machine with the tests and live for seconds, so the optimizing
-  /// compiler and a concurrent collector would cost more than they save.
+  /// compiler and a concurrent collector would cost more than they save. The nodes keep the thread
+  /// priority of the tests, so that neither starves the other.
   private static final String JVM_OPTIONS =
       "-XX:-UseG1GC -XX:+UseSerialGC -Xms96m -Xmx256m -XX:TieredStopAtLevel=1"
           + " -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -XX:ArchiveRelocationMode=0"
-          + " -XX:+UseTransparentHugePages -Xlog:pagesize=off";
+          + " -XX:+UseTransparentHugePages -Xlog:pagesize=off -Dswarmdns.shared-jvm=true";
 
   static final Optional<Path> INSTALL =
       Optional.ofNullable(System.getProperty("swarmdns.install")).map(Path::of);

@@ -1,10 +1,11 @@
 package io.swarmdns.testkit.thread;
 
+import io.swarmdns.system.ThreadNice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Reads the Linux scheduling priority of the calling thread.
+/// Reads and resets the Linux scheduling priority of the calling thread.
 public final class CurrentThread {
   /// The index of the `nice` field in /proc/thread-self/stat, counted from the first field after
   /// the thread name. proc_pid_stat(5) lists `nice` as field 19, because it counts from the start
@@ -17,5 +18,12 @@ public final class CurrentThread {
   public static int nice() throws IOException {
     String stat = Files.readString(Path.of("/proc/thread-self/stat"));
     return Integer.parseInt(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)[NICE_FIELD]);
+  }
+
+  /// Tries to restore the default priority, which `scripts/test` lowers. Returns the new nice
+  /// value.
+  public static int resetNice() throws IOException {
+    ThreadNice.set(ThreadNice.THIS_THREAD, 0);
+    return nice();
   }
 }
