@@ -64,9 +64,10 @@ public final class OneNodeLog implements ReplicatedLog {
     }
     return CompletableFuture.supplyAsync(
         () -> {
-          long at = index + 1;
-          machine.apply(1, at, entry);
+          long at = entries.size();
+          // The entry is stored first, because applying it acknowledges the edit to the client.
           entries.add(new CommittedEntries.Entry(1, at, entry));
+          machine.apply(1, at, entry);
           index = at;
           return at;
         },
@@ -118,10 +119,10 @@ public final class OneNodeLog implements ReplicatedLog {
 
   @Override
   public Optional<CommittedEntries> committedAfter(long after, long bytesMax) {
-    long last = index;
     // A sublist of the live list would become invalid at the next commit.
-    var found = List.copyOf(entries).subList((int) after + 1, (int) last + 1);
-    return Optional.of(new CommittedEntries(after, last, found));
+    var all = List.copyOf(entries);
+    var found = all.subList((int) after + 1, all.size());
+    return Optional.of(new CommittedEntries(after, all.size() - 1, found));
   }
 
   @Override
