@@ -23,8 +23,9 @@ function verdict({ recipients, groups, asked }, failures) {
 function drilled(drill) {
   if (!drill)
     return [h("p", "No restore drill has been run yet. To test a restore, run:"), copyable("swarmctl backup drill")];
+  // Version 0.1.0 stored a stack trace after the first line.
   const outcome =
-    drill.failure ||
+    drill.failure.split("\n")[0] ||
     (drill.differing.length > 0 ? "the restored data differs" : `${count(drill.zones, "zone")} restored`);
   return h("p", `The last drill ran ${when(drill.time_millis)} on ${drill.node}: ${outcome}.`);
 }
