@@ -6,20 +6,34 @@ import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.proto.SwarmPolicy;
 import io.swarmdns.proto.TsigKey;
 import io.swarmdns.proto.View;
+import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.text.Prefix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The credentials and permissions that were revoked after the restored point in time, and that the
 /// restore would therefore bring back. API keys need no entry, because the newest ones are always
 /// restored. Administrators and join tokens are never restored.
+///
+/// With the revocations applied, a request is allowed only if both the restored and the newest
+/// settings allow it. A TSIG key has its newest secret.
 public final class LaterRevocations {
   private static final String API = "HTTP API: %s /api/v1/servers/localhost/%s";
+
+  // An empty list in the metadata imposes no condition, so these values stand for "nobody".
+  private static final String NO_NETWORK = "255.255.255.255/32";
+  private static final String NO_KEY = "revoked.invalid.";
 
   private final Settings restored;
   private final Settings newest;
@@ -39,7 +53,7 @@ public final class LaterRevocations {
     findMetadata();
     findAutoPrimaries();
     findRecipients();
-    findGuard();
+    findPolicy();
   }
 
   public List<Revocation> list() {
@@ -122,27 +136,58 @@ public final class LaterRevocations {
     return value.matches("[\\w.:/-]+") ? value : "'" + value.replace("'", "'\\''") + "'";
   }
 
-  /// A deleted view returns with its zones, but matches no client. Match lists are ordered and can
-  /// negate, so a changed view gets its newest definition instead of an intersection.
   private void findViews() {
-    for (var setting : restored.all(Kind.VIEW)) {
-      var view = setting.getView();
-      var current = newest.get(Kind.VIEW, view.getName()).map(Setting::getView);
-      var next =
-          current
-              .map(View::toBuilder)
-              .orElseGet(() -> view.toBuilder().clearClients())
-              .setPosition(view.getPosition())
-              .build();
-      if (!next.equals(view)) {
+    if (restored.views().equals(newest.views())) {
+      return;
+    }
+    var clients = new RevokedClients(restored.views(), newest.views());
+    var names =
+        Stream.iterate(1, number -> number + 1)
+            .map(number -> "revoked-" + number)
+            .filter(name -> restored.get(Kind.VIEW, name).isEmpty())
+            .iterator();
+    var views = new ArrayList<View.Builder>();
+    clients.interceptors().forEach(view -> views.add(view.toBuilder().setName(names.next())));
+    int added = views.size();
+    for (var name : clients.affected()) {
+      add(
+          (name.isEmpty() ? "the default view" : "view " + name)
+              + " lost clients, because views were added, changed, reordered or deleted",
+          name.isEmpty()
+              ? "swarmctl view create NAME --no-inherit --from NETWORK"
+              : "swarmctl view set "
+                  + name
+                  + (newest.get(Kind.VIEW, name).isPresent()
+                      ? " --from NETWORK"
+                      : " --not-from any"));
+    }
+    restored.views().forEach(view -> views.add(withRemainingZones(view)));
+    for (int i = 0; i < views.size(); i++) {
+      var view = views.get(i);
+      view.setPosition(i < added ? i + 1 : view.getPosition() + added);
+      change.addSet(
+          Setting.newBuilder().setKey(Settings.key(Kind.VIEW, view.getName())).setView(view));
+    }
+  }
+
+  private View.Builder withRemainingZones(View view) {
+    var current = newest.get(Kind.VIEW, view.getName()).map(Setting::getView).orElse(view);
+    var next = view.toBuilder().clearReferences();
+    var command = "swarmctl view set " + view.getName();
+    if (current.getNoInherit() && !view.getNoInherit()) {
+      add("view " + view.getName() + " stopped inheriting zones", command + " --no-inherit");
+      next.setNoInherit(true);
+    }
+    for (var zone : view.getReferencesList()) {
+      if (current.getReferencesList().contains(zone)) {
+        next.addReferences(zone);
+      } else {
         add(
-            "view " + view.getName() + (current.isPresent() ? " was changed" : " was deleted"),
-            "swarmctl view set "
-                + view.getName()
-                + (current.isPresent() ? " --from NETWORK" : " --not-from any"));
-        change.addSet(setting.toBuilder().setView(next));
+            "view " + view.getName() + " stopped referring to " + zone,
+            command + " --remove-reference " + quoted(zone));
       }
     }
+    return next;
   }
 
   private void findTsigKeys() {
@@ -165,10 +210,22 @@ public final class LaterRevocations {
   }
 
   private void findMetadata() {
-    for (var setting : restored.all(Kind.ZONE_METADATA)) {
-      var zone = setting.getKey().getName();
+    var zones = new TreeSet<String>();
+    restored.all(Kind.ZONE_METADATA).forEach(setting -> zones.add(setting.getKey().getName()));
+    newest.all(Kind.ZONE_METADATA).forEach(setting -> zones.add(setting.getKey().getName()));
+    // A list of UPDATE keys also restricts the grants that need no key.
+    boolean hasKeylessGrant =
+        grants(restored).stream()
+            .anyMatch(grant ->
+                !grant.getException()
+                    && grant.getKeysCount() == 0
+                    && grant.getVerbsList().contains(Grant.Verb.UPDATE));
+    for (var zone : zones) {
       var before = ZoneMetadataView.of(restored, zone);
       var current = ZoneMetadataView.of(newest, zone);
+      if (before.all().equals(current.all())) {
+        continue;
+      }
       var after = before.all();
       for (var kind : List.of(ZoneMetadataView.TRANSFER_NETWORKS, ZoneMetadataView.TRANSFER_KEYS)) {
         var removed =
@@ -181,15 +238,21 @@ public final class LaterRevocations {
           after.put(kind, kept);
         }
       }
-      // These lists restrict each other, so keeping only their common values could allow more.
-      var updateKinds = List.of(ZoneMetadataView.UPDATE_NETWORKS, ZoneMetadataView.UPDATE_KEYS);
-      boolean allowsUpdates = updateKinds.stream().anyMatch(after::containsKey);
-      for (var kind : updateKinds) {
-        if (allowsUpdates && !before.values(kind).equals(current.values(kind))) {
+      var keys = commonKeys(before, current);
+      var networks = commonNetworks(before, current);
+      if (networks.equals(List.of(NO_NETWORK)) && (keys.isEmpty() || !hasKeylessGrant)) {
+        keys = List.of();
+        networks = List.of();
+      }
+      for (var list :
+          List.of(
+              Map.entry(ZoneMetadataView.UPDATE_NETWORKS, networks),
+              Map.entry(ZoneMetadataView.UPDATE_KEYS, keys))) {
+        if (!list.getValue().equals(before.values(list.getKey()))) {
           add(
-              kind + " of zone " + zone + " was changed",
-              request(zone, kind, current.values(kind)));
-          after.put(kind, current.values(kind));
+              list.getKey() + " of zone " + zone + " was changed",
+              request(zone, list.getKey(), list.getValue()));
+          after.put(list.getKey(), list.getValue());
         }
       }
       after.values().removeIf(List::isEmpty);
@@ -197,6 +260,47 @@ public final class LaterRevocations {
         change.addSet(ZoneMetadataView.setting(ZoneId.parse(zone), after));
       }
     }
+  }
+
+  private static List<String> commonKeys(ZoneMetadataView one, ZoneMetadataView other) {
+    var kind = ZoneMetadataView.UPDATE_KEYS;
+    return common(
+        one.values(kind),
+        other.values(kind),
+        (a, b) -> DomainName.parse(a).equals(DomainName.parse(b)),
+        NO_KEY);
+  }
+
+  private static List<String> commonNetworks(ZoneMetadataView one, ZoneMetadataView other) {
+    var kind = ZoneMetadataView.UPDATE_NETWORKS;
+    if (Stream.of(one, other)
+        .anyMatch(
+            it -> it.values(kind).isEmpty() && it.values(ZoneMetadataView.UPDATE_KEYS).isEmpty())) {
+      return List.of(NO_NETWORK);
+    }
+    return common(
+        one.values(kind),
+        other.values(kind),
+        (a, b) ->
+            Prefix.parse(a).length() <= Prefix.parse(b).length()
+                && Prefix.parse(a).contains(Prefix.parse(b).address()),
+        NO_NETWORK);
+  }
+
+  /// Returns the condition that a request meets if it meets both conditions.
+  private static List<String> common(
+      List<String> one, List<String> other, BiPredicate<String, String> covers, String nobody) {
+    if (one.isEmpty() || other.isEmpty()) {
+      return one.isEmpty() ? other : one;
+    }
+    var both =
+        Stream.concat(one.stream(), other.stream())
+            .distinct()
+            .filter(value ->
+                Stream.of(one, other)
+                    .allMatch(list -> list.stream().anyMatch(it -> covers.test(it, value))))
+            .toList();
+    return both.isEmpty() ? List.of(nobody) : both;
   }
 
   /// Formats the HTTP request that sets one kind of metadata.
@@ -219,8 +323,8 @@ public final class LaterRevocations {
     }
   }
 
-  /// The newest recipients replace the removed ones, because a cluster without recipients makes no
-  /// backups.
+  /// If no recipient remains, the newest ones are used, because a cluster without recipients makes
+  /// no backups.
   private void findRecipients() {
     var current = newest.all(Kind.BACKUP_RECIPIENT);
     var keys = current.stream().map(it -> it.getBackupRecipient().getRecipient()).toList();
@@ -234,23 +338,36 @@ public final class LaterRevocations {
           "backup recipient " + name + " was removed or got a new key",
           "swarmctl backup recipients remove " + quoted(name));
     }
-    if (!removed.isEmpty()) {
-      restored.all(Kind.BACKUP_RECIPIENT).forEach(setting -> change.addRemove(setting.getKey()));
+    removed.forEach(setting -> change.addRemove(setting.getKey()));
+    if (!removed.isEmpty() && removed.size() == restored.all(Kind.BACKUP_RECIPIENT).size()) {
       change.addAllSet(current);
     }
   }
 
-  private void findGuard() {
+  private void findPolicy() {
+    var policy = policy(restored).toBuilder();
     if (newest.isGuarded() && !restored.isGuarded()) {
       add(
           "the sockets of witnesses and backup nodes were restricted",
           "swarmctl admin sockets guarded");
-      var policy =
-          restored.get(Kind.SWARM, Settings.SINGLETON).orElse(Setting.getDefaultInstance());
+      policy.setGuarded(true);
+    }
+    if (policy.getHmacMd5Allowed() && !policy(newest).getHmacMd5Allowed()) {
+      add("hmac-md5 was forbidden", "swarmctl key hmac-md5 deny");
+      policy.setHmacMd5Allowed(false);
+    }
+    if (!policy.build().equals(policy(restored))) {
       change.addSet(
           Setting.newBuilder()
               .setKey(Settings.key(Kind.SWARM, Settings.SINGLETON))
-              .setSwarm(policy.getSwarm().toBuilder().setGuarded(true)));
+              .setSwarm(policy));
     }
+  }
+
+  private static SwarmPolicy policy(Settings settings) {
+    return settings
+        .get(Kind.SWARM, Settings.SINGLETON)
+        .orElse(Setting.getDefaultInstance())
+        .getSwarm();
   }
 }

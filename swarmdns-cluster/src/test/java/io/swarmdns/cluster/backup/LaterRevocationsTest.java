@@ -107,10 +107,10 @@ class LaterRevocationsTest {
     assertRevocations(
         List.of(metadata(Map.of(networks, List.of("::/0"), keys, List.of("old.")))),
         newest,
-        newest,
+        List.of(metadata(Map.of(networks, List.of("::/0"), keys, List.of("revoked.invalid.")))),
         "HTTP API: PUT /api/v1/servers/localhost/zones/example./metadata/"
             + keys
-            + " with the values [new.]");
+            + " with the values [revoked.invalid.]");
   }
 
   @Test
@@ -139,12 +139,42 @@ class LaterRevocationsTest {
   }
 
   @Test
-  void changedAndDeletedViewsAreRevocations() {
+  void aNewViewInterceptsTheClientsThatLostTheirView() {
     assertRevocations(
-        List.of(view("deleted", 1, "::/1"), view("narrowed", 2, "::/2"), view("same", 3, "::/3")),
-        List.of(view("narrowed", 1, "::/64"), view("same", 2, "::/3")),
-        List.of(view("deleted", 1), view("narrowed", 2, "::/64"), view("same", 3, "::/3")),
+        List.of(
+            view("deleted", 1, "1.0.0.0/8"),
+            view("moved", 2, "2.0.0.0/8"),
+            view("same", 3, "3.0.0.0/8")),
+        List.of(
+            view("same", 1, "3.0.0.0/8"),
+            view("added", 2, "2.1.0.0/16"),
+            view("moved", 3, "2.0.0.0/8")),
+        List.of(
+            view("revoked-1", 1, "2.1.0.0/16", "1.0.0.0/8"),
+            view("deleted", 2, "1.0.0.0/8"),
+            view("moved", 3, "2.0.0.0/8"),
+            view("same", 4, "3.0.0.0/8")),
         "swarmctl view set deleted --not-from any",
-        "swarmctl view set narrowed --from NETWORK");
+        "swarmctl view set moved --from NETWORK");
+  }
+
+  @Test
+  void aLaterRecipientIsNotAddedWhileAnotherRemains() {
+    assertRevocations(
+        List.of(recipient("alice"), recipient("bob")),
+        List.of(recipient("bob"), recipient("eve")),
+        List.of(recipient("bob")),
+        "swarmctl backup recipients remove alice");
+  }
+
+  @Test
+  void aLaterBanOfHmacMd5IsARevocation() {
+    var policy = setting(Kind.SWARM, Settings.SINGLETON);
+    var denied = List.of(policy.setSwarm(SwarmPolicy.getDefaultInstance()).build());
+    assertRevocations(
+        List.of(policy.setSwarm(SwarmPolicy.newBuilder().setHmacMd5Allowed(true)).build()),
+        denied,
+        denied,
+        "swarmctl key hmac-md5 deny");
   }
 }

@@ -116,7 +116,7 @@ public final class RestoreCommand implements Callable<Integer> {
       description =
           "With --until: leaves out the TSIG keys, grants, autoprimaries, backup recipients and"
               + " transfer permissions in zone metadata that were removed later. Also keeps later"
-              + " TSIG secrets and ACL exceptions.")
+              + " TSIG secrets, ACL exceptions and restrictions of views.")
   private boolean keepRevocations;
 
   @Option(
