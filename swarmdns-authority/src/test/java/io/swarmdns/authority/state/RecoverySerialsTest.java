@@ -1,5 +1,6 @@
 package io.swarmdns.authority.state;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,7 +15,10 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SwarmPolicy;
+import io.swarmdns.zone.canonical.CanonicalZoneReader;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;
+import io.swarmdns.zone.canonical.SerialChange;
+import io.swarmdns.zone.canonical.StreamedApex;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
@@ -23,16 +27,19 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.VersionStamp;
+import io.swarmdns.zone.store.ZoneChange;
 import io.swarmdns.zone.store.ZoneResult;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.TextSource;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -86,6 +93,43 @@ class RecoverySerialsTest {
     byte[] signature = Objects.requireNonNull(apex.ofType(RrType.RRSIG)).records().getFirst();
     int expiration = ByteBuffer.wrap(signature).getInt(8);
     assertTrue(expiration < RECOVERY.getEpochSecond());
+  }
+
+  @Test
+  void theSignedSoaIsServedAfterRepeatedRecoveriesAndAfterAReload() throws IOException {
+    create("signed.", SIGNED);
+    sign("signed.");
+    byte[] before = stream(zone("signed."));
+
+    recover();
+    recover();
+
+    assertTrue(zone("signed.").serial() > RAISED);
+    assertArrayEquals(before, stream(zone("signed.").served()));
+
+    // A restore raises the serial in the stream, from which a node then loads the zone.
+    byte[] stored = stream(zone("signed."));
+    var change =
+        new SerialChange(
+            StreamedApex.read(ByteBuffer.wrap(stored)).orElseThrow(),
+            VersionStamp.of(zone("signed.")),
+            9_000);
+    change.begin(stored);
+    change.end(stored);
+    var _ =
+        store.commit(
+            List.of(
+                new ZoneChange.Restore(
+                    CanonicalZoneReader.read(
+                        new ByteArrayInputStream(stored), store.hasher(), stored.length))));
+    assertEquals(9_000, zone("signed.").serial());
+    assertArrayEquals(before, stream(zone("signed.").served()));
+  }
+
+  private static byte[] stream(ZoneVersion zone) throws IOException {
+    var out = new ByteArrayOutputStream();
+    CanonicalZoneWriter.write(zone, out);
+    return out.toByteArray();
   }
 
   @Test

@@ -334,7 +334,7 @@ public record DnsRequestHandler(
       if (held == null || hasExpired(held.get())) {
         sink.send(request.response(held == null ? Rcode.NOTAUTH : Rcode.SERVFAIL));
       } else {
-        handleTransfer(request, held.get(), requester, single, sink);
+        handleTransfer(request, held.get().served(), requester, single, sink);
       }
     }
     return Outcome.ANSWERED;

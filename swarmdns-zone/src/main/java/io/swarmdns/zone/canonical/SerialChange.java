@@ -3,8 +3,8 @@ package io.swarmdns.zone.canonical;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.DigestSum;
 import io.swarmdns.zone.store.NodeRRsets;
+import io.swarmdns.zone.store.PendingSerial;
 import io.swarmdns.zone.store.RRsetChange;
-import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.Soa;
 import io.swarmdns.zone.store.VersionStamp;
 import io.swarmdns.zone.store.ZoneResult;
@@ -21,12 +21,6 @@ public final class SerialChange {
   /// The minimum length of the last piece, which must contain the whole trailer.
   public static final int TRAILER_BYTES = StreamLayout.TRAILER_BYTES;
 
-  /// An RRSIG expiration time in the past, in seconds since 1970. It marks a signature as due for
-  /// renewal.
-  private static final int EXPIRED_SECONDS = 1;
-
-  private static final int EXPIRATION_AT = 8;
-
   private final List<RRsetChange> changes = new ArrayList<>();
   private final List<Integer> soaSignaturesAt;
   private final int soaEnd;
@@ -35,7 +29,7 @@ public final class SerialChange {
   private final CRC32C checksum = new CRC32C();
 
   /// Prepares the change of serial. The signatures of the SOA record are marked as expired, because
-  /// the new serial invalidates them.
+  /// the new serial invalidates them ([PendingSerial]).
   ///
   /// @param apex the apex of the zone, which must have an SOA record
   /// @param before the zone's serial and digest before the change
@@ -48,7 +42,11 @@ public final class SerialChange {
         .filter(_ -> apex.signed())
         .ifPresent(signatures ->
             changes.add(
-                new RRsetChange(apex.origin(), RrType.RRSIG, signatures, expired(signatures))));
+                new RRsetChange(
+                    apex.origin(),
+                    RrType.RRSIG,
+                    signatures,
+                    PendingSerial.suspended(signatures, before.serial()))));
     soaEnd = apex.soaEnd();
     after = new VersionStamp(serial, DigestSum.after(before.digest(), changes));
   }
@@ -62,22 +60,15 @@ public final class SerialChange {
     apex.read(zone.apex());
     var signatures = apex.ofType(RrType.RRSIG);
     if (signatures != null && zone.isSigned()) {
-      changes.add(new RRsetChange(zone.origin(), RrType.RRSIG, signatures, expired(signatures)));
+      changes.add(
+          new RRsetChange(
+              zone.origin(),
+              RrType.RRSIG,
+              signatures,
+              PendingSerial.suspended(signatures, zone.serial())));
     }
     var after = new VersionStamp(serial, DigestSum.after(zone.digest(), changes));
     return new ZoneResult.Edited(zone.origin(), VersionStamp.of(zone), after, changes);
-  }
-
-  private static RRsetData expired(RRsetData signatures) {
-    var records = new ArrayList<byte[]>();
-    for (byte[] signature : signatures.records()) {
-      byte[] data = signature.clone();
-      if (RRsetData.covered(data) == RrType.SOA) {
-        ByteBuffer.wrap(data).putInt(EXPIRATION_AT, EXPIRED_SECONDS);
-      }
-      records.add(data);
-    }
-    return new RRsetData(signatures.ttlSeconds(), records);
   }
 
   /// Returns the RRset changes that the rewrite makes to the zone.
@@ -93,9 +84,9 @@ public final class SerialChange {
   /// Patches the start of the stream in place. The array must contain all the bytes from which the
   /// [StreamedApex] was read.
   public void begin(byte[] beginning) {
-    Soa.putSerial(beginning, soaEnd, serial);
     soaSignaturesAt.forEach(
-        at -> ByteBuffer.wrap(beginning).putInt(at + EXPIRATION_AT, EXPIRED_SECONDS));
+        at -> PendingSerial.suspend(beginning, at, Soa.serial(beginning, soaEnd)));
+    Soa.putSerial(beginning, soaEnd, serial);
   }
 
   /// Adds a piece to the stream's new checksum. The piece must already be patched.

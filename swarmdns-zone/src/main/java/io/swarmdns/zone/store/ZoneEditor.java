@@ -83,6 +83,21 @@ final class ZoneEditor {
     if (before != null) {
       memory.retain();
     }
+    return build(base, changes, workbench, touched, memory);
+  }
+
+  /// Like [#apply], but leaves the edit memory of `base` to its successors. The result is valid
+  /// only as long as `base` is.
+  static ZoneVersion branch(ZoneVersion base, List<RRsetChange> changes, Workbench workbench) {
+    return build(base, changes, workbench, _ -> {}, new EditMemory());
+  }
+
+  private static ZoneVersion build(
+      ZoneVersion base,
+      List<RRsetChange> changes,
+      Workbench workbench,
+      Consumer<DomainName> touched,
+      EditMemory memory) {
     var begin = memory.mark();
     try {
       var editor = new ZoneEditor(base, memory, workbench, touched);

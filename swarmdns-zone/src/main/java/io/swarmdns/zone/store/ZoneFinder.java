@@ -114,7 +114,8 @@ public final class ZoneFinder {
 
   /// Reads the zone's version only once, so that the version that was checked also answers.
   private boolean isVisible(Zone zone, ParsedName name, int label) {
-    version = zone.held();
+    var held = zone.held();
+    version = held == null ? null : held.served();
     apexLabel = label;
     return !isPrivate(zone)
         || grants.allows(name, label, zone.id().view(), clientHigh, clientLow, key);

@@ -99,6 +99,7 @@ final class ZonePublisher {
         } else {
           indexer.index(zone.current(), changes, next);
         }
+        PendingSerial.prepare(next, hasher);
         versions.add(next);
       }
     }

@@ -531,6 +531,7 @@ public final class ZoneStore {
       return;
     }
     var rebased = ImageCompaction.rebased(folded, before, latest);
+    PendingSerial.prepare(rebased, hasher);
     proposals.rebase(before, rebased, workbench);
     zone.publish(rebased);
     epochs.retire(latest::release);

@@ -1,5 +1,6 @@
 package io.swarmdns.zone.store;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.memory.Counted;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.memory.Region;
@@ -41,6 +42,7 @@ public final class ZoneVersion extends Counted {
   private volatile ZoneNotes notes = ZoneNotes.NONE;
   private volatile boolean isPrivate; // derived from the notes
   private volatile @Nullable VariantIndex steered;
+  private @Nullable ZoneVersion substitute; // set before this version is published
 
   private ZoneVersion(ZoneImage image, @Nullable Edits edits) {
     this.image = image;
@@ -254,6 +256,26 @@ public final class ZoneVersion extends Counted {
 
   void rememberSteered(@Nullable VariantIndex known) {
     steered = known;
+    if (substitute != null) {
+      substitute.steered = known;
+    }
+  }
+
+  /// Returns the content for answers and transfers, which differs from this published version only
+  /// during a [PendingSerial]. The result is valid as long as this version is.
+  @Internal
+  public ZoneVersion served() {
+    return substitute == null ? this : substitute;
+  }
+
+  /// Takes over the caller's reference.
+  void serveAs(ZoneVersion version) {
+    if (substitute == null) {
+      version.steered = steered;
+      substitute = version;
+    } else {
+      version.release(); // This version has been published before.
+    }
   }
 
   /// Copies the notes, their index and the [UpdatedRRsets] from a version with the same records.
@@ -369,6 +391,9 @@ public final class ZoneVersion extends Counted {
 
   @Override
   protected void free() {
+    if (substitute != null) {
+      substitute.release();
+    }
     image.region().release();
     if (edits != null) {
       edits.memory().release();
