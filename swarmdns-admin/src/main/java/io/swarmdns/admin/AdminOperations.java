@@ -404,6 +404,10 @@ record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRe
         AdminGrpc.getExportSavedZoneMethod(),
         EDIT,
         (_, request, responses) -> restore.export(request, responses));
+    rows.streaming(
+        AdminGrpc.getReadSavedZoneMethod(),
+        EDIT,
+        (_, request, responses) -> restore.stream(request, responses));
     rows.unary(AdminGrpc.getDrillBackupsMethod(), MANAGE, restore::drill);
   }
 }

@@ -75,7 +75,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -491,11 +490,17 @@ public final class TestNode implements AutoCloseable {
   }
 
   List<EditProgress> importWithProgress(ImportHeader.Builder header, String text) throws Exception {
-    return send(header, text, replies -> AdminGrpc.newStub(channel).import_(replies));
+    return send(
+        header,
+        ByteString.copyFromUtf8(text),
+        replies -> AdminGrpc.newStub(channel).import_(replies));
   }
 
   List<PlanPiece> plan(ImportHeader.Builder header, String text) throws Exception {
-    return send(header, text, replies -> AdminGrpc.newStub(channel).planImport(replies));
+    return send(
+        header,
+        ByteString.copyFromUtf8(text),
+        replies -> AdminGrpc.newStub(channel).planImport(replies));
   }
 
   public ImportHeader.Builder header(String origin) {
@@ -508,12 +513,22 @@ public final class TestNode implements AutoCloseable {
     StreamObserver<ImportRequest> open(StreamObserver<T> replies);
   }
 
-  private <T> List<T> send(ImportHeader.Builder header, String text, CallOpener<T> opening)
+  EditProgress importStream(ImportHeader.Builder header, ByteString stream) throws Exception {
+    return this.<EditProgress>send(
+            header.setZoneStream(true), stream, AdminGrpc.newStub(channel)::import_)
+        .getLast();
+  }
+
+  List<PlanPiece> planStream(ImportHeader.Builder header, ByteString stream) throws Exception {
+    return send(header.setZoneStream(true), stream, AdminGrpc.newStub(channel)::planImport);
+  }
+
+  private <T> List<T> send(ImportHeader.Builder header, ByteString bytes, CallOpener<T> opening)
       throws InterruptedException, TimeoutException, IOException {
     var replies = new ReplyCollector<T>();
     var to = opening.open(replies);
     to.onNext(ImportRequest.newBuilder().setHeader(header).build());
-    var bytes = ByteString.copyFrom(text, StandardCharsets.UTF_8);
+
     for (int at = 0; at < bytes.size(); at += 50_000) {
       var piece = bytes.substring(at, Math.min(bytes.size(), at + 50_000));
       to.onNext(ImportRequest.newBuilder().setText(piece).build());

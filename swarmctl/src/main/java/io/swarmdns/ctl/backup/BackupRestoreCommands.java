@@ -24,6 +24,7 @@ import io.swarmdns.proto.ArchivedStream;
 import io.swarmdns.proto.BackupDrill;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.DrillRequest;
+import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.OpenedKey;
 import io.swarmdns.proto.SavedZoneRequest;
 import java.io.IOException;
@@ -169,9 +170,10 @@ final class BackupRestoreCommands {
       try {
         var origin = view.zone(zone);
         var downloader = new BackupZoneDownloader(session, key, origin, until);
-        downloader.download(origin, restoredName(), text);
-        var steering = downloader.planDeletedSteering();
-        return restore(session, ZoneFileUpload.of(text, "the backup"), steering);
+        var steering = downloader.download(restoredName(), text);
+        var header =
+            edit.header(restoredName(), "the backup").setZoneStream(downloader.hasZoneStreams());
+        return restore(session, header, ZoneFileUpload.of(text, "the backup"), steering);
       } finally {
         Files.deleteIfExists(text);
       }
@@ -190,9 +192,13 @@ final class BackupRestoreCommands {
       return OpenedKey.newBuilder().setEpoch(epoch).setKey(keys.open(epoch).key()).build();
     }
 
-    private ExitCode restore(CommandSession session, ZoneFileUpload text, SteeringFiles steering)
+    private ExitCode restore(
+        CommandSession session,
+        ImportHeader.Builder header,
+        ZoneFileUpload text,
+        SteeringFiles steering)
         throws InterruptedException {
-      var header = edit.header(restoredName(), text.name());
+
       header.setRestoreKeys(restoredName().equals(view.zone(zone)));
       // Restore a deleted zone into the placement group that holds the zone's history. In another
       // group, the zone would start with an empty history.

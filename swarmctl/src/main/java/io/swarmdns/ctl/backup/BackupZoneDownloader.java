@@ -6,25 +6,29 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.steer.SteeringFiles;
 import io.swarmdns.proto.ApplySteeringRequest;
 import io.swarmdns.proto.SavedZoneRequest;
-import io.swarmdns.proto.SteeringDefinitions;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Downloads zones from the cluster's backups as zone files. The recipient's private key stays on
-/// this machine. The node receives only the epoch keys, which encrypt backup objects, that it needs
-/// for the download.
+/// Downloads zones from the cluster's backups into files. The recipient's private key stays on this
+/// machine. The node receives only the epoch keys, which encrypt backup objects, that it needs for
+/// the download.
 public final class BackupZoneDownloader {
-  /// The timeout is long because the node reads a backup before sending the first line of the zone
-  /// file.
+  /// The timeout is long because the node reads a backup before it responds.
   private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
 
   private final CommandSession session;
   private final SavedZoneRequest request;
-  private SteeringDefinitions deletedSteering = SteeringDefinitions.getDefaultInstance();
+  private final boolean hasZoneStreams;
+
+  /// The zones of one placement group have the same warnings about its backups.
+  private final Set<String> shownWarnings = new HashSet<>();
 
   /// @param until the point in time to restore; null for the latest state
   BackupZoneDownloader(
@@ -38,8 +42,15 @@ public final class BackupZoneDownloader {
       opened.setUntilMillis(PointInTime.lastMillis(until));
     }
     var asked = opened.build();
-    for (var epoch :
-        session.cluster().call(admin -> admin.getSavedZoneEpochs(asked)).getEpochsList()) {
+    var epochs = session.cluster().call(admin -> admin.getSavedZoneEpochs(asked));
+    hasZoneStreams = epochs.getZoneStreams();
+    if (!hasZoneStreams) {
+      session.warn(
+          "not every node has been upgraded, so zones are restored as zone files, without"
+              + " comments, disabled records, UPDATE marks and automatic PTR records, and a lost"
+              + " overlay becomes a separate zone; to restore everything, upgrade all nodes first");
+    }
+    for (var epoch : epochs.getEpochsList()) {
       opened.addKeys(BackupRestoreCommands.Restore.openEpochKey(keys, epoch));
     }
     request = opened.build();
@@ -53,41 +64,63 @@ public final class BackupZoneDownloader {
     return new BackupZoneDownloader(session, BackupKeyOption.of(keyFile), zone, null);
   }
 
+  /// Whether the files are zone streams. A cluster with nodes of an earlier release sends zone
+  /// files.
+  public boolean hasZoneStreams() {
+    return hasZoneStreams;
+  }
+
+  /// Downloads a zone, and previews the creation of the deleted pools and policies that it names.
+  ///
   /// @param as the zone name to use in the file
-  public void download(String zone, String as, Path file) throws InterruptedException, IOException {
-    download(request.toBuilder().setOrigin(zone).setAs(as).build(), file);
+  SteeringFiles download(String as, Path file) throws InterruptedException, IOException {
+    return fetch(request.toBuilder().setAs(as).build(), file);
   }
 
   /// Downloads a zone that was lost with its placement group, with a serial above any lost change.
-  public void downloadLost(String zone, Path file) throws InterruptedException, IOException {
-    download(request.toBuilder().setOrigin(zone).setLost(true).build(), file);
+  public SteeringFiles downloadLost(String zone, Path file)
+      throws InterruptedException, IOException {
+    return fetch(request.toBuilder().setOrigin(zone).setLost(true).build(), file);
   }
 
-  /// Previews the creation of the deleted pools and policies that the downloaded zone names.
-  SteeringFiles planDeletedSteering() throws InterruptedException {
-    if (deletedSteering.equals(SteeringDefinitions.getDefaultInstance())) {
+  private SteeringFiles fetch(SavedZoneRequest wanted, Path file)
+      throws InterruptedException, IOException {
+    ApplySteeringRequest deleted;
+    try (var out = Files.newOutputStream(file)) {
+      deleted = hasZoneStreams ? fetchStream(wanted, out) : fetchText(wanted, out);
+    }
+    if (deleted.getSerializedSize() == 0) {
       return SteeringFiles.NONE;
     }
     session.print("the zone uses deleted pools or steering policies, which are restored too");
-    return SteeringFiles.plan(
-        session,
-        ApplySteeringRequest.newBuilder()
-            .addAllPools(deletedSteering.getPoolsList())
-            .addAllPolicies(deletedSteering.getPoliciesList())
-            .build());
+    return SteeringFiles.plan(session, deleted);
   }
 
-  private void download(SavedZoneRequest wanted, Path file)
+  private ApplySteeringRequest fetchStream(SavedZoneRequest wanted, OutputStream out)
       throws InterruptedException, IOException {
-    try (var out = Files.newBufferedWriter(file);
-        var pieces =
-            session.cluster().stream(admin -> admin.exportSavedZone(wanted), IDLE_TIMEOUT)) {
+    var deleted = ApplySteeringRequest.newBuilder();
+    try (var pieces =
+        session.cluster().stream(admin -> admin.readSavedZone(wanted), IDLE_TIMEOUT)) {
       for (var piece = pieces.next(); piece != null; piece = pieces.next()) {
-        out.write(piece.getText());
-        if (piece.hasDeletedSteering()) {
-          deletedSteering = piece.getDeletedSteering();
-        }
+        piece.getStream().writeTo(out);
+        deleted.mergeFrom(piece.getDeletedSteering());
+        piece.getWarningsList().stream().filter(shownWarnings::add).forEach(session::warn);
       }
     }
+    return deleted.build();
+  }
+
+  private ApplySteeringRequest fetchText(SavedZoneRequest wanted, OutputStream out)
+      throws InterruptedException, IOException {
+    var deleted = ApplySteeringRequest.newBuilder();
+    try (var pieces =
+        session.cluster().stream(admin -> admin.exportSavedZone(wanted), IDLE_TIMEOUT)) {
+      for (var piece = pieces.next(); piece != null; piece = pieces.next()) {
+        piece.getTextBytes().writeTo(out);
+        deleted.addAllPools(piece.getDeletedSteering().getPoolsList());
+        deleted.addAllPolicies(piece.getDeletedSteering().getPoliciesList());
+      }
+    }
+    return deleted.build();
   }
 }

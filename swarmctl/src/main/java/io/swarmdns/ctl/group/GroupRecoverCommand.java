@@ -1,18 +1,12 @@
 package io.swarmdns.ctl.group;
 
 import io.swarmdns.ctl.backup.BackupZoneDownloader;
-import io.swarmdns.ctl.bulk.BulkReport;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.YesOption;
-import io.swarmdns.ctl.edit.EditOptions;
-import io.swarmdns.ctl.edit.EditRunner;
-import io.swarmdns.ctl.edit.SubmissionResult;
-import io.swarmdns.ctl.edit.ZoneFileUpload;
-import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.typed.ZoneOrigins;
+import io.swarmdns.ctl.steer.SteeringFiles;
 import io.swarmdns.proto.GroupNode;
 import io.swarmdns.proto.ListGroupsRequest;
 import io.swarmdns.proto.RecoverGroupRequest;
@@ -20,10 +14,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -74,10 +66,22 @@ final class GroupRecoverCommand extends SwarmCommand {
       description = "With --from-backup: continue without the zones that cannot be restored.")
   private boolean withoutMissing;
 
+  @Option(
+      names = "--resume",
+      paramLabel = "DIRECTORY",
+      description = "Import the zones that an unfinished --from-backup has left in this directory.")
+  private @Nullable Path resume;
+
   @Mixin private YesOption yes = new YesOption();
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
+    if (resume != null) {
+      if (fromBackup || !node.isEmpty() || key != null || withoutMissing) {
+        throw CommandFailure.usage("--resume cannot be combined with another source");
+      }
+      return new LostZones(session, group, resume).restore();
+    }
     if (fromBackup != node.isEmpty() || (!fromBackup && (key != null || withoutMissing))) {
       throw CommandFailure.usage("specify either --from NODE, or --from-backup --key FILE");
     }
@@ -92,41 +96,57 @@ final class GroupRecoverCommand extends SwarmCommand {
             .cluster()
             .call(admin -> admin.recoverGroup(request.toBuilder().setDryRun(true).build()));
     plan.getConsequencesList().forEach(session::warn);
-    // Download the zones before changing anything. The recovered group starts empty and is soon
-    // backed up, and that empty backup would then be the newest one.
-    var files = download(session, plan.getZonesList());
-    warnOfOverlays(session, files.keySet());
-    if (!session.confirmed("Recover placement group " + group + "?", yes)) {
-      delete(files.values());
-      return ExitCode.FAILED;
+    var question = "Recover placement group " + group + "?";
+    if (!fromBackup) {
+      if (!session.confirmed(question, yes)) {
+        return ExitCode.FAILED;
+      }
+      recover(session, request);
+      session.done("placement group " + group + " is recovered from " + node);
+      return ExitCode.DONE;
     }
-    session.cluster().call(admin -> admin.recoverGroup(request));
-    awaitGroup(session);
-    if (fromBackup) {
-      return restore(session, files);
+    // Download the zones before changing anything. The recovered group starts empty and is backed
+    // up at once, and that empty backup would then be the newest one.
+    var lost = new LostZones(session, group, Files.createTempDirectory("swarmctl"));
+    boolean isConfirmed = false;
+    try {
+      var steering = download(session, plan.getZonesList(), lost);
+      if (!session.confirmed(question, yes)) {
+        return ExitCode.FAILED;
+      }
+      for (var definitions : steering) {
+        definitions.commit(session);
+      }
+      isConfirmed = true;
+    } finally {
+      if (!isConfirmed) {
+        lost.delete();
+      }
     }
-    session.done("placement group " + group + " is recovered from " + node);
-    return ExitCode.DONE;
+    session.print("if the import is interrupted, continue with: " + lost.resumeCommand());
+    recover(session, request);
+    return lost.restore();
   }
 
-  private Map<String, Path> download(CommandSession session, List<String> zones)
+  /// Returns the deleted pools and policies that the zones need.
+  private List<SteeringFiles> download(CommandSession session, List<String> zones, LostZones lost)
       throws InterruptedException, IOException {
-    var files = new LinkedHashMap<String, Path>();
+    lost.list(zones);
     if (key == null || zones.isEmpty()) {
       zones.forEach(zone -> session.warn("zone " + zone + " will not be restored"));
-      return files;
+      return List.of();
     }
+    var steering = new ArrayList<SteeringFiles>();
     var backups = BackupZoneDownloader.newest(session, key, zones.getFirst());
-    for (var zone : zones) {
-      var file = Files.createTempFile("swarmctl", ".zone"); // readable by its owner only
+    for (int i = 0; i < zones.size(); i++) {
+      var file = backups.hasZoneStreams() ? lost.stream(i) : lost.text(i);
       try {
-        backups.downloadLost(zone, file);
-        files.put(zone, file);
+        steering.add(backups.downloadLost(zones.get(i), file));
       } catch (CommandFailure e) {
+        e.rethrowIfUnreachable(); // A lost connection does not show that the zone is missing.
         Files.delete(file);
-        var problem = "zone " + zone + " cannot be restored: " + e.getMessage();
+        var problem = "zone " + zones.get(i) + " cannot be restored: " + e.getMessage();
         if (!withoutMissing) {
-          delete(files.values());
           throw CommandFailure.failed(
               problem
                   + ". Nothing was changed. To continue without such zones, add --without-missing");
@@ -134,29 +154,12 @@ final class GroupRecoverCommand extends SwarmCommand {
         session.warn(problem);
       }
     }
-    return files;
+    return steering;
   }
 
-  /// A zone file does not show whether it is an overlay, but an overlay is always in the placement
-  /// group of its base.
-  private static void warnOfOverlays(CommandSession session, Collection<String> zones) {
-    for (var zone : zones) {
-      if (!ZoneOrigins.view(zone).isEmpty() && zones.contains(ZoneOrigins.origin(zone))) {
-        session.warn(
-            ("%s is restored as a separate zone; if it was an overlay, then export it, delete it,"
-                    + " run swarmctl zone create %<s --overlay, and import the export")
-                .formatted(zone));
-      }
-    }
-  }
-
-  private static void delete(Collection<Path> files) throws IOException {
-    for (var file : files) {
-      Files.delete(file);
-    }
-  }
-
-  private void awaitGroup(CommandSession session) throws InterruptedException {
+  private void recover(CommandSession session, RecoverGroupRequest request)
+      throws InterruptedException {
+    session.cluster().call(admin -> admin.recoverGroup(request));
     long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
     while (session
         .cluster()
@@ -173,39 +176,5 @@ final class GroupRecoverCommand extends SwarmCommand {
       }
       Thread.sleep(POLL_INTERVAL);
     }
-  }
-
-  private ExitCode restore(CommandSession session, Map<String, Path> files)
-      throws InterruptedException {
-    var report = new BulkReport(session);
-    var options = new EditOptions();
-    for (var entry : files.entrySet()) {
-      var zone = entry.getKey();
-      var file = entry.getValue();
-      report.add(
-          zone,
-          () -> {
-            var header =
-                options
-                    .header(zone, "the backup")
-                    .setRestoreKeys(true)
-                    .setGroup(group)
-                    .setComment("restored from a backup");
-            var call = new ZoneImportCall(header.build(), ZoneFileUpload.of(file, "the backup"));
-            if (!(new EditRunner(session, options, "the backup").submit(call)
-                instanceof SubmissionResult.Done)) {
-              throw CommandFailure.failed(
-                  "was not imported; retry with: swarmctl zone import "
-                      + zone
-                      + " "
-                      + file
-                      + " --group "
-                      + group);
-            }
-            Files.delete(file);
-            return BulkReport.ZoneResult.DONE;
-          });
-    }
-    return report.finish("restored");
   }
 }

@@ -9,6 +9,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.admin.zone.ExportHandler;
 import io.swarmdns.admin.zone.ZoneContent;
+import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.RecoverySerials;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.GroupContext;
@@ -21,6 +22,7 @@ import io.swarmdns.proto.DrillRequest;
 import io.swarmdns.proto.ObjectNames;
 import io.swarmdns.proto.ObjectPiece;
 import io.swarmdns.proto.SavedZoneEpochs;
+import io.swarmdns.proto.SavedZonePiece;
 import io.swarmdns.proto.SavedZoneRequest;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
@@ -38,11 +40,10 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Reads backups for clients: stored objects in encrypted form, and single zones as text if the
-/// client supplies the decryption keys. Also runs restore drills. Blocks.
+/// Reads backups for clients: stored objects in encrypted form, and single zones if the client
+/// supplies the decryption keys. Also runs restore drills. Blocks.
 public final class BackupRestoreHandler {
   private static final int OBJECT_BYTES_MAX = 1 << 30;
   private static final int CHUNK_BYTES = 256 << 10;
@@ -155,16 +156,64 @@ public final class BackupRestoreHandler {
   public SavedZoneEpochs epochs(SavedZoneRequest request) {
     try {
       var epochs = zones().epochs(untilMillis(request));
-      return SavedZoneEpochs.newBuilder().addAllEpochs(epochs).build();
+      return SavedZoneEpochs.newBuilder()
+          .addAllEpochs(epochs)
+          .setZoneStreams(context.clusterSettings().featureLevel() >= FeatureLevel.ONE_HISTORY)
+          .build();
     } catch (IOException e) {
       throw unreadable(e);
     }
   }
 
+  /// Sends a zone as a zone stream.
+  public void stream(SavedZoneRequest request, ResponseStream<SavedZonePiece> responses)
+      throws InterruptedException {
+    context.requireLevel(FeatureLevel.ONE_HISTORY);
+    var sender =
+        new SavedZoneSender(
+            restoredId(request), context.clusterSettings(), context.store().hasher(), responses);
+    read(request, request.getLost() ? sender::sendLost : sender::send);
+    responses.complete();
+  }
+
+  /// Sends a zone as a zone file, for clients of earlier releases.
   public void export(SavedZoneRequest request, ResponseStream<TextPiece> responses)
       throws InterruptedException {
+    var as = restoredId(request);
+    read(
+        request,
+        (zone, serial, saved) -> {
+          if (context.clusterSettings().isPrivate(zone.id())) {
+            // The zone may have become private only after the requested time.
+            responses.sendBlocking(
+                TextPiece.newBuilder().setText(ZoneTextWriter.PRIVATE + "\n").build());
+          }
+          if (request.getLost()) {
+            var change =
+                Soa.change(zone, serial)
+                    .filter(_ -> RecoverySerials.controlsSerial(context.clusterSettings(), zone));
+            ExportHandler.write(ZoneContent.of(zone, change.stream().toList()), responses);
+          } else {
+            var deleted =
+                new DeletedSteering(saved, context.clusterSettings()).withoutRestrictions(zone, as);
+            responses.sendBlocking(TextPiece.newBuilder().setDeletedSteering(deleted).build());
+            write(zone, serial, as, responses);
+          }
+        });
+  }
+
+  private static ZoneId restoredId(SavedZoneRequest request) {
+    return Arguments.zone(request.getAs().isEmpty() ? request.getOrigin() : request.getAs());
+  }
+
+  private RecoverySerials serials() {
+    return new RecoverySerials(context.clusterSettings(), context.clock().instant());
+  }
+
+  private void read(SavedZoneRequest request, ZoneBackupReader.Reader reader)
+      throws InterruptedException {
     var id = Arguments.zone(request.getOrigin());
-    var as = request.getAs().isEmpty() ? id : Arguments.zone(request.getAs());
+    var as = restoredId(request);
     if (!as.isInDefaultView() && context.clusterSettings().get(Kind.VIEW, as.view()).isEmpty()) {
       throw Arguments.failedPrecondition(
           "cannot restore %s, because its view does not exist; first run: swarmctl view create %s --from NETWORK"
@@ -177,27 +226,10 @@ public final class BackupRestoreHandler {
           "a lost zone is exported only in its newest state and under its own name");
     }
     try {
-      if (context.clusterSettings().isPrivate(id)) {
-        // The zone may have become private only after the requested time.
-        responses.sendBlocking(
-            TextPiece.newBuilder().setText(ZoneTextWriter.PRIVATE + "\n").build());
-      }
       boolean found =
           request.getLost()
-              ? exportLost(id, keys, responses)
-              : zones()
-                  .read(
-                      id,
-                      untilMillis(request),
-                      keys,
-                      (zone, serial, saved) -> {
-                        var deleted = new DeletedSteering(saved, context.clusterSettings());
-                        responses.sendBlocking(
-                            TextPiece.newBuilder()
-                                .setDeletedSteering(deleted.neededBy(zone, as))
-                                .build());
-                        write(zone, serial, as, responses);
-                      });
+              ? zones().readLost(id, serials(), keys, reader)
+              : zones().read(id, untilMillis(request), keys, reader);
       if (!found) {
         throw Arguments.notFound("the backups contain no zone " + id + " for the requested time");
       }
@@ -206,21 +238,6 @@ public final class BackupRestoreHandler {
     } catch (IllegalArgumentException e) {
       throw Arguments.invalid(String.valueOf(e.getMessage()));
     }
-  }
-
-  private boolean exportLost(
-      ZoneId id, Map<ByteString, ByteString> keys, ResponseStream<TextPiece> responses)
-      throws IOException, InterruptedException {
-    var serials = new RecoverySerials(context.clusterSettings(), context.clock().instant());
-    return zones()
-        .readLost(
-            id,
-            serials,
-            keys,
-            (zone, serial, _) -> {
-              var change = Soa.change(zone, serial).filter(_ -> serials.controlsSerial(zone));
-              ExportHandler.write(ZoneContent.of(zone, change.stream().toList()), responses);
-            });
   }
 
   /// Sends a restored zone. An overlay gets the current records of its base zone, because the

@@ -4,6 +4,7 @@ import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.SourcePlans;
 import io.swarmdns.authority.state.SteeringSettings;
 import io.swarmdns.authority.state.SteeringSpecs;
+import io.swarmdns.proto.ApplySteeringRequest;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SteeringDefinitions;
@@ -13,6 +14,7 @@ import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Finds the pools and steering policies that must be created again to restore a zone.
 ///
@@ -20,7 +22,24 @@ import java.util.Set;
 /// @param now the current settings
 record DeletedSteering(Settings saved, Settings now) {
   /// @param as the ID of the restored zone, which gets its own copies of the zone's definitions
-  SteeringDefinitions neededBy(ZoneVersion zone, ZoneId as) {
+  ApplySteeringRequest neededBy(ZoneVersion zone, ZoneId as) {
+    var missing = missing(zone, as);
+    var open = definitions(missing, as, value -> !value.getRestricted());
+    var request =
+        ApplySteeringRequest.newBuilder()
+            .addAllPools(open.getPoolsList())
+            .addAllPolicies(open.getPoliciesList());
+    var restricted = definitions(missing, as, SteeringSetting::getRestricted);
+    return (restricted.getSerializedSize() == 0 ? request : request.setRestricted(restricted))
+        .build();
+  }
+
+  /// Like [#neededBy], for clients that cannot create restricted definitions.
+  SteeringDefinitions withoutRestrictions(ZoneVersion zone, ZoneId as) {
+    return definitions(missing(zone, as), as, value -> !needsRestriction(value));
+  }
+
+  private Set<Setting> missing(ZoneVersion zone, ZoneId as) {
     var then = new SteeringSettings(saved);
     var missing = new LinkedHashSet<Setting>();
     for (var source : SourceRecord.in(zone)) {
@@ -28,12 +47,17 @@ record DeletedSteering(Settings saved, Settings now) {
           .flatMap(kind -> then.resolve(kind, zone.id().toString(), source.name()))
           .ifPresent(setting -> addIfMissing(setting, as, missing));
     }
+    return missing;
+  }
+
+  private static SteeringDefinitions definitions(
+      Set<Setting> settings, ZoneId as, Predicate<SteeringSetting> wanted) {
     var definitions = SteeringDefinitions.newBuilder();
-    for (var setting : missing) {
+    for (var setting : settings.stream().filter(it -> wanted.test(it.getSteering())).toList()) {
       var value = setting.getSteering();
       if (value.hasPolicy()) {
         definitions.addPolicies(value.getPolicy().toBuilder().setZone(owner(setting, as)));
-      } else if (!needsRestriction(value)) {
+      } else {
         definitions.addPools(value.getPool().toBuilder().setZone(owner(setting, as)));
       }
     }

@@ -19,6 +19,7 @@ import io.swarmdns.proto.SteeringSetting;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.AddressGuard;
+import io.swarmdns.zone.steer.HealthCheck.Reach;
 import io.swarmdns.zone.steer.Pool;
 import io.swarmdns.zone.steer.SteeringPlan;
 import io.swarmdns.zone.text.RecordTypes;
@@ -50,8 +51,11 @@ final class SteeringChange {
     this.actor = actor;
     this.uses = uses;
     before = new SteeringSettings(now);
-    request.getPoolsList().forEach(this::add);
-    request.getPoliciesList().forEach(this::add);
+    var reach = actor.scope().all() ? Reach.ANY : Reach.PUBLIC_ONLY;
+    request.getPoolsList().forEach(pool -> add(pool, reach));
+    request.getRestricted().getPoolsList().forEach(pool -> add(pool, Reach.PUBLIC_ONLY));
+    request.getPoliciesList().forEach(policy -> add(policy, reach));
+    request.getRestricted().getPoliciesList().forEach(policy -> add(policy, Reach.PUBLIC_ONLY));
     var after = new SteeringSettings(now.with(change.build()));
     checkLimits(after.settings());
     for (var kind : SteeringSettings.KINDS) {
@@ -69,9 +73,9 @@ final class SteeringChange {
     return reply.build();
   }
 
-  private void add(PoolSpec spec) {
+  private void add(PoolSpec spec, Reach reach) {
     var key = SteeringHandler.key(Kind.POOL, spec.getZone(), spec.getName());
-    var value = value(key).setPool(spec.toBuilder().setZone(SteeringSettings.zone(key)));
+    var value = value(key, reach).setPool(spec.toBuilder().setZone(SteeringSettings.zone(key)));
     var pool = validated(key, () -> SteeringSpecs.pool(value.build()));
     for (int i = 0; i < spec.getTargetsCount(); i++) {
       value.getPoolBuilder().getTargetsBuilder(i).setAddress(pool.targets().get(i).host());
@@ -95,22 +99,28 @@ final class SteeringChange {
         .toList();
   }
 
-  private void add(SteeringPolicySpec spec) {
+  private void add(SteeringPolicySpec spec, Reach reach) {
     var key = SteeringHandler.key(Kind.STEERING_POLICY, spec.getZone(), spec.getName());
-    add(key, value(key).setPolicy(spec.toBuilder().setZone(SteeringSettings.zone(key))).build());
+    add(
+        key,
+        value(key, reach).setPolicy(spec.toBuilder().setZone(SteeringSettings.zone(key))).build());
   }
 
   /// A setting stays restricted when an unrestricted editor changes it, because it can still
   /// contain targets that a zone-scoped credential chose.
-  private SteeringSetting.Builder value(SettingKey key) {
+  private SteeringSetting.Builder value(SettingKey key, Reach reach) {
     SteeringHandler.requirePermission(actor, key);
     var zone = SteeringSettings.zone(key);
+    if (zone.isEmpty() && reach == Reach.PUBLIC_ONLY) {
+      throw Arguments.invalid(
+          SteeringSettings.describe(key) + " cannot be restricted, because no zone owns it");
+    }
     boolean exists =
         zone.isEmpty() || uses.context().locator().groupOf(ZoneId.parse(zone)).isPresent();
     boolean wasRestricted =
         before.get(key).filter(old -> old.getSteering().getRestricted()).isPresent();
     return SteeringSetting.newBuilder()
-        .setRestricted(wasRestricted || !actor.scope().all())
+        .setRestricted(wasRestricted || reach == Reach.PUBLIC_ONLY)
         .setLifetime(
             exists ? SteeringSetting.Lifetime.ZONE_EXISTS : SteeringSetting.Lifetime.ZONE_AWAITED);
   }

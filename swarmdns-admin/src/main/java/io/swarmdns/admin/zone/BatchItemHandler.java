@@ -55,6 +55,7 @@ public record BatchItemHandler(
   }
 
   private static ImportRequest header(WholeImport whole) {
+
     return ImportRequest.newBuilder().setHeader(whole.getHeader()).build();
   }
 
@@ -82,6 +83,10 @@ public record BatchItemHandler(
     var result = BatchResult.newBuilder();
     try {
       var actor = operations.authorize(call(item).method());
+      var header = (item.hasImport() ? item.getImport() : item.getPlanImport()).getHeader();
+      if (header.getZoneStream() || header.getLost()) {
+        throw Arguments.invalid("a batch cannot restore a zone stream");
+      }
       switch (item.getCallCase()) {
         case EDIT -> result.addAllProgress(edit(actor, handlers, item.getEdit()));
         case PLAN_EDIT ->

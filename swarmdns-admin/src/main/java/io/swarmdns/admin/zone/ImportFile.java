@@ -5,6 +5,7 @@ import io.swarmdns.gossip.identity.PrivateFiles;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.text.TextSource;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -120,7 +121,11 @@ final class ImportFile implements AutoCloseable {
 
   /// Returns the complete zone file. Nothing may be appended afterwards.
   TextSource source() {
-    return new TextSource("text", bytes(), () -> Files.newInputStream(file));
+    return new TextSource("text", bytes(), this::open);
+  }
+
+  InputStream open() throws IOException {
+    return Files.newInputStream(file);
   }
 
   @Override

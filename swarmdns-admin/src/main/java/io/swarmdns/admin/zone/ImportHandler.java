@@ -4,14 +4,17 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.zone.ImportRequestStream.Limiter;
 import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.submit.ImportTracker;
 import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.submit.ZoneImport;
 import io.swarmdns.authority.submit.ZoneSource;
 import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.ImportProgress;
@@ -89,7 +92,7 @@ public final class ImportHandler {
                     changeset -> actor.submission(changeset, header.getWait()),
                     age.currentHeader(),
                     zone,
-                    source(text),
+                    source(actor, handlers, header, text),
                     "",
                     tracker);
             var outcome = handlers.imports().run(job);
@@ -129,7 +132,10 @@ public final class ImportHandler {
           @Override
           public void run(ImportHeader header, ZoneId zone, ImportFile text, ImportTracker tracker)
               throws Exception {
-            handlers.plans().planImport(header, zone, source(text), tracker, responses);
+            handlers
+                .plans()
+                .planImport(
+                    header, zone, source(actor, handlers, header, text), tracker, responses);
           }
 
           @Override
@@ -139,7 +145,20 @@ public final class ImportHandler {
         });
   }
 
-  private ZoneSource source(ImportFile text) {
+  private ZoneSource source(
+      Actor actor, GroupHandlers handlers, ImportHeader header, ImportFile text) {
+    if (header.getZoneStream()) {
+      context.requireLevel(FeatureLevel.ONE_HISTORY);
+      var scope = actor.require(header.getLost() ? Level.OWNER : Level.EDITOR).scope();
+      if (header.getPrivate()) {
+        throw Arguments.invalid(
+            "the field 'private' does not apply to a zone stream, which has its own privacy");
+      }
+      return new SavedZoneSource(text, scope, handlers.group().state(), context.clock().instant());
+    }
+    if (header.getLost()) {
+      throw Arguments.invalid("the field 'lost' requires 'zone_stream'");
+    }
     return (zone, progress, serial) -> context.loader().load(text.source(), zone, progress, serial);
   }
 

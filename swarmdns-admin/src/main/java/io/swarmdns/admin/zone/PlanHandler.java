@@ -213,7 +213,7 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster) {
           unchanged[0] = loaded.isSerialOnly(change);
           return unchanged[0];
         });
-    return unchanged[0];
+    return unchanged[0] && !base.changesMarks(loaded.version());
   }
 
   private static PlanBuilder compare(ImportBase base, ZoneVersion after) {

@@ -169,7 +169,8 @@ public final class ChangesetParser {
     try {
       var preconditions = preconditions(changeset);
       var zone =
-          new ZoneEditRequest.Difference(id, ZoneMessages.changes(request.getDifferenceList()));
+          new ZoneEditRequest.Difference(
+              id, ZoneMessages.changes(request.getDifferenceList()), request.getFromBackup());
       return request(request, ZoneScope.of(request), preconditions, List.of(zone));
     } catch (IllegalArgumentException e) {
       throw malformed(id.toString(), "invalid zone difference: " + e.getMessage());

@@ -103,7 +103,7 @@ record EditPolicy(GroupView state) {
           steps.stream()
               .map(step -> NoteKind.recordType(RestrictedSources.writtenType(step)))
               .anyMatch(RrType::isPseudo);
-      case ZoneEditRequest.Difference(var _, var changes) ->
+      case ZoneEditRequest.Difference(var _, var changes, var _) ->
           changes.stream().anyMatch(change -> RrType.isPseudo(change.type()));
       case ZoneEditRequest.FullZone whole -> SourceRecord.anyIn(whole.version());
       default -> false;

@@ -4,6 +4,7 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.Refusal;
@@ -26,7 +27,9 @@ public record EditPreview(ChangesetParser parser, GroupState state, ZoneStore st
       Changeset changeset, String author, ZoneScope scope, Consumer<Proposal> reader) {
     EditRequest request;
     try {
-      request = new OverlayRequests(state).complete(parser.parse(changeset, author, scope));
+      request =
+          new OverlayRequests(state)
+              .complete(SubmitRequest.getDefaultInstance(), parser.parse(changeset, author, scope));
     } catch (ChangesetRefused e) {
       return Optional.of(e.refused());
     }

@@ -3,6 +3,7 @@ package io.swarmdns.authority.edit;
 import io.swarmdns.authority.edit.ZoneEditRequest.FullZone;
 import io.swarmdns.authority.state.GroupView;
 import io.swarmdns.proto.Refused.Kind;
+import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.OverlayBuilder;
 import io.swarmdns.zone.store.SerialArithmetic;
@@ -19,9 +20,9 @@ public record OverlayRequests(GroupView state) {
   /// Returns a copy of the edit in which each overlay is built from the current base zone. A new
   /// overlay supplies only its overrides, so an undeleted overlay does not bring back old records
   /// of the base zone. If a zone file replaces an overlay, each difference becomes an override.
-  public EditRequest complete(EditRequest edit) {
+  public EditRequest complete(SubmitRequest request, EditRequest edit) {
     return edit.source() instanceof EditSource.User && edit.zones().stream().noneMatch(this::exists)
-        ? edit.withVersions(this::complete)
+        ? edit.withVersions(zone -> complete(request, zone))
         : edit;
   }
 
@@ -30,7 +31,7 @@ public record OverlayRequests(GroupView state) {
     return edit instanceof FullZone whole && whole.mustBeNew() && state.has(edit.zone());
   }
 
-  private ZoneVersion complete(ZoneVersion zone) {
+  private ZoneVersion complete(SubmitRequest request, ZoneVersion zone) {
     boolean replacesOverlay = state.isOverlay(zone.id());
     if (!replacesOverlay && !zone.isOverlay()) {
       return zone;
@@ -42,7 +43,8 @@ public record OverlayRequests(GroupView state) {
       var builder = new OverlayBuilder(base.get(), zone, state.hasher());
       var overlay =
           replacesOverlay
-              ? builder.overridingDifferences().build(zone.serial())
+              ? (request.getFromBackup() ? builder : builder.overridingDifferences())
+                  .build(zone.serial())
               : builder.build(SerialArithmetic.higher(zone.serial(), base.get().serial()));
       zone.release();
       return overlay;

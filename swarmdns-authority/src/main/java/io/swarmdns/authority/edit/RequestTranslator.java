@@ -60,13 +60,16 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
           new ZoneChange.Authored(origin, withSteering(request, edit, operations));
       case ZoneEditRequest.DnsUpdate(var _, var operations) ->
           new ZoneChange.Dynamic(origin, operations);
-      case ZoneEditRequest.Difference(var _, var difference) ->
+      case ZoneEditRequest.Difference(var _, var difference, boolean isFromBackup) ->
           new ZoneChange.Update(
               origin,
               withSteering(request, edit, operations(adjustSerial(request, zone, difference))),
               policy.isReadOnly(zone)
                   ? ZoneChange.Unsigning.NOT_OURS
-                  : ZoneChange.Unsigning.ALLOWED);
+                  // Like a rollback, a restore sets the marks of an overlay itself.
+                  : isFromBackup && state.isOverlay(zone)
+                      ? ZoneChange.Unsigning.REFUSED
+                      : ZoneChange.Unsigning.ALLOWED);
       case ZoneEditRequest.FullZone whole -> {
         new OverlayRequests(state).check(request.source(), whole);
         new SteeringDerivations(state, edit).checkWholeZone(request.source());

@@ -39,16 +39,11 @@ final class RestrictedSources {
     return all;
   }
 
-  /// A forward zone that becomes private must not reveal its names to an author who cannot read it.
   private static EditOperation limitPtrSources(ZoneScope scope, EditOperation operation) {
     if (!(operation instanceof EditOperation.SetRRset set) || set.type() != AutomaticPtrs.SOURCES) {
       return operation;
     }
-    var records = new ArrayList<>(set.records());
-    records.replaceAll(record -> {
-      var source = AutomaticPtrs.source(record);
-      return scope.allowsPrivate(source) ? record : AutomaticPtrs.publicOnly(source);
-    });
+    var records = scope.limitPtrSources(set.records());
     return new EditOperation.SetRRset(set.owner(), set.type(), set.ttlSeconds(), records);
   }
 

@@ -29,7 +29,10 @@ public sealed interface ZoneEditRequest {
 
   /// Applies a precomputed difference between two versions of the zone. The new serial is higher
   /// than the current one.
-  record Difference(ZoneId zone, List<RRsetChange> changes) implements ZoneEditRequest {
+  ///
+  /// @param isFromBackup whether the changes include the override marks of an overlay
+  record Difference(ZoneId zone, List<RRsetChange> changes, boolean isFromBackup)
+      implements ZoneEditRequest {
     public Difference {
       changes = List.copyOf(changes);
     }

@@ -3,6 +3,7 @@ package io.swarmdns.authority.edit;
 import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.AutomaticPtrs;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -64,5 +65,16 @@ public record ZoneScope(boolean all, ZoneSelection selection) {
 
   public boolean allows(ZoneId zone, Predicate<ZoneId> isPrivate) {
     return allowsPrivate(zone) || (allows(zone) && !isPrivate.test(zone));
+  }
+
+  /// Limits the records of an [AutomaticPtrs#SOURCES] note. A forward zone that becomes private
+  /// must not reveal its names to an author who cannot read it.
+  public List<byte[]> limitPtrSources(List<byte[]> records) {
+    return records.stream()
+        .map(record -> {
+          var source = AutomaticPtrs.source(record);
+          return allowsPrivate(source) ? record : AutomaticPtrs.publicOnly(source);
+        })
+        .toList();
   }
 }

@@ -292,8 +292,20 @@ public final class Uploader {
     var carried =
         new PrivacyRules(state)
             .markWholeZones(request, edit)
-            .withVersions(text -> AutomaticChanges.carryOver(state, text, reach));
-    return new OverlayRequests(state).complete(carried).withVersions(state::signed);
+            .withVersions(text -> AutomaticChanges.carryOver(state, request, text, reach));
+    var completed =
+        new OverlayRequests(state).complete(request, carried).withVersions(state::signed);
+    if (request.getFromBackup()
+        && completed.zones().getFirst() instanceof ZoneEditRequest.FullZone whole
+        && !whole.version().isSigned()
+        && state.isSignedHere(whole.version().keyOwner())) {
+      completed.release();
+      throw new ChangesetRefused(
+          Refused.Kind.INVALID,
+          whole.zone(),
+          "the restored zone cannot be signed, because the HSM failed; see swarmctl status");
+    }
+    return completed;
   }
 
   /// The sender assigns or detaches a deleted zone's keys in the log of group 0 before it creates

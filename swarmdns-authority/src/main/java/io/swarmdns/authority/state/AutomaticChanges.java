@@ -4,6 +4,7 @@ import io.swarmdns.authority.health.Verdict;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.RRsetChange;
 import io.swarmdns.proto.RRsetChanges;
+import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -41,7 +42,8 @@ public final class AutomaticChanges {
   ///
   /// @param text the new content; the caller's reference is exchanged for one to the result
   /// @param reach the reach of the source records that are new or changed
-  public static ZoneVersion carryOver(GroupView state, ZoneVersion text, Reach reach) {
+  public static ZoneVersion carryOver(
+      GroupView state, SubmitRequest request, ZoneVersion text, Reach reach) {
     try (var zone = state.store.lease(text.id()).orElse(null)) {
       var current = Optional.ofNullable(zone).map(Lease::get);
       var next = DerivedData.carryOver(text, current, reach, state.store.hasher());
@@ -49,7 +51,11 @@ public final class AutomaticChanges {
         return next; // The cluster could not sign the derived records.
       }
       // A zone that has become a secondary zone has only the records of its primary server.
-      if (current.isPresent() && state.primarySource(next.id()).isEmpty()) {
+      // A restored zone has its own list of forward zones.
+      if (current.isPresent()
+          && state.primarySource(next.id()).isEmpty()
+          && (!request.getFromBackup()
+              || AutomaticPtrs.sources(next).equals(AutomaticPtrs.sources(current.get())))) {
         next = AutomaticPtrs.carryOver(next, current.get(), state.store.hasher());
       }
       return Derivations.apply(next, derive(state, next, current), state.store.hasher());

@@ -48,7 +48,7 @@ public record RecoverySerials(Settings cluster, Instant now) {
     var batch = ChangesetBatch.newBuilder();
     int bytes = 0;
     for (var zone : group.store.current().zones()) {
-      if (controlsSerial(zone.current())) {
+      if (controlsSerial(cluster, zone.current())) {
         var changeset = raise(zone.current(), group.position().timeMillis());
         batch.addChangesets(changeset);
         bytes += changeset.getSerializedSize();
@@ -66,7 +66,7 @@ public record RecoverySerials(Settings cluster, Instant now) {
   }
 
   /// Whether the zone's serial is set by the cluster, not by a primary server or external signer.
-  public boolean controlsSerial(ZoneVersion zone) {
+  public static boolean controlsSerial(Settings cluster, ZoneVersion zone) {
     var id = zone.id();
     boolean isSignedExternally = zone.isSigned() && cluster.signedZone(zone.keyOwner()).isEmpty();
     return !isSignedExternally && !SnapshotStreams.hasPrimarySerial(id, cluster, cluster);

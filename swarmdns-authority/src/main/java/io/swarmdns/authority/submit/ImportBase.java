@@ -10,6 +10,7 @@ import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.SavedZone;
 import io.swarmdns.zone.store.TextBesideUpdates;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -29,6 +30,7 @@ public final class ImportBase implements AutoCloseable {
   private final boolean isSignedHere;
   private final boolean restoresKeys;
   private final boolean isRestore;
+  private final boolean isZoneStream;
   private final boolean requestsPrivate;
   private final GroupState state;
 
@@ -40,6 +42,7 @@ public final class ImportBase implements AutoCloseable {
     deletedSerial = state.deletedSerial(zone);
     var keys = state.deletedZoneKeys(zone);
     requestsPrivate = header.getPrivate();
+    isZoneStream = header.getZoneStream();
     isRestore =
         header.hasRestoreKeys()
             ? header.getRestoreKeys()
@@ -64,7 +67,7 @@ public final class ImportBase implements AutoCloseable {
 
   /// Whether the import creates a private zone. A restore never publishes a deleted private zone.
   boolean createsPrivate(ZoneVersion content) {
-    return requestsPrivate || content.isPrivate() || isRestore && wasPrivate();
+    return requestsPrivate || content.isPrivate() || (isRestore || isZoneStream) && wasPrivate();
   }
 
   private boolean wasPrivate() {
@@ -75,9 +78,27 @@ public final class ImportBase implements AutoCloseable {
     return version().filter(current -> !current.isPrivate()).isPresent() && !wasPrivate();
   }
 
+  /// Whether a restore must first make the existing zone private.
+  boolean becomesPrivate(ZoneVersion content) {
+    return isZoneStream
+        && content.isPrivate()
+        && version().filter(current -> !current.isPrivate()).isPresent();
+  }
+
+  /// Whether a restore changes marks that [#compare] does not report.
+  public boolean changesMarks(ZoneVersion content) {
+    return becomesPrivate(content) || !yieldsUpdateMarks(List.of(), content);
+  }
+
+  /// Whether a difference results in the content's UPDATE marks. It clears marks, but sets none.
+  boolean yieldsUpdateMarks(List<RRsetChange> changes, ZoneVersion content) {
+    return !isZoneStream
+        || version().orElseThrow().updated().after(changes).equals(content.updated());
+  }
+
   /// Returns a rejection if the import would write private records into a public zone.
   Optional<Refused> privacyRejection(ZoneVersion content) {
-    return (requestsPrivate || content.isPrivate()) && isPublic() && !isRestore
+    return (requestsPrivate || content.isPrivate()) && isPublic() && !isRestore && !isZoneStream
         ? refused(
             Refused.Kind.INVALID,
             "the imported zone is private, but the existing zone is public; first run: swarmctl zone set "
@@ -89,7 +110,11 @@ public final class ImportBase implements AutoCloseable {
   /// Returns a warning if the import may publish records that were private.
   String privacyWarning(ZoneVersion content) {
     if ((requestsPrivate || content.isPrivate()) && isPublic()) {
-      return zone + " was private when the backup was made, but is public now and stays public";
+      return zone
+          + " was private when the backup was made, "
+          + (isZoneStream
+              ? "so the restore makes it private again"
+              : "but is public now and stays public");
     }
     boolean publishes =
         isNew() && wasPrivate() && !createsPrivate(content) && state.followedAt(zone).isEmpty();
@@ -112,16 +137,24 @@ public final class ImportBase implements AutoCloseable {
   }
 
   /// Passes each difference between the existing zone and the imported zone to the visitor, in
-  /// canonical order.
+  /// canonical order. The notes of a zone stream come last.
   ///
   /// @param visitor returns whether the comparison should continue
   public void compare(ZoneVersion text, Predicate<RRsetChange> visitor) {
+    var current = version().orElseThrow();
+    boolean[] continues = {true};
     AuthoredDiff.each(
-        version().orElseThrow(),
+        current,
         text,
         store.hasher(),
-        change ->
-            isSignedHere && SigningPlan.isOurs(change, zone.origin()) || visitor.test(change));
+        change -> {
+          continues[0] =
+              isSignedHere && SigningPlan.isOurs(change, zone.origin()) || visitor.test(change);
+          return continues[0];
+        });
+    if (isZoneStream && continues[0]) {
+      var _ = SavedZone.noteChanges(current.notes(), text.notes()).allMatch(visitor);
+    }
   }
 
   /// Whether the zone does not exist yet, so that the import would create it.
@@ -162,6 +195,7 @@ public final class ImportBase implements AutoCloseable {
   /// @param text the imported zone; this method takes over the caller's reference
   TextBesideUpdates mergeWithUpdates(ZoneVersion text) {
     return version()
+        .filter(_ -> !isZoneStream)
         .map(before -> TextBesideUpdates.of(text, before, store.hasher()))
         .orElseGet(() -> new TextBesideUpdates(text, List.of()));
   }

@@ -4,6 +4,8 @@ import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.state.ApplyResult;
 import io.swarmdns.authority.state.AutomaticChanges;
+import io.swarmdns.authority.state.RecoverySerials;
+import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.Precondition;
@@ -14,6 +16,7 @@ import io.swarmdns.proto.ZoneText;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.Soa;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -117,7 +120,10 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
   private EditOutcome attempt(Job job, ImportBase base) throws IOException, InterruptedException {
     var rejection =
         base.rejection(job.header())
-            .or(() -> ZoneFileGuard.rejection(group.state(), job.zone(), job.fileAt()));
+            .or(() ->
+                isLostReadOnly(job)
+                    ? Optional.empty()
+                    : ZoneFileGuard.rejection(group.state(), job.zone(), job.fileAt()));
     if (rejection.isPresent()) {
       // The rejection might be due to an earlier attempt of this same request, because a change
       // becomes visible shortly before its outcome is recorded. Wait for that outcome.
@@ -128,8 +134,39 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
       if (loaded.refused().isPresent()) {
         return new EditOutcome.Rejected(loaded.refused().get());
       }
-      return base.isNew() ? create(job, base, loaded) : change(job, base, loaded);
+      if (base.isNew()) {
+        return create(job, base, loaded);
+      }
+      return isLostReadOnly(job) ? raiseSerial(job, base, loaded) : change(job, base, loaded);
     }
+  }
+
+  /// Whether the job restores a lost secondary zone or produced catalog.
+  private boolean isLostReadOnly(Job job) {
+    return job.header().getLost()
+        && (group.state().primarySource(job.zone()).isPresent()
+            || group.state().isOfferedCatalog(job.zone()));
+  }
+
+  /// Keeps the newer content of a lost zone that has already been transferred or produced again.
+  private EditOutcome raiseSerial(Job job, ImportBase base, LoadedZoneText loaded)
+      throws InterruptedException {
+    var current = base.version().orElseThrow();
+    if (!RecoverySerials.controlsSerial(group.state().clusterSettings(), current)) {
+      return unchanged();
+    }
+    var soa = ZoneMessages.message(Soa.change(current, loaded.serial()).orElseThrow());
+    var edit =
+        submission(job, unmoved(job, base), ZoneEdit.newBuilder().setOrigin(job.zone().toString()));
+    return Submissions.await(group.leader().submit(edit.addDifference(soa).build()));
+  }
+
+  private static Precondition.Builder unmoved(Job job, ImportBase base) {
+    return Precondition.newBuilder().setOrigin(job.zone().toString()).setSerialIs(base.serial());
+  }
+
+  private EditOutcome unchanged() {
+    return new EditOutcome.Committed(group.state().position().index(), List.of(), false);
   }
 
   private EditOutcome create(Job job, ImportBase base, LoadedZoneText loaded)
@@ -169,17 +206,28 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
   private EditOutcome change(Job job, ImportBase base, LoadedZoneText loaded)
       throws InterruptedException {
     var changes = ImportDiff.between(base, loaded.version(), ChangesetParser.DIFFERENCE_MAX);
-    if (changes.isPresent() && changes.get().stream().allMatch(each -> isNoOp(each, loaded))) {
-      return new EditOutcome.Committed(group.state().position().index(), List.of(), false);
+    if (changes.isPresent()
+        && changes.get().stream().allMatch(each -> isNoOp(each, loaded))
+        && !base.changesMarks(loaded.version())) {
+      return unchanged();
     }
     var broken = loaded.brokenSignature(base);
     if (broken.isPresent()) {
       return new EditOutcome.Rejected(broken.get());
     }
     var zone = ZoneEdit.newBuilder().setOrigin(job.zone().toString());
-    var unmoved =
-        Precondition.newBuilder().setOrigin(job.zone().toString()).setSerialIs(base.serial());
-    var difference = changes.flatMap(ImportDiff::message);
+    var unmoved = unmoved(job, base);
+    if (base.becomesPrivate(loaded.version())) {
+      var outcome =
+          names.privacy().makePrivate(submission(job, unmoved, zone).getAuthor(), job.zone());
+      if (!(outcome instanceof EditOutcome.Committed)) {
+        return outcome;
+      }
+    }
+    var difference =
+        changes
+            .filter(all -> base.yieldsUpdateMarks(all, loaded.version()))
+            .flatMap(ImportDiff::message);
     if (difference.isPresent()) {
       var edit = submission(job, unmoved, zone).addAllDifference(difference.get().getChangesList());
       var outcome = Submissions.await(group.leader().submit(edit.build()));
@@ -198,18 +246,25 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
         || (change.before() != null && change.before().equals(change.after()));
   }
 
-  private static SubmitRequest.Builder submission(
+  private SubmitRequest.Builder submission(
       Job job, Precondition.Builder precondition, ZoneEdit.Builder zone) {
-    return job.author()
-        .submission(
-            Changeset.newBuilder()
-                .setRequestId(job.header().getRequestId())
-                .setMadeMillis(job.header().getMadeMillis())
-                .setComment(job.header().getComment())
-                .addPreconditions(precondition)
-                .addZones(zone)
-                .build())
-        .setFileAt(job.fileAt());
+    var request =
+        job.author()
+            .submission(
+                Changeset.newBuilder()
+                    .setRequestId(job.header().getRequestId())
+                    .setMadeMillis(job.header().getMadeMillis())
+                    .setComment(job.header().getComment())
+                    .addPreconditions(precondition)
+                    .addZones(zone)
+                    .build())
+            .setFileAt(job.fileAt())
+            .setFromBackup(job.header().getZoneStream())
+            .setLost(job.header().getLost());
+    // After a change by this author, the next refresh does not rely on the recorded serial.
+    return isLostReadOnly(job)
+        ? request.setFromPrimary(true).setAuthor(RecoverySerials.AUTHOR)
+        : request;
   }
 
   private EditOutcome send(Job job, SubmitRequest.Builder edit, LoadedZoneText loaded)

@@ -145,7 +145,7 @@ public record ZoneNameRegistry(
   EditOutcome withNames(SubmitRequest edit, Work work) throws InterruptedException {
     var change = change(edit);
     var lifetimes = lifetimes();
-    for (var zone : edit.getRestoresKeys() ? List.<ZoneId>of() : change.all()) {
+    for (var zone : edit.getRestoresKeys() || edit.getLost() ? List.<ZoneId>of() : change.all()) {
       var refused =
           change.created().contains(zone)
               ? lifetimes.prepareCreation(change.author(), zone)

@@ -9,6 +9,15 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.DNSKEYRecord;
+import org.xbill.DNS.DNSSEC;
+import org.xbill.DNS.ExtendedFlags;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.SOARecord;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 
 /// Placement groups that permanently lose their voters.
@@ -41,6 +50,10 @@ class GroupRecoveryIT {
         change(n1, group, "before");
         serials.add(serial(n1, group));
       }
+      n1.ctl("view", "create", "office", "--from", "192.0.2.0/24").mustSucceed();
+      var overlay = zone(ABSENT) + ".office";
+      n1.ctl("zone", "create", overlay, "--overlay").mustSucceed();
+      n1.ctl("record", "set", overlay, "own", "A", "10.0.0.1").mustSucceed();
       var key = n1.data().resolveSibling("alice");
       n1.ctl("backup", "keygen", key.toString()).mustSucceed();
       n1.ctl("backup", "recipients", "add", "alice", key + ".pub").mustSucceed();
@@ -55,6 +68,9 @@ class GroupRecoveryIT {
       assertTrue(report.contains("swarmctl group recover " + ABSENT + " --from-backup"), report);
 
       survivor.start();
+      cluster.await(
+          "the raised serial is signed",
+          () -> validSerial(survivor, 0) > serials.getFirst() + MARGIN);
       cluster.await("the survivor is ready", survivor::isReady);
       var status = survivor.ctl("status").text();
       assertTrue(status.contains("placement group " + ABSENT + " has no leader"), status);
@@ -75,9 +91,13 @@ class GroupRecoveryIT {
         assertTrue(survivor.answers("before." + zone, "192.0.2.1"), zone);
         assertTrue(survivor.answers("after." + zone, "192.0.2.1"), zone);
         assertFalse(survivor.query(zone, Type.DNSKEY).orElseThrow().isEmpty(), zone + " is signed");
-        long increase = serial(survivor, group) - serials.get(group);
+        long increase = validSerial(survivor, group) - serials.get(group);
         assertEquals(group != KEEPS_QUORUM, increase > MARGIN, zone + " was raised by " + increase);
       }
+      cluster.await(
+          "the overlay follows its base",
+          () -> survivor.ctl("zone", "export", overlay).text().contains("after."));
+      assertTrue(survivor.ctl("zone", "diff", overlay).mustSucceed().contains("10.0.0.1"));
     }
   }
 
@@ -128,6 +148,37 @@ class GroupRecoveryIT {
   private static long serial(TestNode at, int group) throws IOException {
     return Long.parseLong(
         at.query(zone(group), Type.SOA).orElseThrow().getFirst().split(" ", -1)[2]);
+  }
+
+  /// Returns the serial in a negative answer after verifying its signature, or 0 if there is none.
+  private static long validSerial(TestNode at, int group) {
+    try {
+      var keys = signed(at, zone(group), Type.DNSKEY).getSection(Section.ANSWER);
+      for (var rrset :
+          signed(at, "missing." + zone(group), Type.A).getSectionRRsets(Section.AUTHORITY)) {
+        for (var record : keys) {
+          if (rrset.first() instanceof SOARecord soa
+              && record instanceof DNSKEYRecord key
+              && key.getFootprint() == rrset.sigs().getFirst().getFootprint()) {
+            DNSSEC.verify(rrset, rrset.sigs().getFirst(), key);
+            return soa.getSerial();
+          }
+        }
+      }
+      return 0;
+    } catch (IOException e) {
+      return 0; // The node is still starting.
+    } catch (DNSSEC.DNSSECException e) {
+      throw new AssertionError("bogus SOA record in " + zone(group), e);
+    }
+  }
+
+  private static Message signed(TestNode at, String name, int type) throws IOException {
+    var resolver = new SimpleResolver(at.dns());
+    resolver.setTCP(true);
+    resolver.setEDNS(0, 0, ExtendedFlags.DO);
+    return resolver.send(
+        Message.newQuery(org.xbill.DNS.Record.newRecord(Name.fromString(name), type, DClass.IN)));
   }
 
   private static void change(TestNode at, int group, String label) {

@@ -156,7 +156,7 @@ class PermissionsIT {
             "ApplySteering",
             "SetZonePrivacy"));
     GROUPS.put("`web`", Set.of("CreateLink"));
-    GROUPS.put("Decrypt backups", Set.of("GetSavedZoneEpochs", "ExportSavedZone"));
+    GROUPS.put("Decrypt backups", Set.of("GetSavedZoneEpochs", "ExportSavedZone", "ReadSavedZone"));
     GROUPS.put("Drain that node", Set.of("DrainNode", "UndrainNode"));
     GROUPS.put(
         "Administer",

@@ -64,7 +64,10 @@ final class CheckedLoad {
           Stream.concat(
                   builder.someDuplicates().stream().map(CheckedLoad::twice),
                   ZoneChecks.findings(
-                      version, clock.instant(), workbench.name(), problems.namesWithAllowedErrors())
+                      version,
+                      clock.instant(),
+                      workbench.name(),
+                      problems.namesWithAllowedErrors()::contains)
                       .stream())
               .toList();
       locate(source, reading.name(), findings, problems);

@@ -7,7 +7,7 @@ import io.swarmdns.zone.text.RdataRules;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Collects findings, up to a limit for each severity.
@@ -19,22 +19,22 @@ final class Findings {
   private int errors;
   private int warnings;
 
-  private final Set<DomainName> namesWithAllowedErrors;
+  private final Predicate<DomainName> allowsErrors;
 
   Findings() {
-    this(Set.of());
+    this(_ -> false);
   }
 
-  /// @param namesWithAllowedErrors the names at which errors are only warnings, unless the zone
-  ///   cannot be served with them
-  Findings(Set<DomainName> namesWithAllowedErrors) {
-    this.namesWithAllowedErrors = namesWithAllowedErrors;
+  /// @param allowsErrors the names at which errors are only warnings, unless the zone cannot be
+  ///   served with them
+  Findings(Predicate<DomainName> allowsErrors) {
+    this.allowsErrors = allowsErrors;
   }
 
   void error(DomainName owner, int type, int record, String message, String advice) {
     boolean isServable =
         type == RrType.CNAME || type == RrType.DNAME || message.equals(ApexChecks.NO_NS);
-    if (isServable && namesWithAllowedErrors.contains(owner)) {
+    if (isServable && allowsErrors.test(owner)) {
       var servers = type == 0 ? RdataRules.BIND : RdataRules.BIND_AND_KNOT;
       warning(owner, type, null, record, message + servers, advice);
     } else if (errors++ < EACH_MAX) {

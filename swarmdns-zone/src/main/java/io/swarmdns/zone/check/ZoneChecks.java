@@ -1,5 +1,6 @@
 package io.swarmdns.zone.check;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ParsedName;
@@ -14,12 +15,14 @@ import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneValidator;
 import io.swarmdns.zone.store.ZoneVersion;
+import java.lang.ref.Reference;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Checks a whole zone version. Errors prevent the zone from being served, and warnings point out
@@ -56,14 +59,25 @@ public record ZoneChecks(NameHash hasher, WholeZones wholeZones) implements Zone
             .anyMatch(rrset -> rrset != null && rrset.records().size() > 1);
   }
 
+  /// Checks a zone from a backup like a zone file that has `$ALLOW-ERRORS` for every name.
+  @Internal
+  public static List<Finding> ofSavedZone(ZoneVersion version, Instant now, NameHash hasher) {
+    var name = new ParsedName(hasher);
+    try {
+      return findings(version, now, name, _ -> true);
+    } finally {
+      Reference.reachabilityFence(name); // It owns off-heap memory.
+    }
+  }
+
   /// Returns up to [Findings#EACH_MAX] errors and as many warnings. The findings about individual
   /// names come first, in canonical order, followed by the warnings about the zone as a whole.
   ///
   /// @param now the time against which signature validity is checked
   /// @param name a working buffer for lookups, created with the same hasher as the version
   static List<Finding> findings(
-      ZoneVersion version, Instant now, ParsedName name, Set<DomainName> namesWithAllowedErrors) {
-    var findings = new Findings(namesWithAllowedErrors);
+      ZoneVersion version, Instant now, ParsedName name, Predicate<DomainName> allowsErrors) {
+    var findings = new Findings(allowsErrors);
     var node = new CheckedNode(version.origin());
     var transfers = new TransferChecks(version, node, findings);
     var targets = new TargetChecks(version, name, findings);

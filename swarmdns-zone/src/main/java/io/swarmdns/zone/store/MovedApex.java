@@ -55,7 +55,7 @@ public record MovedApex(DomainName from, DomainName to) {
   private byte[] data(int type, byte[] data) {
     var moved = new ByteArrayOutputStream(data.length);
     int copied = 0;
-    var form = RecordTable.form(type);
+    var form = RecordTable.form(NoteKind.DISABLED.has(type) ? NoteKind.recordType(type) : type);
     int at = form.firstName(data, 0, data.length);
     for (int left = form.names(); left > 0 && at >= 0 && at < data.length; left--) {
       int end = DomainName.end(data, at, data.length);

@@ -1,6 +1,7 @@
 package io.swarmdns.zone.store;
 
 import io.swarmdns.zone.name.RrType;
+import java.util.Arrays;
 import java.util.List;
 
 /// The kinds of notes. A note is metadata that is attached to an RRset and never appears in DNS
@@ -50,6 +51,11 @@ public enum NoteKind {
   /// `recordType`.
   public int on(int recordType) {
     return number << TYPE_BITS | recordType & 0xffff;
+  }
+
+  /// Returns the kind of a note's type.
+  static NoteKind of(int type) {
+    return Arrays.stream(values()).filter(kind -> kind.has(type)).findFirst().orElseThrow();
   }
 
   public boolean has(int type) {

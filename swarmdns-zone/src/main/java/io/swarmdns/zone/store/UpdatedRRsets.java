@@ -1,5 +1,6 @@
 package io.swarmdns.zone.store;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import java.util.List;
@@ -31,7 +32,8 @@ public record UpdatedRRsets(PSet<Key> all) {
   }
 
   /// Returns the set that results from applying the changes to the zone.
-  UpdatedRRsets after(List<RRsetChange> changes) {
+  @Internal
+  public UpdatedRRsets after(List<RRsetChange> changes) {
     var now = all;
     for (var change : changes) {
       // SOA and RRSIG are not tracked, because every edit changes the SOA record, and signatures
