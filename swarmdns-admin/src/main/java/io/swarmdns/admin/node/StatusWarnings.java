@@ -68,6 +68,14 @@ final class StatusWarnings {
 
   private List<String> collect(List<GroupQuorum> quorums) {
     clocks.warning().ifPresent(warnings::add);
+    if (status.getNodesList().stream()
+        .map(NodeStatus::getMetadata)
+        .anyMatch(node -> node.getFenced() && node.getName().equals(status.getAskedNode()))) {
+      // The usual advice for a missing leader would lead to a competing recovery.
+      addGossipedWarnings();
+      checkLocalNode();
+      return warnings;
+    }
     checkLeader();
     checkLocalNode();
     checkNodes();

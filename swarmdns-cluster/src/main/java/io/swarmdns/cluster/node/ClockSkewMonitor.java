@@ -71,9 +71,7 @@ public final class ClockSkewMonitor {
     }
     var own = new HostPort(context.options().host(), context.options().controlPort());
     return context.log().status().members().stream()
-        // A node's control port is two below the log port of group 0.
-        .filter(member -> member.port() > 2)
-        .map(member -> new HostPort(member.host(), member.port() - 2))
+        .flatMap(member -> RecoveryMonitor.controlAddress(member).stream())
         .filter(control -> !control.equals(own))
         .toList();
   }

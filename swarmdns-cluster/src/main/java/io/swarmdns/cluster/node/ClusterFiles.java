@@ -1,7 +1,9 @@
 package io.swarmdns.cluster.node;
 
+import io.swarmdns.gossip.identity.BootstrapPlan;
 import io.swarmdns.gossip.identity.IdentityDirectory;
 import io.swarmdns.gossip.identity.IdentityException;
+import io.swarmdns.proto.RecoveryRecord;
 import io.swarmdns.system.FileTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -81,20 +83,45 @@ public record ClusterFiles(Path dataDirectory) {
   }
 
   /// Moves the log and identity of a removed node to the subdirectory `removed`, so that the node
-  /// can join again. The files of an earlier removal are deleted, so that repeated scaling cannot
-  /// fill the disk.
+  /// can join again. The files of an earlier removal are deleted if the node was never a voter and
+  /// no recovery has happened since, so that repeated scaling cannot fill the disk.
   ///
   /// @return the directory with the moved files
-  public Path moveRemovedFiles() throws IOException {
+  public Path moveRemovedFiles(BootstrapPlan plan) throws IOException {
     var removed = dataDirectory.resolve("removed");
     if (Files.exists(
         new ClusterFiles(removed).identity().path())) { // the earlier move was completed
-      FileTrees.delete(removed);
+      if (plan.isRemovable(identity().load().subject().name())
+          && recoveries().equals(new ClusterFiles(removed).recoveries())) {
+        FileTrees.delete(removed);
+      } else {
+        vacate(removed);
+      }
     }
     Files.deleteIfExists(members());
     identity().deleteIssuerKey();
     moveMembership(removed);
     return removed;
+  }
+
+  /// Renames a directory, if it exists, by appending the first unused number.
+  static void vacate(Path directory) throws IOException {
+    for (int number = 1; Files.exists(directory); number++) {
+      var target = directory.resolveSibling(directory.getFileName() + "-" + number);
+      if (!Files.exists(target)) {
+        Files.move(directory, target);
+      }
+    }
+  }
+
+  /// Returns the recoveries that led to this node's log, oldest first.
+  public List<RecoveryRecord> recoveries() throws IOException {
+    return new RecoveryFile(this).state().getRecoveriesList();
+  }
+
+  /// The file with which the operator lets this node rejoin a recovered cluster.
+  Path rejoinRequest() {
+    return dataDirectory.resolve("rejoin");
   }
 
   private void moveMembership(Path aside) throws IOException {
@@ -135,8 +162,8 @@ public record ClusterFiles(Path dataDirectory) {
     return groups().resolve(number + "." + founding);
   }
 
-  /// Logs of placement groups that a recovery has replaced. Only the operator deletes them.
-  Path fencedGroups() {
+  /// Logs of placement groups that were set aside. Only the operator deletes them.
+  public Path fencedGroups() {
     return dataDirectory.resolve("fenced");
   }
 

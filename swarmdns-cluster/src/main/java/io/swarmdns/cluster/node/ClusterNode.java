@@ -17,6 +17,7 @@ import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.relay.WitnessRelayGuard;
 import io.swarmdns.cluster.status.ClusterSummary;
 import io.swarmdns.cluster.status.NodeState;
+import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.gossip.channel.LocalControlServer;
 import io.swarmdns.gossip.channel.PeerChannels;
 import io.swarmdns.gossip.identity.Admission;
@@ -87,6 +88,7 @@ public final class ClusterNode implements AutoCloseable {
   private final EnrolledKeys keys;
   private final RemovalHandler removal;
   private final DuplicateNodeGuard duplicates;
+  private final RecoveryMonitor recovery;
   private final Runnable evict;
   private volatile @Nullable JoinedNode joined;
 
@@ -118,12 +120,14 @@ public final class ClusterNode implements AutoCloseable {
     PrivateFiles.makeDirectory(files.log());
     name = identity.subject().name();
     admission = Admission.read(files.identity().path());
-    keys = new EnrolledKeys(this::settings);
+    var recoveries = new RecoveryFile(files);
+    recoveries.requireComplete();
+    keys = new EnrolledKeys(this::settings, recoveries);
     trust = new ClusterTrust(identity, keys, clock);
     channels = new PeerChannels(trust);
     var shared =
         new GroupReplica.SharedContext(
-            name, clock, random, timer, workers, ticker::markActive, relay::seenEdit);
+            name, clock, random, timer, workers, ticker::markActive, relay::seenEdit, recoveries);
     signing = NodeSigning.create(options, trust, served, this::settings, shared);
     var context =
         new LocalGroup.Context(
@@ -150,7 +154,9 @@ public final class ClusterNode implements AutoCloseable {
         };
     announcement = new GossipAnnouncement(name, options, admission, files.members());
     var seeds = announcement.seeds();
-    removal = new RemovalHandler(files, trust, seeds, this::settings, clock, workers, evict);
+    recovery = new RecoveryMonitor(context, groups, seeds);
+    removal =
+        new RemovalHandler(files, recoveries, trust, seeds, this::settings, clock, workers, evict);
     duplicates =
         new DuplicateNodeGuard(
             files, trust, new HostPort(options.host(), options.peerPort()), seeds, random);
@@ -261,7 +267,10 @@ public final class ClusterNode implements AutoCloseable {
     relay.start(queries);
     var peersLater = new AtomicReference<@Nullable Peers>();
     Function<String, Optional<PeerGrpc.PeerStub>> nodes =
-        node -> Optional.ofNullable(peersLater.get()).flatMap(peers -> peers.stub(node));
+        node ->
+            Optional.ofNullable(peersLater.get())
+                .filter(_ -> !rootGroup.group().isFenced())
+                .flatMap(peers -> peers.stub(node));
     rootGroup.join(nodes, this::authority);
     var self = announcement.settings(rootGroup.group().peerId());
     var ports =
@@ -292,7 +301,7 @@ public final class ClusterNode implements AutoCloseable {
     var admin = services.create(context);
     var adminServices = admin.services().stream().map(BindableService::bindService).toList();
     if (ports.isPresent()) {
-      ports.get().openControl(context, adminServices, admin.enrolmentHandler());
+      ports.get().openControl(context, adminServices, admin.enrolmentHandler(), recovery);
     }
     var local = LocalControlServer.start(options.adminSocket(), trust, adminServices);
     joined = new JoinedNode(ports, gossip, peers, local, admin.warnings());
@@ -370,6 +379,7 @@ public final class ClusterNode implements AutoCloseable {
     groups.reconcile(lifecycle.isCurrent());
     now.gossip().publishGroups();
     relay.updateTargets(now.peers());
+    now.ports().ifPresent(ports -> recovery.tick(ports.membership()));
     removal.check(rootGroup.contact());
     duplicates.tick(now.peers(), rootGroup.group().status(), workers, evict);
     keys.enqueue(trust.identity());
@@ -412,7 +422,22 @@ public final class ClusterNode implements AutoCloseable {
     return duplicates.recentDuplicate();
   }
 
-  /// The reports of changes that the cluster has lost after a disk rollback.
+  /// Returns the warnings about a second cluster that a recovery has created.
+  public List<NodeWarning> secondCluster() {
+    return recovery.warnings();
+  }
+
+  /// Returns the reason why this node cannot write a report of lost changes at present.
+  public Optional<String> exportFailure() {
+    return recovery
+        .failure()
+        .or(() ->
+            groups.all().stream()
+                .flatMap(held -> held.group().exportFailure().stream())
+                .findFirst());
+  }
+
+  /// The reports of changes that the cluster has lost after a disk rollback or a recovery.
   public List<Path> lostChanges() {
     return LostChangesReport.reports(files.lostChanges());
   }

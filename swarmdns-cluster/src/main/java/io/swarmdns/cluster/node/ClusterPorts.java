@@ -63,7 +63,10 @@ final class ClusterPorts implements AutoCloseable {
   ///
   /// @throws IOException if the port cannot be bound
   void openControl(
-      ClusterContext context, List<ServerServiceDefinition> adminServices, EnrolmentHandler handler)
+      ClusterContext context,
+      List<ServerServiceDefinition> adminServices,
+      EnrolmentHandler handler,
+      RecoveryMonitor recovery)
       throws IOException {
     var state = context.state();
     var enrolment =
@@ -71,6 +74,7 @@ final class ClusterPorts implements AutoCloseable {
             context.authority(),
             handler,
             enrolled -> state.settings().isRevoked(enrolled),
+            recovery::describe,
             System::nanoTime);
     var services = new ArrayList<>(adminServices);
     services.add(enrolment.definition());

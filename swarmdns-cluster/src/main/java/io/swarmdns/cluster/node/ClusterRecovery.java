@@ -26,10 +26,15 @@ public final class ClusterRecovery {
   /// @param node the name of the surviving node
   /// @param forgotten the names of the former voters and non-voting members that were removed from
   ///   the log
+  /// @param lostVoters the former voters that do not rejoin automatically
   /// @param lastIndex the last index of the survivor's log
   /// @param copy a copy of the original log, if the log was damaged and had to be truncated
   public record Outcome(
-      String node, TreeSet<String> forgotten, long lastIndex, Optional<Path> copy) {}
+      String node,
+      TreeSet<String> forgotten,
+      List<String> lostVoters,
+      long lastIndex,
+      Optional<Path> copy) {}
 
   /// Makes this node the only voter, and raises the serials of group 0 ([RecoverySerials]).
   ///
@@ -50,6 +55,7 @@ public final class ClusterRecovery {
     var cluster = files.identity().load().subject().cluster();
     try (var offline = new OfflineGroupState()) {
       RatisRecovery.replay(files.log(), LogLocation.id(cluster, 0, 0), offline.state());
+      new RecoveryRecorder(files, files.identity().load()).begin(offline.state().settings());
       return new RecoverySerials(offline.state().settings(), Instant.now())
           .entries(offline.state());
     }
@@ -82,7 +88,9 @@ public final class ClusterRecovery {
     var outcome = RatisRecovery.makeOnlyVoter(files.log(), group, survivor, damage, entries);
     var forgotten = new TreeSet<String>();
     outcome.forgotten().forEach(member -> forgotten.add(PeerIds.node(member.peerId())));
-    return new Outcome(subject.name(), forgotten, outcome.lastIndex(), copy.or(outcome::copy));
+    var lostVoters = new RecoveryRecorder(files, files.identity().load()).complete();
+    return new Outcome(
+        subject.name(), forgotten, lostVoters, outcome.lastIndex(), copy.or(outcome::copy));
   }
 
   private static RatisRecovery.Damage damage(boolean cut) {

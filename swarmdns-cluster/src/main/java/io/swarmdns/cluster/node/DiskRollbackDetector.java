@@ -15,7 +15,6 @@ import io.swarmdns.proto.RecoveryGrpc;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -33,7 +32,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// - The rolled-back node elects a leader that lacks committed entries. A node that still has those
 ///   entries rejects the leader's entries forever. Each follower therefore checks once per leader
-///   that its last committed entry is in the leader's log.
+///   that its last committed entry is in the leader's log. The leader counts the failed checks
+///   ([LeaderConflicts]).
 /// - The rolled-back node uses an obsolete peer ID, which no leader contacts. A node without a
 ///   leader therefore queries the other nodes for its current peer ID.
 ///
@@ -44,7 +44,6 @@ final class DiskRollbackDetector {
   private static final Logger LOG = LoggerFactory.getLogger(DiskRollbackDetector.class);
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
-  private static final long PAGE_BYTES = 1 << 20;
 
   private final LogOpener opener;
   private final ReplicatedLog log;
@@ -61,12 +60,6 @@ final class DiskRollbackDetector {
   private record Leadership(String leader, long term, String follower) {}
 
   private record Verdict(Leadership leadership, boolean conflicts) {}
-
-  /// Receives entries in the order of the log.
-  @FunctionalInterface
-  interface EntrySink {
-    void accept(long index, LogEntry entry) throws IOException;
-  }
 
   /// @param superseded is called if this node's disk was rolled back, with the peer ID that the
   ///   node had used before the rollback
@@ -89,6 +82,12 @@ final class DiskRollbackDetector {
   boolean conflicts() {
     var last = verdict;
     return last != null && last.conflicts && last.leadership.equals(leadership(log.status()));
+  }
+
+  /// Whether this node leads, or its last comparison with a leader has found no conflict.
+  boolean agrees() {
+    var last = verdict;
+    return log.status().isLeader() || (last != null && !last.conflicts);
   }
 
   private Leadership leadership(LogStatus status) {
@@ -137,7 +136,7 @@ final class DiskRollbackDetector {
     verdict = new Verdict(leadership(before), !missing(ids).isEmpty());
   }
 
-  private static EntryId id(long index, long term, long timeMillis) {
+  static EntryId id(long index, long term, long timeMillis) {
     return EntryId.newBuilder().setIndex(index).setTerm(term).setTimeMillis(timeMillis).build();
   }
 
@@ -181,44 +180,8 @@ final class DiskRollbackDetector {
   /// Reads the committed entries that the leader lacks, except entries that this node has purged.
   ///
   /// @throws StatusRuntimeException if the leader does not respond
-  void readMissing(EntrySink sink) throws IOException {
-    long after = firstReadable();
-    while (true) {
-      var page =
-          log.committedAfter(after, PAGE_BYTES)
-              .orElseThrow(() -> new IOException("the log was purged while it was being read"));
-      if (page.entries().isEmpty()) {
-        return;
-      }
-      var entries = page.entries().stream().limit(ENTRIES_PER_CALL_MAX).toList();
-      var parsed = new LinkedHashMap<EntryId, LogEntry>();
-      for (var entry : entries) {
-        var content = LogEntry.parseFrom(entry.bytes());
-        parsed.put(id(entry.index(), entry.term(), content.getTimeMillis()), content);
-      }
-      var missing = missing(List.copyOf(parsed.keySet()));
-      for (var entry : parsed.entrySet()) {
-        if (missing.contains(entry.getKey().getIndex())) {
-          sink.accept(entry.getKey().getIndex(), entry.getValue());
-        }
-      }
-      after = entries.getLast().index();
-    }
-  }
-
-  /// The index before the first entry that has not been purged.
-  private long firstReadable() {
-    long purged = -1;
-    long present = log.status().committedIndex() + 1;
-    while (present - purged > 1) {
-      long middle = (purged + present) >>> 1;
-      if (log.termAt(middle).isPresent()) {
-        present = middle;
-      } else {
-        purged = middle;
-      }
-    }
-    return purged;
+  void readMissing(CommittedChanges.EntrySink sink) throws IOException {
+    new CommittedChanges(log).read(this::missing, sink);
   }
 
   private void comparePeerId() {
@@ -245,6 +208,13 @@ final class DiskRollbackDetector {
       superseded.accept(known);
     }
     suspectedPeerId = forgotten ? known : "";
+  }
+
+  /// Like [#isMissing], for a leader that does not know the commit index yet. The entry is missing
+  /// if the log has another term at its index, or ends before it.
+  static boolean isContradicted(ReplicatedLog log, long committedIndex, EntryId id) {
+    var term = log.termAt(id.getIndex());
+    return term.isPresent() ? term.getAsLong() != id.getTerm() : id.getIndex() > committedIndex;
   }
 
   /// Returns whether an entry that another node has committed is definitely absent from this log.

@@ -10,6 +10,8 @@ import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.proto.AppliedReport;
 import io.swarmdns.proto.CheckReplicaReply;
+import io.swarmdns.system.ExceptionText;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -51,17 +53,24 @@ final class DivergenceMonitor {
   private final Function<String, CheckReplicaReply> replicas;
   private final Executor workers;
   private final Consumer<Predicate<String>> transferLeadership;
-  private final Consumer<String> onDiverged;
+  private final Resync onDiverged;
 
   /// The peer ID whose log is being discarded, or may be once the voters have replied.
   private final AtomicReference<String> discarding = new AtomicReference<>("");
 
   private long ticks;
+  private volatile Optional<String> failure = Optional.empty();
+
+  /// Saves the changes that only this node has, and then discards the node's state.
+  @FunctionalInterface
+  interface Resync {
+    void start(String reason) throws IOException;
+  }
 
   /// @param conflicts tests whether this node has committed entries that the leader lacks
   /// @param replicas calls [#describe] on the named node
   /// @param transferLeadership transfers leadership to a node whose name matches the predicate
-  /// @param onDiverged is called on a worker, at most once per peer ID, with a description
+  /// @param onDiverged is called on a worker, with a description, until it succeeds for a peer ID
   DivergenceMonitor(
       Supplier<String> peerId,
       Supplier<LogStatus> log,
@@ -70,7 +79,7 @@ final class DivergenceMonitor {
       Function<String, CheckReplicaReply> replicas,
       Executor workers,
       Consumer<Predicate<String>> transferLeadership,
-      Consumer<String> onDiverged) {
+      Resync onDiverged) {
     this.peerId = peerId;
     this.log = log;
     this.board = board;
@@ -87,6 +96,9 @@ final class DivergenceMonitor {
     var difference = difference(status);
     var successors = status.isLeader() ? differingMajority(status) : Set.<String>of();
     ticks = difference.isEmpty() && successors.isEmpty() ? 0 : ticks + 1;
+    if (ticks == 0) {
+      failure = Optional.empty();
+    }
     if (ticks == 0 || ticks % CONFIRMATION_TICKS != 0) {
       return;
     }
@@ -103,8 +115,24 @@ final class DivergenceMonitor {
               .leader()
               .filter(this::hasIntactMajority)
               .flatMap(_ -> difference(log.get())) // the leader may have changed during the calls
-              .ifPresentOrElse(onDiverged, () -> discarding.compareAndSet(self, "")));
+              .ifPresentOrElse(
+                  reason -> resync(self, reason), () -> discarding.compareAndSet(self, "")));
     }
+  }
+
+  private void resync(String self, String reason) {
+    try {
+      onDiverged.start(reason);
+      failure = Optional.empty();
+    } catch (IOException | RuntimeException e) {
+      failure = Optional.of(ExceptionText.of(e));
+      discarding.compareAndSet(self, "");
+    }
+  }
+
+  /// Returns the reason why the last attempt to resynchronize failed. Thread-safe.
+  Optional<String> failure() {
+    return failure;
   }
 
   private Optional<String> difference(LogStatus status) {

@@ -31,6 +31,7 @@ final class EnrolledKeys implements Enrolments {
   private static final Logger LOG = LoggerFactory.getLogger(EnrolledKeys.class);
 
   private final Supplier<Settings> settings;
+  private final RecoveryFile recoveries;
 
   /// The keys that are not yet in the settings, by owner. The size is bounded by the number of
   /// administrators.
@@ -38,8 +39,14 @@ final class EnrolledKeys implements Enrolments {
 
   private final AtomicBoolean registering = new AtomicBoolean();
 
-  EnrolledKeys(Supplier<Settings> settings) {
+  EnrolledKeys(Supplier<Settings> settings, RecoveryFile recoveries) {
     this.settings = settings;
+    this.recoveries = recoveries;
+  }
+
+  @Override
+  public String recovery() {
+    return recoveries.last().getId();
   }
 
   @Override

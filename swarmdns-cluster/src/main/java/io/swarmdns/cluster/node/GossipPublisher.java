@@ -1,6 +1,7 @@
 package io.swarmdns.cluster.node;
 
 import io.swarmdns.authority.dnssec.HsmMonitor;
+import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.log.LogHealth;
@@ -27,6 +28,9 @@ record GossipPublisher(
     membership.update(metadata ->
         metadata.toBuilder()
             .setLogPeerId(root.peerId())
+            .setFenced(
+                root.isFenced()
+                    && root.state().settings().featureLevel() >= FeatureLevel.ONE_HISTORY)
             .clearGroups()
             .addAllGroups(states)
             .clearDeviceGroups()

@@ -68,7 +68,7 @@ final class GroupRecovery {
     }
   }
 
-  private static Optional<Copy> parse(Path directory) {
+  static Optional<Copy> parse(Path directory) {
     var name = DIRECTORY_NAME.matcher(directory.getFileName().toString());
     return name.matches()
         ? Optional.of(
@@ -81,16 +81,23 @@ final class GroupRecovery {
   static void fence(ClusterFiles files, Settings settings) throws IOException {
     for (var copy : copies(files)) {
       if (copy.founding < settings.group(copy.group).getFounding()) {
-        PrivateFiles.makeDirectory(files.fencedGroups());
-        var fenced =
-            Files.move(copy.directory, files.fencedGroups().resolve(copy.directory.getFileName()));
-        LOG.warn(
-            "placement group {} has a new log. This node's copy of the old log was moved to"
-                + " {}; delete the copy once you have verified that no changes are missing",
-            copy.group,
-            fenced);
+        setAside(files, copy, "has a new log");
       }
     }
+  }
+
+  /// Moves a closed copy to the directory of fenced groups.
+  static void setAside(ClusterFiles files, Copy copy, String reason) throws IOException {
+    PrivateFiles.makeDirectory(files.fencedGroups());
+    var target = files.fencedGroups().resolve(copy.directory.getFileName());
+    ClusterFiles.vacate(target);
+    Files.move(copy.directory, target);
+    LOG.warn(
+        "placement group {} {}. This node's copy of the old log was moved to"
+            + " {}; delete the copy once you have verified that no changes are missing",
+        copy.group,
+        reason,
+        target);
   }
 
   /// Creates the group's new log if this node was chosen for the recovery and the log does not

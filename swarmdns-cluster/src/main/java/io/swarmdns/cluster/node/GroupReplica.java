@@ -27,9 +27,10 @@ import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.gossip.log.ReplaceableLog;
 import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.gossip.log.ratis.RatisLog;
+import io.swarmdns.proto.AppliedReport;
+import io.swarmdns.proto.BranchPoint;
 import io.swarmdns.proto.CheckReplicaReply;
 import io.swarmdns.proto.PeerGrpc;
-import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.ZoneStore;
@@ -50,8 +51,6 @@ import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// This node's replica of a placement group: the replicated state, the local copy of the log, and
 /// the components that submit edits to the log.
@@ -61,7 +60,6 @@ import org.slf4j.LoggerFactory;
 /// communicate with other nodes, [#start] begins background supervision, and [#close] ends it. All
 /// other methods are thread-safe.
 final class GroupReplica implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(GroupReplica.class);
 
   /// The directory, next to the log, for zone data that is too large for the heap while it is
   /// written to or read from the log.
@@ -84,6 +82,7 @@ final class GroupReplica implements AutoCloseable {
   private final GroupState state;
   private final ChangesetParser parser;
   private final ProgressTracker board = new ProgressTracker();
+  private final LeaderConflicts leaderConflicts = new LeaderConflicts(System::nanoTime);
   private final CatchUpTracker catchUp = new CatchUpTracker(System::nanoTime);
   private final ExecutorService editorExecutor;
 
@@ -140,7 +139,8 @@ final class GroupReplica implements AutoCloseable {
       ScheduledExecutorService timer,
       ExecutorService workers,
       Runnable onProgress,
-      IntToLongFunction lastSeenEdit) {}
+      IntToLongFunction lastSeenEdit,
+      RecoveryFile recoveries) {}
 
   /// @param store the group's zones, which no other component may change
   /// @param settings supplies the cluster's settings, which are stored in group 0
@@ -188,6 +188,7 @@ final class GroupReplica implements AutoCloseable {
   void open(LogOpener opener) throws IOException {
     state.setUploadDirectory(opener.directory().resolveSibling(UPLOADS));
     state.setIxfrJournalFile(opener.directory().resolveSibling(EARLIER_STEPS));
+    opener.suspendWhile(() -> isSuspended(opener));
     var log = opener.open();
     var marker = new ResyncMarker(opener.directory());
     catchUp.onLogOpened(log.status(), marker.isSet());
@@ -228,6 +229,20 @@ final class GroupReplica implements AutoCloseable {
         new EditorMonitor(
             new StallDetector(editor, System::nanoTime), log, this::peerId, shared.workers());
     joined = new Joined(open, log, editor, monitor, progress, service, leader);
+  }
+
+  private boolean isSuspended(LogOpener opener) {
+    return shared.recoveries().suspends(opener.location(), opener.peerId())
+        || leaderConflicts.isWithdrawn();
+  }
+
+  /// Returns whether this node rejects all changes, because the cluster was recovered without it.
+  boolean isFenced() {
+    return shared.recoveries().state().hasFence();
+  }
+
+  LeaderConflicts leaderConflicts() {
+    return leaderConflicts;
   }
 
   private Opened opened() {
@@ -309,7 +324,7 @@ final class GroupReplica implements AutoCloseable {
             shared.workers(),
             this::transferLeadership,
             why -> {
-              exportLostChanges(comparison, lostChanges);
+              LostChangesReport.export(lostChanges, number, state, store, comparison::readMissing);
               hasDiverged = true;
               supervisor.discardAndResync(why);
             });
@@ -326,15 +341,25 @@ final class GroupReplica implements AutoCloseable {
     return Objects.requireNonNull(started).divergence.describe();
   }
 
-  private void exportLostChanges(DiskRollbackDetector comparison, Path directory) {
-    try {
-      LostChangesReport.export(directory, number, state, store, comparison::readMissing);
-    } catch (IOException | RuntimeException e) {
-      LOG.error(
-          "cannot write the report of the changes that the leader lacks: {}."
-              + " The changes remain in the old log, which is not deleted",
-          ExceptionText.of(e));
-    }
+  /// Writes a report of the committed changes that are beyond a branch point.
+  void exportAfter(BranchPoint point, Path directory) throws IOException {
+    LostChangesReport.export(
+        directory,
+        number,
+        state,
+        store,
+        sink -> new CommittedChanges(log()).readAfter(point, sink));
+  }
+
+  /// See [DivergenceMonitor#failure].
+  Optional<String> exportFailure() {
+    return Optional.ofNullable(started).flatMap(now -> now.divergence.failure());
+  }
+
+  /// Returns whether the group's leader is known to have this node's committed entries.
+  boolean agreesWithLeader() {
+    var now = started;
+    return now != null && now.rollbackDetector.agrees();
   }
 
   private MembershipReconciler reconciler(Peers peers) {
@@ -354,6 +379,11 @@ final class GroupReplica implements AutoCloseable {
       catchUp.reset();
     }
     board.reset();
+    // The other nodes' indexes may belong to an abandoned history.
+    board.all().stream()
+        .map(AppliedReport::getNode)
+        .filter(node -> !node.equals(shared.name()))
+        .forEach(board::forget);
     reconciler = reconciler(peers);
     onRejoin.run();
   }
@@ -361,6 +391,10 @@ final class GroupReplica implements AutoCloseable {
   /// Runs the periodic checks. One thread must call this a few times a second.
   void tick() {
     var now = started;
+    if (now != null && isSuspended(opened().opener)) {
+      replaceIfObsolete(now.supervisor);
+      return;
+    }
     if (now != null) {
       joined().monitor.check(now.peers::hasFreeSpace);
     }
@@ -375,9 +409,21 @@ final class GroupReplica implements AutoCloseable {
     }
   }
 
+  private void replaceIfObsolete(LogSupervisor supervisor) {
+    var recoveries = shared.recoveries().state();
+    var obsolete = recoveries.getObsoletePeerId();
+    if (number == 0 && obsolete.equals(peerId()) && isReplayed()) {
+      hasDiverged =
+          CommittedChanges.isBeyond(
+              recoveries.getBranchPoint(), state.heldTerm(), state.heldIndex());
+      supervisor.replaceAfterRecovery(
+          obsolete, hasDiverged ? LogOpener.StatePolicy.DISCARD : LogOpener.StatePolicy.KEEP);
+    }
+  }
+
   /// Returns whether the log has been replayed far enough that the cluster's settings are at least
   /// as new as when the node stopped.
-  private boolean isReplayed() {
+  boolean isReplayed() {
     var status = status();
     return number != 0 || status.appliedIndex() >= status.committedIndex();
   }

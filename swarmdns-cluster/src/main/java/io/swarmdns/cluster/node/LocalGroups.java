@@ -16,10 +16,12 @@ import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.ZoneStore;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,6 +67,10 @@ final class LocalGroups implements LocalCopies, AutoCloseable {
 
   private volatile @Nullable JoinContext joinContext;
   private volatile boolean closed;
+
+  /// The directories of the groups that this node is handing over to other nodes, in agreement with
+  /// the group's leader. Used only by the executor.
+  private final Set<Path> handedOver = new HashSet<>();
 
   /// The settings that were last reconciled.
   private @Nullable Settings lastSettings;
@@ -202,6 +208,11 @@ final class LocalGroups implements LocalCopies, AutoCloseable {
     return worst;
   }
 
+  /// Returns whether the groups on disk are open, and the cluster's settings have been replayed.
+  boolean isLoaded() {
+    return opening.get() == 0 && rootGroup.group().isReplayed();
+  }
+
   @Override
   public Map<Integer, Long> appliedEdits() {
     return indexes(state -> state.position().index());
@@ -236,11 +247,13 @@ final class LocalGroups implements LocalCopies, AutoCloseable {
   /// Opens and drops groups to match the settings. Call this whenever the settings may have
   /// changed.
   ///
-  /// @param isCurrent whether the settings are up to date. A node that replays its log sees
+  /// @param isNodeCurrent whether the settings are current. A node that replays its log sees
   ///   outdated settings. Such a node only opens the groups that exist on disk, so that it can
   ///   answer queries without other nodes, and neither creates nor deletes groups
   @SuppressWarnings("ReferenceEquality") // each change creates a new Settings object
-  synchronized void reconcile(boolean isCurrent) {
+  synchronized void reconcile(boolean isNodeCurrent) {
+    // The node's state changes only at the next tick after group 0 has begun to resynchronize.
+    boolean isCurrent = isNodeCurrent && rootGroup.isReady();
     var settings = context.settings().get();
     boolean again = retryNanos != 0 && System.nanoTime() - retryNanos > 0;
     if (!again && settings == lastSettings && isCurrent == lastWasCurrent) {
@@ -291,6 +304,14 @@ final class LocalGroups implements LocalCopies, AutoCloseable {
       var placed = assigned.get(group.number());
       if (placed == null || !group.matches(placed)) {
         drop(group);
+      } else {
+        var directory = context.files().group(group.number(), placed.getFounding());
+        if (!placed.getLeavingList().contains(context.shared().name())) {
+          handedOver.remove(directory);
+        } else if (group.group().agreesWithLeader()
+            && !Files.exists(group.location().directory().resolve("lost-1"))) {
+          handedOver.add(directory);
+        }
       }
     }
     assigned.forEach(this::openIfAbsent);
@@ -318,8 +339,7 @@ final class LocalGroups implements LocalCopies, AutoCloseable {
     }
   }
 
-  /// Closes a group and frees its zones. No data is lost, because the cluster's settings release a
-  /// node from a group only after other nodes have the group's data.
+  /// Closes a group and frees its zones. Its files remain.
   private void drop(LocalGroup group) {
     LOG.info("removing placement group {} from this node", group.number());
     groups.remove(group.number());
@@ -327,7 +347,9 @@ final class LocalGroups implements LocalCopies, AutoCloseable {
     group.clear();
   }
 
-  /// Deletes the files of the groups that are not assigned to this node.
+  /// Removes the files of the groups that are not assigned to this node. Only a group that was
+  /// handed over is deleted: a recovery or a disk rollback can undo the assignment of a group's
+  /// only copy.
   private void deleteLeftovers(Map<Integer, PlacedGroup> assigned) {
     var directory = context.files().groups();
     if (!Files.isDirectory(directory)) {
@@ -339,7 +361,12 @@ final class LocalGroups implements LocalCopies, AutoCloseable {
             .toList();
     try (var groups = Files.list(directory)) {
       for (var group : groups.filter(path -> !kept.contains(path)).toList()) {
-        FileTrees.delete(group);
+        var copy = GroupRecovery.parse(group);
+        if (handedOver.remove(group) || copy.isEmpty()) {
+          FileTrees.delete(group);
+        } else {
+          GroupRecovery.setAside(context.files(), copy.get(), "is no longer assigned to this node");
+        }
       }
     } catch (IOException e) {
       LOG.warn(

@@ -14,6 +14,7 @@ import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +35,7 @@ final class LogOpener {
   private final IncarnationFile incarnation;
   private volatile String peerId = "";
   private volatile int highestUsed;
+  private volatile BooleanSupplier suspended = () -> false;
 
   /// @param machine the state machine to which log entries are applied
   LogOpener(
@@ -55,6 +57,11 @@ final class LogOpener {
   /// Returns the node's peer ID in the most recently opened log.
   String peerId() {
     return peerId;
+  }
+
+  /// Sets the condition under which the log is isolated and read-only. Call this before [#open].
+  void suspendWhile(BooleanSupplier condition) {
+    suspended = condition;
   }
 
   /// Opens the node's existing log, or creates or joins a log if the node has none.
@@ -210,7 +217,7 @@ final class LogOpener {
             location.id(),
             trust.keyManager(),
             trust.trustNodes(),
-            new RaftPeerAccess(trust))
+            new RaftPeerAccess(trust, suspended))
         .boundTo(options.bindHost())
         .with(options.wan() ? Timing.FAR : Timing.NEAR)
         .with(DiskReserve.of(options.freeBytesMin()));

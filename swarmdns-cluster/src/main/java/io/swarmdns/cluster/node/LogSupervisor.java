@@ -145,6 +145,13 @@ final class LogSupervisor implements LogListener, AutoCloseable {
     markLost(LogOpener.StatePolicy.DISCARD, why);
   }
 
+  /// Replaces the log of this peer ID, unless that has already happened.
+  synchronized void replaceAfterRecovery(String peerId, LogOpener.StatePolicy state) {
+    if (peerId.equals(opener.peerId())) {
+      markLost(state, "the cluster was recovered from another node");
+    }
+  }
+
   /// Rejoins the log under a peer ID that is newer than `usedPeerId`.
   void rejoinAfter(String usedPeerId) {
     opener.skipPast(usedPeerId);

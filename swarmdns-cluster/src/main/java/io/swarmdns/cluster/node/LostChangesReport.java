@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 
 /// Writes a report of the changes that this node has committed but the leader lacks, so that the
 /// operator can repeat these changes after the node has resynchronized.
-final class LostChangesReport {
+final class LostChangesReport implements CommittedChanges.EntrySink {
   private static final Logger LOG = LoggerFactory.getLogger(LostChangesReport.class);
 
   private final GroupState state;
@@ -45,7 +45,7 @@ final class LostChangesReport {
   /// Reads the entries to report.
   @FunctionalInterface
   interface Source {
-    void read(DiskRollbackDetector.EntrySink sink) throws IOException;
+    void read(CommittedChanges.EntrySink sink) throws IOException;
   }
 
   private LostChangesReport(GroupState state, ZoneStore store, Writer out) {
@@ -72,10 +72,10 @@ final class LostChangesReport {
       report.comment(
           "Changes in placement group "
               + group
-              + " that this node had committed and the leader lacked.");
+              + " that this node had committed and the cluster may lack.");
       report.comment(
           "A line with - shows an RRset before the change, a line with + shows it afterwards.");
-      source.read(report::entry);
+      source.read(report);
       report.wholeZones();
       changes = report.changes;
     }
@@ -97,7 +97,15 @@ final class LostChangesReport {
     }
   }
 
-  private void entry(long index, LogEntry entry) throws IOException {
+  @Override
+  public void purged() throws IOException {
+    changes++;
+    comment("Earlier changes are no longer in the log, so all zones of the group follow.");
+    store.current().zones().forEach(zone -> wholeZones.add(zone.id()));
+  }
+
+  @Override
+  public void accept(long index, LogEntry entry) throws IOException {
     for (var changeset : entry.getChangesets().getChangesetsList()) {
       heading(index, entry, changeset.getAuthor() + " " + changeset.getComment());
       for (var zone : changeset.getZonesList()) {

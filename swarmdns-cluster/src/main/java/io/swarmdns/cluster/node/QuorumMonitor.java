@@ -25,6 +25,10 @@ final class QuorumMonitor {
   /// surviving nodes.
   private static final Duration RECOVER_AFTER = Duration.ofSeconds(6);
 
+  /// How long a requested recovery waits for holders that are not known to be lost. They must first
+  /// learn of the cluster's recovery, and may have a quorum or newer changes.
+  private static final Duration SURVIVOR_WAIT = Duration.ofSeconds(30);
+
   private final LogLocation location;
   private final GroupReplica group;
   private final LocalGroup.Context context;
@@ -62,6 +66,12 @@ final class QuorumMonitor {
   private void recover(Peers peers, SettingsWriter settingsWriter) {
     try {
       var quorum = GroupQuorum.of(context.settings().get(), location.group(), peers::holder);
+      var lost = context.shared().recoveries().last().getLostVotersList();
+      if (System.nanoTime() - startNanos < SURVIVOR_WAIT.toNanos()
+          && quorum.holders().stream()
+              .anyMatch(holder -> !holder.alive() && !lost.contains(holder.name()))) {
+        return;
+      }
       requested =
           quorum.placed().getFounding() == location.founding()
               && !GroupRecovery.execute(

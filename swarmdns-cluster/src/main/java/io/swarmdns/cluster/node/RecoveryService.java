@@ -7,6 +7,7 @@ import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.log.LogMember;
+import io.swarmdns.gossip.log.LogRole;
 import io.swarmdns.proto.CheckReplicaReply;
 import io.swarmdns.proto.FindMissingReply;
 import io.swarmdns.proto.FindMissingRequest;
@@ -41,12 +42,14 @@ final class RecoveryService extends RecoveryGrpc.RecoveryImplBase {
   public void findMissing(FindMissingRequest request, StreamObserver<FindMissingReply> observer) {
     answer(
         observer,
-        _ -> {
-          var log = replica(request.getLog()).log();
+        caller -> {
+          var replica = replica(request.getLog());
+          var log = replica.log();
           var status = log.status();
+          boolean isNew = status.role() == LogRole.NEW_LEADER;
           // Only a leader in the caller's term or a later term is certain to have every entry that
           // the caller has seen committed.
-          if (!status.isLeader() || status.term() < request.getTerm()) {
+          if (!(status.isLeader() || isNew) || status.term() < request.getTerm()) {
             throw GrpcError.of(Status.FAILED_PRECONDITION, "this node is not the current leader");
           }
           if (request.getEntriesCount() > DiskRollbackDetector.ENTRIES_PER_CALL_MAX) {
@@ -54,9 +57,17 @@ final class RecoveryService extends RecoveryGrpc.RecoveryImplBase {
           }
           var reply = FindMissingReply.newBuilder();
           for (var id : request.getEntriesList()) {
-            if (DiskRollbackDetector.isMissing(log, status.committedIndex(), id)) {
+            if (isNew
+                ? DiskRollbackDetector.isContradicted(log, status.committedIndex(), id)
+                : DiskRollbackDetector.isMissing(log, status.committedIndex(), id)) {
               reply.addIndexes(id.getIndex());
             }
+          }
+          if (reply.getIndexesCount() > 0) {
+            replica.leaderConflicts().add(caller, status);
+          }
+          if (isNew) { // its reply could be incomplete
+            throw GrpcError.of(Status.UNAVAILABLE, "this leader has not committed an entry yet");
           }
           return reply.build();
         });

@@ -39,6 +39,7 @@ final class RemovalHandler {
   /// @param onRemoved runs once when the removal is detected
   RemovalHandler(
       ClusterFiles files,
+      RecoveryFile recoveries,
       ClusterTrust trust,
       List<HostPort> seeds,
       Supplier<Settings> settings,
@@ -54,9 +55,10 @@ final class RemovalHandler {
     var known = new ArrayList<>(seeds);
     known.addAll(SwimMembership.lastKnown(files.members()));
     var identity = trust.identity();
+    var client = new NodeStatusClient(identity.root(), identity.subject().enrolment(), clock);
     monitor =
         new RemovalMonitor(
-            new NodeStatusClient(identity.root(), identity.subject().enrolment(), clock)::query,
+            control -> client.query(control, recoveries.state().getRecoveriesList()::equals),
             this::otherNodes,
             () -> controlPorts(known),
             workers,

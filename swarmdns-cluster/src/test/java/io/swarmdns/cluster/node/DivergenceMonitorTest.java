@@ -12,6 +12,7 @@ import io.swarmdns.gossip.log.LogRole;
 import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.proto.AppliedReport;
 import io.swarmdns.proto.CheckReplicaReply;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,7 @@ class DivergenceMonitorTest {
     String digest = "correct";
     String reason = "";
     boolean conflicts;
+    boolean isDiskFull;
 
     Replica(String name) {
       this.name = name;
@@ -61,6 +63,9 @@ class DivergenceMonitorTest {
                           .findFirst()
                           .orElseThrow(),
               why -> {
+                if (isDiskFull) {
+                  throw new IOException("disk full");
+                }
                 reason = why;
                 discarded.add(peerId);
               });
@@ -119,6 +124,18 @@ class DivergenceMonitorTest {
     assertEquals(List.of("n2.1"), discardedAfter(MANY_TICKS));
     n2.peerId = "n2.2";
     assertEquals(List.of("n2.1", "n2.2"), discardedAfter(MANY_TICKS));
+  }
+
+  @Test
+  void aFailedExportIsReportedAndRetried() {
+    n2.conflicts = true;
+    n2.isDiskFull = true;
+    assertEquals(List.of(), discardedAfter(MANY_TICKS));
+    assertEquals(Optional.of("disk full"), n2.monitor.failure());
+
+    n2.isDiskFull = false;
+    assertEquals(List.of("n2.1"), discardedAfter(MANY_TICKS));
+    assertEquals(Optional.empty(), n2.monitor.failure());
   }
 
   @Test

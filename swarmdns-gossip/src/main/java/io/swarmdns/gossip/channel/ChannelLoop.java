@@ -19,7 +19,9 @@ public final class ChannelLoop implements AutoCloseable {
     loop = group.next();
     channels =
         new PeerChannels(
-            ChannelTls.busyClient(trust), builder -> EventLoops.configure(builder, loop));
+            ChannelTls.busyClient(trust),
+            builder ->
+                EventLoops.configure(builder, loop).intercept(new RecoveryInterceptor(trust)));
   }
 
   /// Returns this loop's connections. Their callbacks run on the loop's thread, but a failure to

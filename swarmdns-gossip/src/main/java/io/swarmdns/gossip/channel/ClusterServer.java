@@ -59,9 +59,11 @@ public final class ClusterServer implements AutoCloseable {
       List<ServerServiceDefinition> services)
       throws IOException {
     var counters = new ChannelCounters();
+    var recovery = new RecoveryInterceptor(trust);
     var builder =
         NettyServerBuilder.forAddress(bind)
             .sslContext(tls)
+            .intercept(openServices.isEmpty() ? recovery : recovery.optional())
             .keepAliveTime(ServerLimits.KEEPALIVE.toMillis(), TimeUnit.MILLISECONDS)
             .keepAliveTimeout(ServerLimits.KEEPALIVE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     return new ClusterServer(

@@ -31,18 +31,20 @@ public final class PeerChannels implements AutoCloseable {
   private record Target(Optional<String> name, HostPort address) {}
 
   private final SslContext tls;
-  private final UnaryOperator<NettyChannelBuilder> threads;
+  private final UnaryOperator<NettyChannelBuilder> setup;
   private final Map<Target, ManagedChannel> channels = new HashMap<>();
   private boolean closed;
 
   public PeerChannels(ClusterTrust trust) throws SSLException {
-    this(ChannelTls.client(trust.keyManager(), trust.trustNodes()), UnaryOperator.identity());
+    this(
+        ChannelTls.client(trust.keyManager(), trust.trustNodes()),
+        builder -> builder.intercept(new RecoveryInterceptor(trust)));
   }
 
-  /// @param threads configures the event loop group of each channel
-  PeerChannels(SslContext tls, UnaryOperator<NettyChannelBuilder> threads) {
+  /// @param setup configures the event loop group and the interceptors of each channel
+  PeerChannels(SslContext tls, UnaryOperator<NettyChannelBuilder> setup) {
     this.tls = tls;
-    this.threads = threads;
+    this.setup = setup;
   }
 
   /// Returns the channel to a node, creating it if necessary. The channel connects on first use. It
@@ -78,7 +80,7 @@ public final class PeerChannels implements AutoCloseable {
   private ManagedChannel open(Target peer) {
     String tlsName = peer.name().map(CertifiedSubject::tlsNameOfNode).orElse(ClusterTrust.ANY_NODE);
     var builder = NettyChannelBuilder.forAddress(peer.address().host(), peer.address().port());
-    return threads
+    return setup
         .apply(builder)
         .overrideAuthority(tlsName)
         .sslContext(tls)

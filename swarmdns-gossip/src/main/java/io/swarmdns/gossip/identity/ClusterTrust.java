@@ -84,6 +84,11 @@ public final class ClusterTrust {
     return enrolments.isReplaced(identity().certificate().getIssuerX500Principal().getName());
   }
 
+  /// See [Enrolments#recovery].
+  public String recovery() {
+    return enrolments.recovery();
+  }
+
   /// Returns the key manager that all TLS servers and clients of this node use.
   public X509ExtendedKeyManager keyManager() {
     return keyManager;

@@ -17,6 +17,7 @@ import io.swarmdns.proto.EnrolRequest;
 import io.swarmdns.proto.EnrolmentGrpc;
 import io.swarmdns.proto.ProbeReply;
 import io.swarmdns.proto.ProbeRequest;
+import io.swarmdns.proto.RecoveryStanding;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.StandingReply;
 import io.swarmdns.proto.StandingRequest;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -52,6 +54,7 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
   private final Supplier<Optional<ClusterCa>> authority;
   private final EnrolmentHandler handler;
   private final Predicate<String> revoked;
+  private final Function<StandingRequest, RecoveryStanding> recovery;
   private final LongSupplier nanoClock;
   private final InstantSource clock;
   private final TokenBucket globalBucket;
@@ -70,13 +73,15 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
   ///
   /// @param authority supplies the CA, or empty if this node has no issuing key
   /// @param revoked tests whether an enrolment ID (32 hexadecimal digits) is revoked
+  /// @param recovery describes this node's side of a recovery to the caller
   /// @param nanoClock a monotonic clock such as [System#nanoTime]
   public EnrolmentService(
       Supplier<Optional<ClusterCa>> authority,
       EnrolmentHandler handler,
       Predicate<String> revoked,
+      Function<StandingRequest, RecoveryStanding> recovery,
       LongSupplier nanoClock) {
-    this(authority, handler, revoked, nanoClock, InstantSource.system());
+    this(authority, handler, revoked, recovery, nanoClock, InstantSource.system());
   }
 
   /// @param clock the source of the time that is reported to other nodes
@@ -84,11 +89,13 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
       Supplier<Optional<ClusterCa>> authority,
       EnrolmentHandler handler,
       Predicate<String> revoked,
+      Function<StandingRequest, RecoveryStanding> recovery,
       LongSupplier nanoClock,
       InstantSource clock) {
     this.authority = authority;
     this.handler = handler;
     this.revoked = revoked;
+    this.recovery = recovery;
     this.nanoClock = nanoClock;
     this.clock = clock;
     this.globalBucket = new TokenBucket(GLOBAL_BURST, GLOBAL_PER_SECOND, nanoClock.getAsLong());
@@ -155,11 +162,11 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
       return;
     }
     String enrolment = HexFormat.of().formatHex(request.getEnrolment().toByteArray());
-    observer.onNext(
-        StandingReply.newBuilder()
-            .setRevoked(revoked.test(enrolment))
-            .setTimeMillis(clock.millis())
-            .build());
+    var reply = StandingReply.newBuilder().setRevoked(revoked.test(enrolment));
+    if (request.hasRecovery()) {
+      reply.setRecovery(recovery.apply(request));
+    }
+    observer.onNext(reply.setTimeMillis(clock.millis()).build());
     observer.onCompleted();
   }
 

@@ -20,6 +20,11 @@ public interface Enrolments {
     return true;
   }
 
+  /// Returns the ID of the last recovery of this node's cluster, or an empty string.
+  default String recovery() {
+    return "";
+  }
+
   /// Called for each certificate that is accepted in a TLS handshake.
   default void accepted(CertifiedKey certificate) {}
 }

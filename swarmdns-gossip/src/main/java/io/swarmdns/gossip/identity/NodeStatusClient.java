@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.proto.EnrolmentGrpc;
+import io.swarmdns.proto.RecoveryRecord;
 import io.swarmdns.proto.StandingReply;
 import io.swarmdns.proto.StandingRequest;
 import java.security.cert.X509Certificate;
@@ -11,22 +12,23 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Queries other nodes for their current time and for the revocation status of an enrolment. The
+/// Queries other nodes for their time, their recoveries and the revocation of an enrolment. The
 /// client presents no certificate. A node that was removed or has a wrong clock fails mutual TLS,
 /// and needs these queries to find the cause.
 public final class NodeStatusClient {
   private static final Duration DEADLINE = Duration.ofSeconds(5);
-  private static final int REPLY_MAX_BYTES = 1024;
+  private static final int REPLY_MAX_BYTES = 1 << 20;
   private static final Logger LOG = LoggerFactory.getLogger(NodeStatusClient.class);
 
   private final byte[] fingerprint;
@@ -55,35 +57,48 @@ public final class NodeStatusClient {
   /// node of this cluster responds.
   ///
   /// @param control the address of the node's control port
-  public Optional<RevocationStatus> query(HostPort control) {
-    return query(
-        control,
-        server -> new PinnedRootTrust(fingerprint, clock, server),
-        (server, reply) -> Optional.of(new RevocationStatus(server.name(), reply.getRevoked())));
+  /// @param counts tests the responding node's recoveries, because a removal by the other side of a
+  ///   recovery has no effect
+  public Optional<RevocationStatus> query(
+      HostPort control, Predicate<List<RecoveryRecord>> counts) {
+    return standing(control, StandingRequest.newBuilder().setRecovery(""))
+        .filter(peer -> counts.test(peer.reply().getRecovery().getRecoveriesList()))
+        .map(peer -> new RevocationStatus(peer.node(), peer.reply().getRevoked()));
+  }
+
+  /// A node's reply. Its certificate has not been checked for revocation.
+  public record Standing(CertifiedKey certificate, StandingReply reply) {
+    public String node() {
+      return certificate.subject().name();
+    }
+  }
+
+  /// Sends a request with this client's enrolment ID. Blocks and fails in the same way as [#query].
+  public Optional<Standing> standing(HostPort control, StandingRequest.Builder request) {
+    return call(control, request, server -> new PinnedRootTrust(fingerprint, clock, server));
   }
 
   /// Measures the offset of a node's clock. Blocks and fails in the same way as [#query].
   /// Certificate validity periods are ignored, so the query works even if either clock is wrong.
   public Optional<ClockOffset> clock(HostPort control) {
     Instant asked = clock.instant();
-    return query(
-        control,
-        server -> PinnedRootTrust.ignoringValidity(fingerprint, server),
-        (server, reply) -> {
-          if (reply.getTimeMillis() == 0) {
-            return Optional.empty();
-          }
+    return call(
+            control,
+            StandingRequest.newBuilder(),
+            server -> PinnedRootTrust.ignoringValidity(fingerprint, server))
+        .filter(peer -> peer.reply().getTimeMillis() != 0)
+        .map(peer -> {
           Instant then = asked.plus(Duration.between(asked, clock.instant()).dividedBy(2));
-          Instant there = Instant.ofEpochMilli(reply.getTimeMillis());
-          return Optional.of(new ClockOffset(server.name(), Duration.between(then, there)));
+          Instant there = Instant.ofEpochMilli(peer.reply().getTimeMillis());
+          return new ClockOffset(peer.node(), Duration.between(then, there));
         });
   }
 
-  private <T> Optional<T> query(
+  private Optional<Standing> call(
       HostPort control,
-      Function<Consumer<CertifiedSubject>, PinnedRootTrust> trust,
-      BiFunction<CertifiedSubject, StandingReply, Optional<T>> answer) {
-    var server = new AtomicReference<@Nullable CertifiedSubject>();
+      StandingRequest.Builder request,
+      Function<Consumer<CertifiedKey>, PinnedRootTrust> trust) {
+    var server = new AtomicReference<@Nullable CertifiedKey>();
     ManagedChannel channel;
     try {
       channel = trust.apply(server::set).connect(control, REPLY_MAX_BYTES);
@@ -95,8 +110,8 @@ public final class NodeStatusClient {
       var reply =
           EnrolmentGrpc.newBlockingStub(channel)
               .withDeadlineAfter(DEADLINE.toMillis(), TimeUnit.MILLISECONDS)
-              .standing(StandingRequest.newBuilder().setEnrolment(enrolment).build());
-      return Optional.ofNullable(server.get()).flatMap(subject -> answer.apply(subject, reply));
+              .standing(request.setEnrolment(enrolment).build());
+      return Optional.ofNullable(server.get()).map(certificate -> new Standing(certificate, reply));
     } catch (StatusRuntimeException e) {
       LOG.debug("membership status query to {} failed: {}", control, e.getStatus());
       return Optional.empty();

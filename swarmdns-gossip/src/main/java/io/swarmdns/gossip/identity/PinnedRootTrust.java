@@ -22,21 +22,21 @@ import java.util.function.Function;
 final class PinnedRootTrust extends ChainTrustManager {
   private final byte[] fingerprint;
   private final Function<List<X509Certificate>, Instant> validAt;
-  private final Consumer<CertifiedSubject> onTrusted;
+  private final Consumer<CertifiedKey> onTrusted;
 
   PinnedRootTrust(byte[] fingerprint, InstantSource clock) {
     this(fingerprint, clock, _ -> {});
   }
 
-  /// @param onTrusted called with the subject of each server that passes validation
-  PinnedRootTrust(byte[] fingerprint, InstantSource clock, Consumer<CertifiedSubject> onTrusted) {
+  /// @param onTrusted called with the certificate of each server that passes validation
+  PinnedRootTrust(byte[] fingerprint, InstantSource clock, Consumer<CertifiedKey> onTrusted) {
     this(fingerprint, _ -> clock.instant(), onTrusted);
   }
 
   private PinnedRootTrust(
       byte[] fingerprint,
       Function<List<X509Certificate>, Instant> validAt,
-      Consumer<CertifiedSubject> onTrusted) {
+      Consumer<CertifiedKey> onTrusted) {
     this.fingerprint = fingerprint;
     this.validAt = validAt;
     this.onTrusted = onTrusted;
@@ -44,8 +44,7 @@ final class PinnedRootTrust extends ChainTrustManager {
 
   /// Creates a trust manager that also accepts expired and not yet valid certificates. It is used
   /// to query the time when clocks may be wrong.
-  static PinnedRootTrust ignoringValidity(
-      byte[] fingerprint, Consumer<CertifiedSubject> onTrusted) {
+  static PinnedRootTrust ignoringValidity(byte[] fingerprint, Consumer<CertifiedKey> onTrusted) {
     return new PinnedRootTrust(fingerprint, ClusterCertChain::validFrom, onTrusted);
   }
 
@@ -96,7 +95,8 @@ final class PinnedRootTrust extends ChainTrustManager {
 
   @Override
   void checkServer(List<X509Certificate> chain, String host) throws CertificateException {
-    onTrusted.accept(verify(chain, ClusterCertChain.Purpose.SERVER));
+    var _ = verify(chain, ClusterCertChain.Purpose.SERVER);
+    onTrusted.accept(CertifiedKey.of(chain.getFirst()));
   }
 
   @Override

@@ -35,6 +35,22 @@ public record LogStatus(
   /// have lost its leadership.
   private static final long LEADER_SILENCE_MAX_MILLIS = 5_000;
 
+  /// Returns the status of a suspended log, in which not even the only voter leads.
+  public LogStatus withoutLeader() {
+    var passive = isLeader() || role == LogRole.NEW_LEADER ? LogRole.FOLLOWER : role;
+    return new LogStatus(
+        passive,
+        Optional.empty(),
+        OptionalLong.empty(),
+        term,
+        committedIndex,
+        appliedIndex,
+        snapshotIndex,
+        members,
+        Map.of(),
+        health);
+  }
+
   public boolean isLeader() {
     return role == LogRole.LEADER;
   }

@@ -16,6 +16,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -42,6 +43,7 @@ final class ClusterTransport implements Transport {
   private final Map<String, LostMember> lost = new ConcurrentHashMap<>();
 
   private volatile boolean stopped;
+  private volatile @Nullable GossipFrame lastSync;
 
   ClusterTransport(
       MemberIdentity self,
@@ -148,6 +150,17 @@ final class ClusterTransport implements Transport {
             .onErrorComplete();
   }
 
+  /// Repeats the last SYNC to an address.
+  void contact(MemberAddress at) {
+    var sync = lastSync;
+    if (sync != null) {
+      var _ =
+          send(at.toString(), sync.toBuilder().clearCorrelationId().build())
+              .onErrorComplete()
+              .subscribe();
+    }
+  }
+
   /// Starts to contact a member that was declared dead, until [#abandon] is called for it.
   void search(MemberIdentity member, MemberAddress at) {
     lost.put(member.name(), new LostMember(member.enrolment(), at));
@@ -187,6 +200,8 @@ final class ClusterTransport implements Transport {
               .orElseThrow(() -> new IllegalArgumentException("invalid gossip address: " + to));
       if (frame.getQualifier().equals(Qualifiers.PING)) {
         counters.pings().increment();
+      } else if (frame.getQualifier().equals(Qualifiers.SYNC)) {
+        lastSync = frame;
       }
       if (stopped || !outbox(peer).send(frame)) {
         counters.unsent().increment();

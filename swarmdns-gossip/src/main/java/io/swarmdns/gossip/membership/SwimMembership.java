@@ -296,6 +296,11 @@ public final class SwimMembership implements Membership {
     listeners.changed();
   }
 
+  /// Contacts a node's peer port now, because gossip would select it only by chance.
+  public void contact(HostPort address) {
+    transport.contact(new MemberAddress(Optional.empty(), address));
+  }
+
   public GossipCounters counters() {
     return counters;
   }

@@ -31,6 +31,7 @@ import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.EnrolRequest;
 import io.swarmdns.proto.EnrolmentGrpc;
+import io.swarmdns.proto.RecoveryStanding;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.RevokeAdminRequest;
 import io.swarmdns.proto.Role;
@@ -96,12 +97,18 @@ class EnrolmentTest {
     var clock = InstantSource.system();
     assertEquals(
         Optional.of(new NodeStatusClient.RevocationStatus("server", true)),
-        new NodeStatusClient(root, REVOKED, clock).query(at));
+        new NodeStatusClient(root, REVOKED, clock).query(at, List::isEmpty));
+    assertEquals(
+        Optional.empty(),
+        new NodeStatusClient(root, REVOKED, clock).query(at, theirs -> theirs.size() == 1),
+        "a removal by the other side of a recovery does not count");
     assertEquals(
         Optional.of(new NodeStatusClient.RevocationStatus("server", false)),
-        new NodeStatusClient(root, "f".repeat(32), clock).query(at));
+        new NodeStatusClient(root, "f".repeat(32), clock).query(at, List::isEmpty));
     var stranger = serve(new TestCluster(), Optional.empty());
-    assertEquals(Optional.empty(), new NodeStatusClient(root, REVOKED, clock).query(stranger));
+    assertEquals(
+        Optional.empty(),
+        new NodeStatusClient(root, REVOKED, clock).query(stranger, List::isEmpty));
   }
 
   /// To a node with a wrong clock, the other nodes' certificates appear expired or not yet valid.
@@ -147,7 +154,12 @@ class EnrolmentTest {
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             of.trust(of.node("server")),
             List.of(
-                new EnrolmentService(() -> authority, handler, REVOKED::equals, System::nanoTime)
+                new EnrolmentService(
+                        () -> authority,
+                        handler,
+                        REVOKED::equals,
+                        _ -> RecoveryStanding.getDefaultInstance(),
+                        System::nanoTime)
                     .definition(),
                 new WhoAmI().bindService()));
     open.add(server);

@@ -16,11 +16,16 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
+import io.swarmdns.authority.health.Verdict;
 import io.swarmdns.gossip.channel.ClusterServer;
 import io.swarmdns.proto.EnrolmentGrpc;
 import io.swarmdns.proto.ProbeReply;
 import io.swarmdns.proto.ProbeRequest;
+import io.swarmdns.proto.RecoveryStanding;
+import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Role;
+import io.swarmdns.server.daemon.Bootstrap;
+import io.swarmdns.zone.store.Refusal;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -115,6 +120,7 @@ class BootstrapProtocolTest {
                 () -> Optional.of(cluster.authority()),
                 new FakeHandler(peers),
                 _ -> false,
+                _ -> RecoveryStanding.getDefaultInstance(),
                 System::nanoTime)
             .definition());
   }

@@ -8,6 +8,8 @@ import io.swarmdns.gossip.identity.IdentityException;
 import io.swarmdns.server.daemon.DataDirectory;
 import io.swarmdns.server.daemon.NodeOptions;
 import io.swarmdns.server.daemon.ServerVersion;
+import java.io.PrintWriter;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,12 +33,13 @@ import picocli.CommandLine.Spec;
           + " transfer the recovered zones. Externally signed zones keep their serials.",
       "",
       "  1. Run swarmctl status on each survivor, and choose the one with the highest applied index.",
-      "  2. Stop that node, and make sure that the lost nodes never start again with their old data.",
+      "  2. Stop that node. Leave the other survivors running: they rejoin automatically.",
       "  3. Run this command on the chosen node, then start the node.",
       "  4. Remove each lost node with swarmctl node remove, and join new nodes.",
       "",
-      "If the lost nodes did start again, they could form their own majority and split the"
-          + " cluster in two. Surviving non-voting members rejoin automatically.",
+      "Lost voters that return cannot undo the recovery, but they can form a second cluster."
+          + " They are fenced when they reach a recovered primary node: they then reject changes,"
+          + " and swarmctl status shows how they can rejoin.",
       "",
       "Placement groups on this node that have also lost their quorum are recovered when"
           + " the node starts. For each other placement group, the output shows the command that"
@@ -104,13 +107,30 @@ public final class RecoverCommand implements Callable<Integer> {
       if (!outcome.forgotten().isEmpty()) {
         out.println(
             "members dropped from the replicated log: " + String.join(", ", outcome.forgotten()));
-        out.println("never start the dropped members again with their old data");
       }
+      advise(outcome, out);
       var groups = ClusterRecovery.recoverGroups(files, cutDamage);
       groups.forEach((group, result) ->
           out.println("placement group " + group + ": " + describe(group, result)));
       out.println(service.nextStep());
       return groups.values().stream().anyMatch(GroupOutcome.Unusable.class::isInstance) ? 1 : 0;
+    }
+  }
+
+  private static void advise(ClusterRecovery.Outcome outcome, PrintWriter out) {
+    var survivors = new TreeSet<>(outcome.forgotten());
+    outcome.lostVoters().forEach(survivors::remove);
+    if (!survivors.isEmpty()) {
+      out.println(
+          "start these members or leave them running, and they rejoin automatically: "
+              + String.join(", ", survivors));
+    }
+    if (!outcome.lostVoters().isEmpty()) {
+      out.println(
+          "lost voters: "
+              + String.join(", ", outcome.lostVoters())
+              + ". Keep them stopped if you can: until they are fenced,"
+              + " they may accept changes that this cluster never receives");
     }
   }
 

@@ -82,6 +82,11 @@ final class HealthMonitor implements AutoCloseable {
   private List<NodeWarning> warnings(Instant now) {
     var all = new ArrayList<NodeWarning>();
     var tasks = mode.tasks();
+    mode.cluster().map(ClusterNode::secondCluster).ifPresent(all::addAll);
+    mode.cluster()
+        .flatMap(ClusterNode::exportFailure)
+        .map(RecoveryWarnings::ofExportFailure)
+        .ifPresent(all::add);
     view()
         .flatMap(cluster -> NodeWarnings.ofLog(cluster.context().log().status().health()))
         .ifPresent(all::add);
@@ -130,6 +135,7 @@ final class HealthMonitor implements AutoCloseable {
         .ifPresent(all::add);
     tasks.flatMap(ClusterTasks::backupSummary).flatMap(NodeWarnings::ofBackups).ifPresent(all::add);
     placeholders.check().ifPresent(all::add);
+    RecoveryWarnings.ofFencedLogs(context.files().fencedGroups()).ifPresent(all::add);
     context
         .file()
         .flatMap(file -> new BootstrapFiles(context.configuration(), file).rootKeyWarning())

@@ -7,6 +7,7 @@ import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.gossip.identity.NodeStatusClient;
 import io.swarmdns.gossip.identity.NodeStatusClient.RevocationStatus;
 import io.swarmdns.gossip.identity.PrivateFiles;
+import io.swarmdns.proto.RecoveryRecord;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.system.FileTrees;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import org.slf4j.Logger;
@@ -78,18 +80,19 @@ public final class ReusedVolume {
   private static void resetIfRemoved(ClusterFiles files, BootstrapFiles state, BootstrapPlan plan)
       throws IOException {
     var identity = files.identity().load();
-    if (Files.exists(files.removedMarker()) || isRevoked(identity, plan)) {
+    if (Files.exists(files.removedMarker()) || isRevoked(identity, plan, files.recoveries())) {
       PrivateFiles.makeDirectory(BootstrapFiles.directory(files.dataDirectory()));
       state.beginEnrolment(HexFormat.of().formatHex(ClusterId.fingerprint(identity.root())));
       LOG.info(
           "this node was removed from the cluster and joins as a new member; its old data is in {}",
-          files.moveRemovedFiles());
+          files.moveRemovedFiles(plan));
     }
   }
 
   /// Returns whether a majority of the founders reports the removal. A node that was scaled down
   /// had already stopped when it was removed, and would otherwise start with outdated zones.
-  private static boolean isRevoked(Identity identity, BootstrapPlan plan) {
+  private static boolean isRevoked(
+      Identity identity, BootstrapPlan plan, List<RecoveryRecord> recoveries) {
     if (!plan.isRemovable(identity.subject().name())) {
       return false;
     }
@@ -98,7 +101,12 @@ public final class ReusedVolume {
             identity.root(), identity.subject().enrolment(), InstantSource.system());
     long confirmations =
         plan.founders().stream()
-            .flatMap(founder -> client.query(founder.address()).stream())
+            .flatMap(founder ->
+                client
+                    .query(
+                        founder.address(),
+                        theirs -> Collections.indexOfSubList(theirs, recoveries) == 0)
+                    .stream())
             .filter(RevocationStatus::revoked)
             .distinct()
             .count();

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// Warnings about cloned and rolled-back disks.
+/// Warnings about cloned disks, and about changes that a disk rollback or a recovery has lost.
 public final class RecoveryWarnings {
   private RecoveryWarnings() {}
 
@@ -20,6 +20,25 @@ public final class RecoveryWarnings {
             + " cluster: the copy contains the node's private keys");
   }
 
+  public static NodeWarning ofExportFailure(String reason) {
+    return new NodeWarning(
+        "lost changes export",
+        "cannot save the list of changes that only this node has: " + reason,
+        "The node keeps its outdated zones and retries. Check its data directory and free space");
+  }
+
+  /// @param directory the directory for the logs of placement groups that were set aside
+  public static Optional<NodeWarning> ofFencedLogs(Path directory) {
+    var logs = directory.toFile().list();
+    return logs == null || logs.length == 0
+        ? Optional.empty()
+        : Optional.of(
+            new NodeWarning(
+                "fenced logs",
+                "former logs of placement groups are kept in " + directory,
+                "Delete them once every group has a leader and no changes are missing"));
+  }
+
   /// @param reports files that list lost changes
   public static Optional<NodeWarning> ofLostChanges(List<Path> reports) {
     return reports.stream()
@@ -27,7 +46,7 @@ public final class RecoveryWarnings {
         .map(first ->
             new NodeWarning(
                 "lost changes",
-                "the cluster has lost committed changes, probably because a disk was rolled back. They are listed in "
+                "the cluster has lost committed changes in a recovery or a disk rollback. They are listed in "
                     + (reports.size() == 1 ? first : first.getParent()),
                 "Repeat the changes that you still need, then delete the list"));
   }

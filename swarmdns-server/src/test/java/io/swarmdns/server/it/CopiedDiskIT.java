@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Rcode;
@@ -54,6 +55,7 @@ class CopiedDiskIT {
       n2.stop();
       Files.move(n2.data(), snapshots.resolve("discarded"));
       copy(snapshots.resolve("n2"), n2.data());
+
       // The logs of both histories may end with the same term and index, so n1 could win an
       // election. Long timeouts keep a busy machine from starting one.
       for (var node : List.of(n1, n2, n3)) {
@@ -82,6 +84,63 @@ class CopiedDiskIT {
       assertFalse(
           report.contains("created"),
           "the report must omit the zone's creation, which the leader has:\n" + report);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void aLeaderWithTheAbandonedHistoryWithdraws() throws Exception {
+    try (var cluster = new TestCluster().inProcess()) {
+      var n1 = cluster.found("n1");
+      var n2 = cluster.join(n1, "n2");
+      var n3 = cluster.join(n1, "n3");
+      cluster.awaitReady(List.of(n1, n2, n3));
+      n1.ctl("zone", "create", ZONE, "--ns", "ns.example.net.", "--wait", "live").mustSucceed();
+      cluster.awaitThreeVoters(n1);
+      n3.stop();
+      n2.stop();
+      n1.stop();
+      copy(n2.data(), snapshots.resolve("n2"));
+      raiseTerm(n1);
+      raiseTerm(n2);
+      n1.start();
+      n2.start();
+      cluster.awaitReady(List.of(n1, n2));
+      change(n1, "lost");
+      cluster.await("n1 has applied the change", () -> n1.answers("lost." + ZONE, "192.0.2.1"));
+      n1.stop();
+      n2.stop();
+      Files.move(n2.data(), snapshots.resolve("discarded"));
+      copy(snapshots.resolve("n2"), n2.data());
+      n2.start();
+      n3.start();
+      cluster.awaitReady(List.of(n2, n3));
+      change(n2, "kept");
+      cluster.await(
+          "both have the change",
+          () -> n2.answers("kept." + ZONE, "192.0.2.1") && n3.answers("kept." + ZONE, "192.0.2.1"));
+
+      // Without n3, only n1 can win, because its last entry has the higher term.
+      n3.stop();
+      n1.start();
+      cluster.await("n1 is elected", () -> cluster.leader(n2).equals("n1"));
+      n3.start();
+
+      cluster.await(
+          "status reports the loss",
+          () -> n2.ctl("status").text().contains("has lost committed changes"));
+      cluster.await(
+          "n1 has resynchronized", () -> n1.isReady() && n1.answers("kept." + ZONE, "192.0.2.1"));
+      assertEquals(Rcode.NXDOMAIN, n1.rcode("lost." + ZONE));
+    }
+  }
+
+  /// Has the effect of many elections on a stopped node.
+  static void raiseTerm(TestNode node) throws IOException {
+    try (var files = Files.walk(node.data())) {
+      for (var file : files.filter(each -> each.endsWith("raft-meta")).toList()) {
+        Files.writeString(file, "term=1000\nvotedFor=\n");
+      }
     }
   }
 

@@ -12,6 +12,17 @@ public interface PeerAccess {
   /// @throws CertificateException if the certificate does not identify a node
   PeerPrincipal principal(X509Certificate certificate) throws CertificateException;
 
+  /// Returns the ID of the cluster's last recovery, which peers must share, or an empty string.
+  default String recovery() {
+    return "";
+  }
+
+  /// Returns whether the log must neither exchange messages nor accept proposals. It stays
+  /// readable.
+  default boolean isSuspended() {
+    return false;
+  }
+
   /// An authenticated caller. Thread-safe.
   interface PeerPrincipal {
     /// Returns whether the caller's certificate is still trusted. Called for each message, because

@@ -12,6 +12,7 @@ import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslContext;
 import io.swarmdns.gossip.channel.ChannelTls;
 import io.swarmdns.gossip.channel.EventLoops;
+import io.swarmdns.gossip.channel.RecoveryInterceptor;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
@@ -33,6 +34,7 @@ final class RaftConnections implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RaftConnections.class);
 
   private final SslContext tls;
+  private final RecoveryInterceptor interceptor;
   private final Duration timeout;
   private final EventLoops loops;
   private final Map<RaftPeerId, Peer> peers = new ConcurrentHashMap<>();
@@ -47,6 +49,7 @@ final class RaftConnections implements AutoCloseable {
 
   RaftConnections(RatisLogOptions options) throws SSLException {
     tls = ChannelTls.client(options.keys(), options.trust());
+    interceptor = options.interceptor();
     timeout = options.timing().requestTimeout();
     loops = new EventLoops(options.peerId() + "-log-out", 2);
   }
@@ -129,6 +132,7 @@ final class RaftConnections implements AutoCloseable {
       return EventLoops.configure(NettyChannelBuilder.forTarget(address), loop())
           .executor(loop())
           .sslContext(tls)
+          .intercept(interceptor)
           .proxyDetector(_ -> null)
           .disableRetry()
           .flowControlWindow(RaftTransport.FLOW_WINDOW_BYTES)

@@ -131,8 +131,13 @@ final class RaftService {
     if (denial.isPresent()) {
       throw denied(denial.get());
     }
+    var keeping = request.toBuilder();
+    if (request.hasGroupRemove()) {
+      // After a disk rollback, this log may have committed entries that the leader lacks.
+      keeping.getGroupRemoveBuilder().setDeleteDirectory(false);
+    }
     return server
-        .groupManagementAsync(ClientProtoUtils.toGroupManagementRequest(request))
+        .groupManagementAsync(ClientProtoUtils.toGroupManagementRequest(keeping.build()))
         .thenApply(ClientProtoUtils::toRaftClientReplyProto);
   }
 

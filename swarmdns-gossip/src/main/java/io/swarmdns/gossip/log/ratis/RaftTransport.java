@@ -90,6 +90,7 @@ public final class RaftTransport implements ServerFactory, RaftServerRpc {
                 NettyServerBuilder.forAddress(
                     new InetSocketAddress(options.bindHost(), options.port())))
             .sslContext(ChannelTls.peerServer(options.keys(), options.trust()))
+            .intercept(options.interceptor())
             .directExecutor()
             .callExecutor(new CallExecutors(blockingCalls))
             .maxInboundMessageSize(2 * RatisSettings.APPEND_BYTES_MAX)

@@ -202,6 +202,9 @@ public final class RatisLog implements ReplicatedLog {
   /// Runs a leader-only operation, or returns a failed future unless this node's role is
   /// [LogRole#LEADER].
   private <T> CompletableFuture<T> asLeader(Function<LogSession, CompletableFuture<T>> action) {
+    if (options.access().isSuspended()) {
+      return CompletableFuture.failedFuture(new NotLeaderException(Optional.empty()));
+    }
     var now = session;
     return switch (closed ? LogRole.NONE : now.role()) {
       case LEADER -> action.apply(now);
@@ -224,12 +227,13 @@ public final class RatisLog implements ReplicatedLog {
 
   @Override
   public LogStatus status() {
-    return session.status();
+    var status = session.status();
+    return options.access().isSuspended() ? status.withoutLeader() : status;
   }
 
   @Override
   public Optional<String> leader() {
-    return session.leader();
+    return options.access().isSuspended() ? Optional.empty() : session.leader();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.swarmdns.gossip.log.ratis;
 
+import io.swarmdns.gossip.channel.RecoveryInterceptor;
 import io.swarmdns.gossip.log.LogMember;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -152,6 +153,10 @@ public record RatisLogOptions(
   /// members.
   boolean isStandalone() {
     return port == 0;
+  }
+
+  RecoveryInterceptor interceptor() {
+    return new RecoveryInterceptor(access::recovery, access::isSuspended);
   }
 
   /// Returns this node as a voting member.

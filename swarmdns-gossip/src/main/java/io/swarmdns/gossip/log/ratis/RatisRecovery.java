@@ -21,8 +21,8 @@ import org.apache.ratis.protocol.RaftPeer;
 /// node the only member.
 ///
 /// Committed entries that the survivor never received are lost. Uncommitted entries in the
-/// survivor's log become committed. The other nodes must never restart with their old logs: two of
-/// them could form a majority of the old configuration and diverge from the survivor.
+/// survivor's log become committed. The caller must separate the survivor from the other nodes
+/// ([PeerAccess#recovery]), which could form a majority of the old configuration.
 public final class RatisRecovery {
   private RatisRecovery() {}
 
@@ -84,6 +84,18 @@ public final class RatisRecovery {
   /// @throws LogLostException if there is no usable log
   public static Optional<Path> repair(Path root, UUID group, Damage damage) throws IOException {
     return cutDamage(usable(root, group, damage), damage);
+  }
+
+  /// The last entry and the newest configuration of a log.
+  public record LogEnd(long term, long index, Set<LogMember> members) {}
+
+  /// Reads the end of a log. The node must be stopped.
+  ///
+  /// @throws LogLostException if there is no usable log
+  public static LogEnd end(Path root, UUID group) throws IOException {
+    var directory = usable(root, group, Damage.REFUSED);
+    var found = new LogValidator(directory, new SnapshotStore(directory)).validateForRecovery();
+    return new LogEnd(found.lastTerm(), found.lastIndex(), found.members());
   }
 
   /// Applies every entry of a log to an empty state machine. This includes entries not known to be

@@ -77,7 +77,7 @@ final class RatisStateMachine extends BaseStateMachine {
     /// Called when Ratis has closed the log, either on request or on its own.
     void closed();
 
-    /// Called when the local log has been deleted because this node is no longer a member.
+    /// Called when the local log has been closed because this node is no longer a member.
     void removed();
   }
 
