@@ -7,6 +7,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.seal.SealedBytes;
 import io.swarmdns.backup.seal.SealingStream;
+import io.swarmdns.backup.vault.Lineages;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.JournalEntries;
@@ -14,31 +15,32 @@ import io.swarmdns.proto.JournalEntry;
 import io.swarmdns.proto.JournalSegment;
 import io.swarmdns.proto.SignedPoint;
 import io.swarmdns.proto.SignerKeys;
+import io.swarmdns.system.Internal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.security.SecureRandom;
-import java.util.ArrayDeque;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.PriorityQueue;
 import java.util.Set;
 
 /// Writes and reads the journal: the committed entries of a placement group's log, saved in
 /// segments shortly after their commit. Replaying the journal brings a restore point up to date.
 ///
-/// Segments from successive leaders can overlap. An entry is identical in all segments that contain
-/// it.
+/// Segments from successive leaders can overlap. An entry is identical in all segments of one
+/// [io.swarmdns.backup.vault.Branch]. The reading methods use the branch that a restore prefers.
 public final class Journal {
   /// The format version that this build writes, and the highest that it can read.
-  private static final int FORMAT = 1;
+  private static final int FORMAT = 2;
+
+  /// The format version of a segment that does not name its history.
+  private static final int UNLINKED_FORMAT = 1;
 
   /// The maximum uncompressed size of the entries in one segment.
   private static final int ENTRIES_BYTES_MAX = 256 << 20;
 
-  private static final int SEGMENT_BYTES_MAX = ENTRIES_BYTES_MAX + (1 << 20);
+  static final int SEGMENT_BYTES_MAX = ENTRIES_BYTES_MAX + (1 << 20);
   private static final int COMPRESSION_LEVEL = 3;
 
   private Journal() {}
@@ -61,6 +63,27 @@ public final class Journal {
       PointSigner signer,
       SecureRandom random)
       throws IOException {
+    var header =
+        JournalSegment.newBuilder()
+            .setGroup(range.group)
+            .setTerm(range.term)
+            .setAfter(range.after)
+            .setLast(range.last);
+    return addLinked(vault, epoch, header.build(), entries, signer, random);
+  }
+
+  /// Like [#add], for a segment that can name its history.
+  ///
+  /// @param header the segment's group, term, indexes, lineage and link
+  @Internal
+  public static ObjectName addLinked(
+      Vault vault,
+      Epoch epoch,
+      JournalSegment header,
+      List<JournalEntry> entries,
+      PointSigner signer,
+      SecureRandom random)
+      throws IOException {
     byte[] plain = JournalEntries.newBuilder().addAllEntries(entries).build().toByteArray();
     if (plain.length > ENTRIES_BYTES_MAX) {
       throw new IllegalArgumentException(
@@ -72,13 +95,9 @@ public final class Journal {
       sealing.write(Zstd.compress(plain, COMPRESSION_LEVEL));
     }
     var segment =
-        JournalSegment.newBuilder()
-            .setFormat(FORMAT)
+        header.toBuilder()
+            .setFormat(header.hasLineage() ? FORMAT : UNLINKED_FORMAT)
             .setSwarm(epoch.swarm())
-            .setGroup(range.group)
-            .setTerm(range.term)
-            .setAfter(range.after)
-            .setLast(range.last)
             .setEpoch(epoch.id())
             .setEntries(ByteString.copyFrom(sealed.toByteArray()))
             .build();
@@ -87,9 +106,11 @@ public final class Journal {
     return name;
   }
 
-  private static ObjectName name(JournalSegment segment) {
-    return ObjectName.ofJournal(
-        segment.getGroup(), segment.getTerm(), segment.getAfter(), segment.getLast());
+  /// Returns the object name of a segment.
+  @Internal
+  public static ObjectName name(JournalSegment segment) {
+    var last = Lineages.end(segment.getLineage()).toBuilder().setIndex(segment.getLast()).build();
+    return ObjectName.ofJournal(segment.getGroup(), segment.getTerm(), segment.getAfter(), last);
   }
 
   /// Receives journal entries in log order.
@@ -112,24 +133,8 @@ public final class Journal {
       Sink sink,
       List<String> refused)
       throws IOException {
-    long reached = after;
-    var left = new ArrayDeque<>(segments(vault, group));
-    // Among the segments that can continue from here, prefer the one that reaches farthest.
-    var next = new PriorityQueue<>(Comparator.comparingLong(Segment::last).reversed());
-    while (true) {
-      while (!left.isEmpty() && left.element().after() <= reached) {
-        next.add(left.remove());
-      }
-      var segment = next.poll();
-      if (segment == null || segment.last() <= reached) {
-        return reached;
-      }
-      var entries = open(vault, segment.name, signer, keys, refused);
-      if (entries.isPresent()) {
-        deliver(entries.get(), reached, sink);
-        reached = segment.last();
-      }
-    }
+    return new JournalReader(vault, preferred(vault, group, signer), signer)
+        .read(after, 0, keys, sink, refused);
   }
 
   /// Reads the journal like [#read], but verifies and decrypts every segment, including redundant
@@ -143,43 +148,25 @@ public final class Journal {
       Sink sink,
       List<String> refused)
       throws IOException {
-    long reached = after;
-    for (var segment : segments(vault, group)) {
-      var entries = open(vault, segment.name, signer, keys, refused);
-      if (entries.isPresent() && segment.after() <= reached && segment.last() > reached) {
-        deliver(entries.get(), reached, sink);
-        reached = segment.last();
-      }
+    var all = new JournalReader(vault, vault.list(ObjectName.journal(group)), signer);
+    var problems = new ArrayList<String>();
+    for (var name : all.segments()) {
+      var _ = all.open(name, keys, problems);
     }
+    long reached = read(vault, group, after, signer, keys, sink, problems);
+    problems.stream().distinct().forEach(refused::add);
     return reached;
   }
 
-  private static void deliver(List<JournalEntry> entries, long reached, Sink sink)
+  private static List<ObjectName> preferred(Vault vault, int group, SignerKeys signer)
       throws IOException {
-    for (var entry : entries) {
-      if (entry.getIndex() > reached) {
-        sink.take(entry);
-      }
-    }
+    var branches = GroupHistory.branches(vault, group, signer);
+    return branches.isEmpty()
+        ? vault.list(ObjectName.journal(group))
+        : branches.getFirst().segments();
   }
 
-  /// Returns a segment's entries, or an empty result if the segment is damaged or belongs to
-  /// another cluster. Damage is reported in `refused`.
-  private static Optional<List<JournalEntry>> open(
-      Vault vault, ObjectName name, SignerKeys signer, EpochKeys keys, List<String> refused) {
-    byte[] bytes = {};
-    try {
-      bytes = vault.read(name, SEGMENT_BYTES_MAX);
-      return Optional.of(open(name, bytes, signer, keys));
-    } catch (IOException e) {
-      if (!isOfOtherCluster(bytes, signer)) {
-        refused.add(name + ": " + e.getMessage());
-      }
-      return Optional.empty();
-    }
-  }
-
-  private static boolean isOfOtherCluster(byte[] segment, SignerKeys signer) {
+  static boolean isOfOtherCluster(byte[] segment, SignerKeys signer) {
     try {
       var signed = SignedPoint.parseFrom(segment);
       var said = JournalSegment.parseFrom(signed.getPoint()).getSwarm();
@@ -195,61 +182,33 @@ public final class Journal {
   /// @param reached the index up to which the journal was read; the result is never lower
   public static long newest(Vault vault, int group, long reached, SignerKeys signer)
       throws IOException {
-    long newest = reached;
-    for (var segment : segments(vault, group)) {
-      if (segment.last() > newest && !isOfOtherCluster(vault, segment.name, signer)) {
-        newest = segment.last();
-      }
-    }
-    return newest;
-  }
-
-  private static boolean isOfOtherCluster(Vault vault, ObjectName name, SignerKeys signer) {
-    try {
-      return isOfOtherCluster(vault.read(name, SEGMENT_BYTES_MAX), signer);
-    } catch (IOException e) {
-      return false; // the segment is unreadable, so it cannot be attributed to another cluster
-    }
-  }
-
-  private record Segment(ObjectName name, ObjectName.Span span) {
-    long after() {
-      return span.after();
-    }
-
-    long last() {
-      return span.last();
-    }
-  }
-
-  /// Returns a placement group's segments, sorted by start index.
-  private static List<Segment> segments(Vault vault, int group) throws IOException {
-    return vault.list(ObjectName.journal(group)).stream()
-        .map(name -> new Segment(name, name.span().orElseThrow()))
-        .sorted(Comparator.comparingLong(Segment::after))
-        .toList();
+    return new JournalReader(vault, preferred(vault, group, signer), signer).newestIndex(reached);
   }
 
   /// Returns the IDs of the epochs whose keys are needed to read the entries above an index.
   /// Signatures are not verified until the segments are read.
   public static Set<ByteString> epochs(Vault vault, int group, long after) throws IOException {
+    return epochs(
+        vault,
+        vault.list(ObjectName.journal(group)).stream()
+            .filter(name -> name.position().getIndex() > after)
+            .toList());
+  }
+
+  static Set<ByteString> epochs(Vault vault, List<ObjectName> segments) throws IOException {
     var epochs = new HashSet<ByteString>();
-    for (var segment : segments(vault, group)) {
-      if (segment.last() > after) {
-        try {
-          var signed = SignedPoint.parseFrom(vault.read(segment.name, SEGMENT_BYTES_MAX));
-          epochs.add(JournalSegment.parseFrom(signed.getPoint()).getEpoch());
-        } catch (NoSuchFileException | InvalidProtocolBufferException e) {
-          // Skip the segment: another segment may cover the same entries.
-        }
+    for (var name : segments) {
+      try {
+        var signed = SignedPoint.parseFrom(vault.read(name, SEGMENT_BYTES_MAX));
+        epochs.add(JournalSegment.parseFrom(signed.getPoint()).getEpoch());
+      } catch (NoSuchFileException | InvalidProtocolBufferException e) {
+        // Skip the segment: another segment may cover the same entries.
       }
     }
     return epochs;
   }
 
-  private static List<JournalEntry> open(
-      ObjectName name, byte[] bytes, SignerKeys signer, EpochKeys keys) throws IOException {
-    var segment = check(name, bytes, signer);
+  static List<JournalEntry> decrypt(JournalSegment segment, EpochKeys keys) throws IOException {
     try {
       var epoch = keys.open(segment.getEpoch());
       byte[] compressed =

@@ -6,7 +6,9 @@ import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.BackupPoint;
+import io.swarmdns.proto.Lineage;
 import io.swarmdns.proto.SignerKeys;
+import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -57,6 +59,21 @@ public final class Points {
   public static ByteString add(
       Vault vault, Epoch epoch, State state, ArchiveWriter.Archive archive, PointSigner signer)
       throws IOException {
+    return add(vault, epoch, state, Lineage.getDefaultInstance(), archive, signer);
+  }
+
+  /// Stores a restore point that names its history.
+  ///
+  /// @param lineage ends at the index of `state`; empty for an unlinked restore point
+  @Internal
+  public static ByteString add(
+      Vault vault,
+      Epoch epoch,
+      State state,
+      Lineage lineage,
+      ArchiveWriter.Archive archive,
+      PointSigner signer)
+      throws IOException {
     var point =
         BackupPoint.newBuilder()
             .setFormat(FORMAT)
@@ -70,11 +87,17 @@ public final class Points {
             .setEpoch(epoch.id())
             .addAllPacks(archive.packs())
             .setContents(archive.contents())
-            .addAllGroups(state.groups)
-            .build();
-    byte[] signed = signer.sign(PointSigner.Kind.POINT, point.toByteArray()).toByteArray();
+            .addAllGroups(state.groups);
+    if (lineage.getSpansCount() > 0) {
+      point.setLineage(lineage);
+    }
+    byte[] signed = signer.sign(PointSigner.Kind.POINT, point.build().toByteArray()).toByteArray();
     vault.put(ObjectName.ofPoint(state.group, state.sequence), signed);
     return hash(signed);
+  }
+
+  static ObjectName name(BackupPoint point) {
+    return ObjectName.ofPoint(point.getGroup(), point.getSequence());
   }
 
   private static ByteString hash(byte[] signed) {
@@ -91,8 +114,13 @@ public final class Points {
   /// @param refused receives a message for each forged or damaged restore point
   public static List<BackupPoint> signedBy(SignerKeys signer, Vault vault, List<String> refused)
       throws IOException {
+    return signedBy(signer, vault, ObjectName.POINTS, refused);
+  }
+
+  static List<BackupPoint> signedBy(
+      SignerKeys signer, Vault vault, String prefix, List<String> refused) throws IOException {
     var points = new ArrayList<BackupPoint>();
-    for (ObjectName name : vault.list(ObjectName.POINTS)) {
+    for (ObjectName name : vault.list(prefix)) {
       if (name.isOfFiles()) {
         continue;
       }
@@ -115,8 +143,7 @@ public final class Points {
       throws IOException {
     try {
       var point = BackupPoint.parseFrom(PointSigner.open(signer, PointSigner.Kind.POINT, bytes));
-      if (!point.getSwarm().equals(signer.getSwarm())
-          || !ObjectName.ofPoint(point.getGroup(), point.getSequence()).equals(name)) {
+      if (!point.getSwarm().equals(signer.getSwarm()) || !name(point).equals(name)) {
         throw new IOException("the restore point's content does not match its name");
       }
       if (point.getFormat() > FORMAT) {

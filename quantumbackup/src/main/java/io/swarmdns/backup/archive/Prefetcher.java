@@ -58,6 +58,7 @@ final class Prefetcher<T> implements AutoCloseable {
 
   @Override
   public void close() {
+    current = null;
     next = NONE;
     background.close();
   }

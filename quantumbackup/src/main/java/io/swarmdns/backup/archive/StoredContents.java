@@ -3,11 +3,14 @@ package io.swarmdns.backup.archive;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import io.swarmdns.backup.vault.Contents;
+import io.swarmdns.backup.vault.Lineages;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.JournalSegment;
+import io.swarmdns.proto.Lineage;
 import io.swarmdns.proto.SignedPoint;
 import io.swarmdns.proto.SignerKeys;
+import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.util.ArrayList;
 
@@ -45,6 +48,20 @@ public final class StoredContents implements Contents {
     } catch (IllegalArgumentException e) {
       throw new IOException("the object is not a valid restore point", e);
     }
+  }
+
+  @Internal
+  @Override
+  public Lineage lineage(ObjectName name, byte[] bytes) throws IOException {
+    var content = SignedPoint.parseFrom(bytes).getPoint();
+    if (name.isPoint()) {
+      return BackupPoint.parseFrom(content).getLineage();
+    }
+    var lineage = JournalSegment.parseFrom(content).getLineage();
+    if (!Lineages.end(lineage).equals(name.position())) {
+      throw new IOException("the journal segment's content does not match its name");
+    }
+    return lineage;
   }
 
   /// Reads the epoch ID from the start of a journal segment. The entries, which can be large,

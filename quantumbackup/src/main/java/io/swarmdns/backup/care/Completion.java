@@ -2,12 +2,11 @@ package io.swarmdns.backup.care;
 
 import io.swarmdns.backup.archive.ObjectChecks;
 import io.swarmdns.backup.archive.StoredContents;
-import io.swarmdns.backup.vault.CoveredJournals;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.JoinedVault;
 import io.swarmdns.backup.vault.Keeping;
 import io.swarmdns.backup.vault.ObjectName;
-import io.swarmdns.backup.vault.Retention;
+import io.swarmdns.backup.vault.RetainedBackups;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.SignerKeys;
 import java.io.IOException;
@@ -79,17 +78,16 @@ public final class Completion {
     }
     var all = new ArrayList<>(vault.list(points));
     all.addAll(offered);
+    var joined = new JoinedVault(List.of(vault, others), others.check());
+    var retained = new RetainedBackups(joined, all, contents, keeping, nowSeconds, Long.MAX_VALUE);
     int count = 0;
-    for (ObjectName point : Retention.kept(all, keeping, nowSeconds)) {
+    for (ObjectName point : retained.points()) {
       if (offered.contains(point) && get(point)) {
         count++;
       }
     }
-    var retention = Retention.look(vault, keeping, contents, nowSeconds);
-    var journals = new ArrayList<>(others.list(ObjectName.journal(group)));
-    journals.removeAll(CoveredJournals.among(journals));
-    for (ObjectName journal : journals) {
-      if (retention.needs(journal)) {
+    for (ObjectName journal : others.list(ObjectName.journal(group))) {
+      if (retained.needs(journal)) {
         get(journal);
       }
     }

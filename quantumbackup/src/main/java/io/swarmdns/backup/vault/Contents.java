@@ -1,5 +1,7 @@
 package io.swarmdns.backup.vault;
 
+import io.swarmdns.proto.Lineage;
+import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.util.List;
 
@@ -23,4 +25,13 @@ public interface Contents {
   ///   if it is shorter
   /// @throws IOException if the bytes cannot be parsed
   ObjectName keyOfJournal(byte[] beginning) throws IOException;
+
+  /// Returns the lineage of a restore point or journal segment, which is empty for an unlinked
+  /// object.
+  ///
+  /// @throws IOException if the bytes cannot be parsed
+  @Internal
+  default Lineage lineage(ObjectName name, byte[] bytes) throws IOException {
+    return Lineage.getDefaultInstance();
+  }
 }

@@ -1,7 +1,9 @@
 package io.swarmdns.backup.vault;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.proto.HistoryPosition;
 import io.swarmdns.proto.StoredObject;
+import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -10,13 +12,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// The name of an object in a vault, which is also its relative path: `objects/HASH`, `keys/EPOCH`,
-/// `points/GROUP/SEQUENCE`, `points/files-NODE/SEQUENCE` or `journal/GROUP/TERM/AFTER-LAST`. No
-/// other form is accepted, so an untrusted name cannot refer to a path outside the vault.
+/// `points/GROUP/SEQUENCE`, `points/files-NODE/SEQUENCE` or
+/// `journal/GROUP/TERM/AFTER-LAST[-SPAN-TIME]`. No other form is accepted, so an untrusted name
+/// cannot refer to a path outside the vault.
 public record ObjectName(String text) implements Comparable<ObjectName> {
   private static final Pattern VALID =
       Pattern.compile(
           "objects/[0-9a-f]{64}|keys/[0-9a-f]{32}|points/([0-9]{1,3}|files-[a-z0-9-]{1,63})/[0-9]{12}"
-              + "|journal/[0-9]{1,3}/[0-9]{12}/[0-9]{15}-[0-9]{15}");
+              + "|journal/[0-9]{1,3}/[0-9]{12}/[0-9]{15}-[0-9]{15}(-[0-9a-f]{16}-[0-9]{15})?");
   private static final Pattern START =
       Pattern.compile("|(objects|keys|points|journal)/[0-9a-z/-]*");
   static final String OBJECTS = "objects/";
@@ -95,6 +98,31 @@ public record ObjectName(String text) implements Comparable<ObjectName> {
   /// @param after the log index just before the segment's first index
   public static ObjectName ofJournal(int group, long term, long after, long last) {
     return new ObjectName(journal(group) + String.format("%012d/%015d-%015d", term, after, last));
+  }
+
+  /// Returns the name of a journal segment that ends at a position. Segments of different histories
+  /// get different names.
+  @Internal
+  public static ObjectName ofJournal(int group, long term, long after, HistoryPosition last) {
+    var unlinked = ofJournal(group, term, after, last.getIndex());
+    return last.getSpan() == 0
+        ? unlinked
+        : new ObjectName(
+            unlinked + String.format("-%016x-%015d", last.getSpan(), last.getTimeMillis()));
+  }
+
+  /// Returns the position at which this journal segment ends. The name of an unlinked segment
+  /// provides only the index.
+  @Internal
+  public HistoryPosition position() {
+    String[] fields = text.substring(text.lastIndexOf('/') + 1).split("-", -1);
+    var position = HistoryPosition.newBuilder().setIndex(Long.parseLong(fields[1]));
+    if (fields.length > 2) {
+      position
+          .setSpan(HexFormat.fromHexDigitsToLong(fields[2]))
+          .setTimeMillis(Long.parseLong(fields[3]));
+    }
+    return position.build();
   }
 
   /// Returns the name prefix of a placement group's journal segments.

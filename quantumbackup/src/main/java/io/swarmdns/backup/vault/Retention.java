@@ -7,7 +7,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -28,8 +27,6 @@ public final class Retention {
   /// and no longer triggers attempts to fetch a replacement.
   private static final Duration ASIDE = Duration.ofDays(30);
 
-  private static final int POINT_BYTES_MAX = 16 << 20;
-
   private final OwnVault vault;
   private final Contents contents;
   private final long nowSeconds;
@@ -39,19 +36,23 @@ public final class Retention {
 
   private final Set<ObjectName> deletable;
   private final Set<ObjectName> needed = new HashSet<>();
-  private final NeededJournals journals = new NeededJournals();
+  private final RetainedBackups retained;
 
-  private Retention(
-      OwnVault vault,
-      Contents contents,
-      long nowSeconds,
-      long unnamedSeconds,
-      Set<ObjectName> deletable) {
+  private Retention(OwnVault vault, Keeping keeping, Contents contents, long nowSeconds)
+      throws IOException {
     this.vault = vault;
     this.contents = contents;
     this.nowSeconds = nowSeconds;
-    this.unnamedSeconds = unnamedSeconds;
-    this.deletable = deletable;
+    long lockSeconds = vault.lockSeconds();
+    unnamedSeconds = Math.max(UNNAMED.toSeconds(), lockSeconds);
+    long lockedSinceSeconds =
+        lockSeconds > 0 ? nowSeconds - lockSeconds - UNNAMED.toSeconds() : Long.MAX_VALUE;
+    var points = vault.list(ObjectName.POINTS);
+    retained =
+        new RetainedBackups(vault, points, contents, keeping, nowSeconds, lockedSinceSeconds);
+    deletable = new HashSet<>(points);
+    deletable.removeAll(retained.points());
+    retained.points().forEach(point -> needed.addAll(retained.metadata(point).objects()));
   }
 
   /// Returns the restore points that the retention policy keeps.
@@ -77,49 +78,12 @@ public final class Retention {
   ///   then unknown
   public static Retention look(OwnVault vault, Keeping keeping, Contents contents, long nowSeconds)
       throws IOException {
-    var points = vault.list(ObjectName.POINTS);
-    var kept = kept(points, keeping, nowSeconds);
-    long lockSeconds = vault.lockSeconds();
-    if (lockSeconds > 0) {
-      kept.addAll(locked(points, nowSeconds - lockSeconds - UNNAMED.toSeconds()));
-    }
-    var deletable = new HashSet<>(points);
-    deletable.removeAll(kept);
-    var retention =
-        new Retention(
-            vault, contents, nowSeconds, Math.max(UNNAMED.toSeconds(), lockSeconds), deletable);
-    for (var point : points) {
-      var taken = contents.point(vault.read(point, POINT_BYTES_MAX));
-      retention.journals.add(point.owner(), taken.index(), kept.contains(point));
-      if (kept.contains(point)) {
-        retention.needed.addAll(taken.objects());
-      }
-    }
-    return retention;
-  }
-
-  /// Returns the restore points that cannot be deleted yet because their journal segments could
-  /// still be under S3 Object Lock. The segments of a restore point are written until the next
-  /// restore point is created, so the next restore point's time decides.
-  ///
-  /// @param points the restore points in name order
-  /// @param lockedSince objects stored after this time, in seconds since 1970, could still be
-  ///   locked
-  private static Set<ObjectName> locked(List<ObjectName> points, long lockedSince) {
-    var locked = new HashSet<ObjectName>();
-    for (int i = 1; i < points.size(); i++) {
-      var next = points.get(i);
-      var point = points.get(i - 1);
-      if (next.owner().equals(point.owner()) && next.sequence() > lockedSince) {
-        locked.add(point);
-      }
-    }
-    return locked;
+    return new Retention(vault, keeping, contents, nowSeconds);
   }
 
   /// Returns whether a journal segment must be kept.
   public boolean needs(ObjectName journal) {
-    return journals.isNeeded(journal);
+    return retained.needs(journal);
   }
 
   /// Deletes the objects that are no longer needed.
@@ -131,10 +95,8 @@ public final class Retention {
     // This order is safe if the run is interrupted. Journal segments are deleted before their
     // restore point, or they would appear to belong to the previous one. A restore point is deleted
     // before the objects that it refers to.
-    var covered = CoveredJournals.among(vault.list(ObjectName.JOURNALS));
-    int count =
-        delete(
-            ObjectName.JOURNALS, name -> (covered.contains(name) || !needs(name)) && isOld(name));
+
+    int count = delete(ObjectName.JOURNALS, name -> !needs(name) && isOld(name));
     count += delete(ObjectName.POINTS, deletable::contains);
     count += delete(ObjectName.OBJECTS, name -> !needed.contains(name) && isOld(name));
     var keys = new HashSet<>(vault.list(ObjectName.KEYS));

@@ -1,6 +1,7 @@
 package io.swarmdns.ctl.backup;
 
 import io.swarmdns.backup.archive.EpochKeys;
+import io.swarmdns.backup.archive.GroupHistory;
 import io.swarmdns.backup.archive.Journal;
 import io.swarmdns.backup.archive.Points;
 import io.swarmdns.backup.archive.SavedSwarm;
@@ -124,9 +125,11 @@ final class BackupVerifyCommand implements Callable<Integer> {
     var points = Points.signedBy(signer, cluster.vault(), refused);
     var newest = new TreeMap<Integer, BackupPoint>();
     var saved = new TreeSet<Integer>();
-    for (var point : points) { // ordered oldest first
-      newest.put(point.getGroup(), point);
-      saved.addAll(point.getGroupsList());
+    points.forEach(point -> saved.addAll(point.getGroupsList()));
+    for (var history :
+        GroupHistory.read(cluster.vault(), signer, List.of(), new ArrayList<>()).values()) {
+      history.points().stream().findFirst().ifPresent(point -> newest.put(history.group(), point));
+      history.warnings().forEach(RootCommand.of(spec).context().terminal().err()::println);
     }
     boolean good = true;
     for (var point : points) {

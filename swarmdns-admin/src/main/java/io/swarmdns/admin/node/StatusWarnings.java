@@ -6,6 +6,7 @@ import io.swarmdns.authority.catalog.CatalogWarnings;
 import io.swarmdns.authority.dnssec.SigningReport;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.cluster.backup.ForkWarning;
 import io.swarmdns.gossip.identity.ClockSkew;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.proto.BackupDrill;
@@ -334,6 +335,10 @@ final class StatusWarnings {
           "backups are not set up; run swarmctl backup"
               + " keygen, then swarmctl backup recipients add");
     }
+    settings
+        .savedGroups()
+        .forEach(
+            (group, saved) -> ForkWarning.of(group, saved.getFork(), now).ifPresent(warnings::add));
     for (var unsaved : settings.unsaved()) {
       warnings.add(
           prefix(unsaved.getNode(), unsaved.getSinceMillis())

@@ -97,7 +97,8 @@ public final class NodePermissions {
   /// is allowed to make the change.
   static Optional<Refused> rejection(Settings cluster, String node, SettingsChange change) {
     boolean isOwn =
-        change.getSetList().stream().allMatch(setting -> maySet(node, setting, change))
+        !change.getStartsSpan()
+            && change.getSetList().stream().allMatch(setting -> maySet(node, setting, change))
             && change.getRemoveList().stream().allMatch(key -> mayRemove(node, key, change));
     return isOwn ? Optional.empty() : rejectIfRestricted(cluster, node);
   }

@@ -38,7 +38,8 @@ final class PlacementBatcher {
   /// Sends a settings change to the leader. Only zone placement changes are merged; other changes
   /// are sent immediately.
   CompletableFuture<EditOutcome> submit(SettingsChange change) {
-    if (!Settings.keys(change).allMatch(key -> key.getKind() == SettingKey.Kind.PLACED_ZONE)) {
+    if (change.getStartsSpan()
+        || !Settings.keys(change).allMatch(key -> key.getKind() == SettingKey.Kind.PLACED_ZONE)) {
       return leader.apply(change);
     }
     var outcome = new CompletableFuture<EditOutcome>();

@@ -6,10 +6,12 @@ import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.gossip.log.LogStateMachine;
 import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.FinishedChangeset;
+import io.swarmdns.proto.Lineage;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.ReplacedTtl;
 import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.SnapshotHeader;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Commit;
 import io.swarmdns.zone.store.InView;
@@ -55,6 +57,7 @@ public final class GroupState extends GroupView implements LogStateMachine {
 
   private volatile Optional<AuditListener> audit = Optional.empty();
   private final RequestLedger ledger = new RequestLedger();
+  private final LineageTracker lineage = new LineageTracker();
 
   private final ChangesetApplier applier;
 
@@ -151,6 +154,10 @@ public final class GroupState extends GroupView implements LogStateMachine {
     listeners.add(listener);
   }
 
+  public void unsubscribe(AppliedListener listener) {
+    listeners.remove(listener);
+  }
+
   /// Registers a listener for settings changes, and calls it immediately with the current settings.
   /// Concurrent changes are delivered after that call, so the last notification always has the
   /// current settings.
@@ -227,6 +234,11 @@ public final class GroupState extends GroupView implements LogStateMachine {
     return position;
   }
 
+  /// Returns the history of the applied entries, which is empty below [FeatureLevel#ONE_HISTORY].
+  public Lineage lineage() {
+    return lineage.lineage();
+  }
+
   /// The index of the last log entry that might already be visible to queries. This index can be
   /// ahead of [#position], because zones are published before the position advances.
   public long visibleIndex() {
@@ -299,6 +311,9 @@ public final class GroupState extends GroupView implements LogStateMachine {
       case BODY_NOT_SET -> {}
     }
     applier.end();
+    if (level >= FeatureLevel.ONE_HISTORY) {
+      lineage.append(index, entry);
+    }
     setPosition(term, index, entry.getTimeMillis());
     held = new LogPosition(term, index);
     if (!audited.isEmpty()) {
@@ -382,7 +397,16 @@ public final class GroupState extends GroupView implements LogStateMachine {
 
   /// Captures the current state, excluding unfinished uploads.
   SnapshotWriter freeze() {
-    return SnapshotWriter.freeze(level, position, settings, ledger, zones, store);
+    var header =
+        SnapshotHeader.newBuilder()
+            .setFormat(level)
+            .setIndex(position.index())
+            .setTerm(position.term())
+            .setTimeMillis(position.timeMillis());
+    if (level >= FeatureLevel.ONE_HISTORY) {
+      header.setLineage(lineage());
+    }
+    return SnapshotWriter.freeze(header.build(), settings, ledger, zones, store);
   }
 
   /// Makes the next restore serve each zone as soon as it has been read. Use this only if the state
@@ -435,6 +459,7 @@ public final class GroupState extends GroupView implements LogStateMachine {
       ledger.replaceBy(restored.requests());
       uploads.clear();
       level = restored.level();
+      lineage.reset(restored.lineage());
       setSettings(restored.settings());
       // Use the same position as the nodes that applied every entry, because nodes compare their
       // positions.
@@ -477,6 +502,7 @@ public final class GroupState extends GroupView implements LogStateMachine {
     ledger.replaceBy(Map.of());
     uploads.clear();
     level = FeatureLevel.FIRST;
+    lineage.reset(Lineage.getDefaultInstance());
     setSettings(Settings.EMPTY);
     applyingIndex = -1;
     position = Position.NONE;

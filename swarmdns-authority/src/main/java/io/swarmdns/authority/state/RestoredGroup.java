@@ -4,7 +4,9 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.proto.ArchivedStream;
 import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.ChangesetBatch;
+import io.swarmdns.proto.FinishedChangeset;
 import io.swarmdns.proto.JournalEntry;
+import io.swarmdns.proto.Lineage;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.NameHash;
@@ -23,6 +25,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -41,6 +44,9 @@ public final class RestoredGroup implements AutoCloseable {
   private long auditedIndex = -1;
   private int auditedNumber;
   private final Set<ZoneId> untouched;
+  private final Set<ZoneId> touched;
+  private boolean wasRejected;
+  private OptionalLong mismatchMillis = OptionalLong.empty();
   private final ZoneStore store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
   private final GroupState state = new GroupState(store, new ProposedVersions(store));
 
@@ -88,6 +94,9 @@ public final class RestoredGroup implements AutoCloseable {
   /// @throws IOException if the snapshot is damaged
   public RestoredGroup(SavedStreams saved, Set<ZoneId> touched, Extent extent) throws IOException {
     this.saved = saved;
+    this.touched = Set.copyOf(touched);
+    state.subscribe((_, results) ->
+        wasRejected = results.values().stream().anyMatch(ApplyResult.Denied.class::isInstance));
     if (extent == Extent.EVERYTHING) {
       state.audit(this::keepAudit);
     }
@@ -150,7 +159,24 @@ public final class RestoredGroup implements AutoCloseable {
           ChangesetBatch.newBuilder()
               .addChangesets(JournalledEdits.complete(changeset, this::digest));
       apply(entry, read.toBuilder().setChangesets(alone).build());
+      if (wasRejected && mismatchMillis.isEmpty() && isLoaded(changeset)) {
+        mismatchMillis = OptionalLong.of(entry.getTimeMillis());
+      }
     }
+  }
+
+  private boolean isLoaded(FinishedChangeset changeset) {
+    var origins = changeset.getZonesList().stream().map(zone -> zone.getOrigin()).toList();
+    return touched.stream().map(ZoneMessages::zone).anyMatch(origins::contains);
+  }
+
+  /// Returns the time of the first applied changeset that did not match the loaded zones.
+  public OptionalLong mismatchMillis() {
+    return mismatchMillis;
+  }
+
+  public Lineage lineage() {
+    return state.lineage();
   }
 
   private Optional<ZoneDigest> digest(ZoneId id) {
@@ -233,6 +259,7 @@ public final class RestoredGroup implements AutoCloseable {
   /// Releases the memory of the loaded zones.
   @Override
   public void close() {
+    audited.clear();
     state.clear();
     store.epochs().collect();
   }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.DeletedZoneStore.Tombstone;
 import io.swarmdns.authority.state.GroupState.Position;
 import io.swarmdns.authority.state.ZoneLedger.ReplicatedZone;
+import io.swarmdns.proto.Lineage;
 import io.swarmdns.proto.RequestOutcome;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SnapshotDeletedZone;
@@ -92,6 +93,10 @@ final class SnapshotReader implements AutoCloseable {
   Position position() {
     return new Position(
         header.getTerm(), header.getIndex(), header.getTimeMillis(), ByteString.EMPTY);
+  }
+
+  Lineage lineage() {
+    return header.getLineage();
   }
 
   Settings settings() {

@@ -89,15 +89,14 @@ public final class SnapshotStreams {
 
   /// Splits a snapshot into named streams.
   ///
-  /// @return the timestamp of the last log entry in the snapshot, by the leader's clock, in
-  ///   milliseconds since 1970
+  /// @return the snapshot's header
   /// @throws IOException if the snapshot is damaged, or a stream cannot be written
-  public static long split(InputStream snapshot, Sink to) throws IOException {
+  public static SnapshotHeader split(InputStream snapshot, Sink to) throws IOException {
     var frames = new SnapshotFrames.Reader(snapshot);
     to.begin(HEAD);
     var out = new SnapshotFrames.Writer(to.out());
     var part = frames.read();
-    long timeMillis = part.getHeader().getTimeMillis();
+    var header = part.getHeader();
     long zones = 0;
     while (!part.hasTrailer() && !part.hasDeletedZone()) {
       if (part.hasZone()) {
@@ -118,7 +117,7 @@ public final class SnapshotStreams {
     if (part.getTrailer().getZones() != zones) {
       throw new IOException("the number of zones in the snapshot does not match its trailer");
     }
-    return timeMillis;
+    return header;
   }
 
   /// One restored placement group, as input for [#merge].

@@ -2,7 +2,6 @@ package io.swarmdns.authority.state;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.DeletedZoneStore.Tombstone;
-import io.swarmdns.authority.state.GroupState.Position;
 import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.proto.SnapshotDeletedZone;
 import io.swarmdns.proto.SnapshotHeader;
@@ -25,8 +24,7 @@ import java.util.Set;
 /// A snapshot of a placement group's state at one log index, ready to be written. It holds leases
 /// on the zone versions and copies of the remaining state.
 record SnapshotWriter(
-    int level,
-    Position position,
+    SnapshotHeader header,
     Settings settings,
     Map<ByteString, RequestLedger.Outcome> requests,
     List<FrozenZone> zones,
@@ -38,11 +36,8 @@ record SnapshotWriter(
   private record FrozenZone(Lease<ZoneVersion> version, VersionStamp stamp, ZoneHistory history) {}
 
   /// Captures the current state.
-  ///
-  /// @param level the highest [FeatureLevel] of the entries in the state
   static SnapshotWriter freeze(
-      int level,
-      Position position,
+      SnapshotHeader header,
       Settings settings,
       RequestLedger ledger,
       ZoneLedger zones,
@@ -60,21 +55,13 @@ record SnapshotWriter(
       deleted = zones.copyTombstones();
     }
     var requests = new LinkedHashMap<>(ledger.all());
-    return new SnapshotWriter(level, position, settings, requests, frozen, deleted);
+    return new SnapshotWriter(header, settings, requests, frozen, deleted);
   }
 
   @Override
   public void writeTo(OutputStream out) throws IOException {
     var frames = new SnapshotFrames.Writer(out);
-    frames.write(
-        SnapshotPart.newBuilder()
-            .setHeader(
-                SnapshotHeader.newBuilder()
-                    .setFormat(level)
-                    .setIndex(position.index())
-                    .setTerm(position.term())
-                    .setTimeMillis(position.timeMillis()))
-            .build());
+    frames.write(SnapshotPart.newBuilder().setHeader(header).build());
     for (var setting : settings.all()) {
       frames.write(SnapshotPart.newBuilder().setSetting(setting).build());
     }

@@ -98,13 +98,11 @@ final class AuditLogBackup {
 
   /// Writes a group's audit log into new directories, which no placement group appends to.
   ///
-  /// @param points all backups of the group, the newest first
   /// @param omissions receives a sentence for each part that cannot be restored
   /// @return the number of entries written
   static long restore(
       GroupBackupReader.Source from,
       GroupBackupReader group,
-      List<BackupPoint> points,
       AuditReader log,
       Consumer<String> omissions) {
     String prefix =
@@ -121,7 +119,7 @@ final class AuditLogBackup {
     long count = 0;
     try {
       count += restoreJournal(group, log.files(prefix + group.number() + ".journal"));
-      for (var point : ofEarlierLeaders(group.point(), points)) {
+      for (var point : ofEarlierLeaders(group.point(), group.history().points())) {
         try {
           archives.add(Points.open(from.vault(), point, from.keys()));
         } catch (IOException e) {

@@ -3,8 +3,10 @@ package io.swarmdns.cluster.backup;
 import io.swarmdns.authority.placement.NodePlacement;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.backup.archive.GroupHistory;
 import io.swarmdns.backup.archive.ObjectChecks;
 import io.swarmdns.backup.archive.StoredContents;
+import io.swarmdns.backup.vault.Branch;
 import io.swarmdns.backup.vault.CoveredJournals;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.JoinedVault;
@@ -136,7 +138,7 @@ public final class BackupCopyReconciler {
     }
     var all = new JoinedVault(vaults(saved.getNodesList()), new ObjectChecks(signer));
     var task = holders.replicator(group, copies);
-    var have = task.replicate(all, objects(all, group, saved), saved.getNodesList());
+    var have = task.replicate(all, objects(all, group, saved, signer), saved.getNodesList());
     var next = saved.toBuilder();
     task.recordHolders(have, next);
     if (!have.isEmpty() && differs(saved, next)) {
@@ -169,13 +171,21 @@ public final class BackupCopyReconciler {
 
   /// Lists the objects of a backup in the order in which they are copied: the data, then the backup
   /// point, then the journal segments that follow the backup.
-  private List<ObjectName> objects(Vault from, int group, SavedGroup saved) throws IOException {
+  private List<ObjectName> objects(Vault from, int group, SavedGroup saved, SignerKeys signer)
+      throws IOException {
     var contents = new StoredContents();
     var name = ObjectName.ofPoint(group, saved.getSequence());
     var point = contents.point(from.read(name, POINT_BYTES_MAX));
     var objects = new LinkedHashSet<>(point.objects());
     objects.add(name);
-    var journals = new ArrayList<>(from.list(ObjectName.journal(group)));
+    // Abandoned branches are not spread to further vaults.
+    var journals =
+        new ArrayList<>(
+            GroupHistory.branches(from, group, signer).stream()
+                .filter(branch -> branch.points().contains(name))
+                .findFirst()
+                .map(Branch::segments)
+                .orElse(List.of()));
     journals.removeAll(CoveredJournals.among(journals));
     for (ObjectName journal : journals) {
       if (journal.span().orElseThrow().last() > point.index()) {

@@ -10,6 +10,7 @@ import io.swarmdns.backup.archive.Epoch;
 import io.swarmdns.backup.archive.Points;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.backup.vault.Lineages;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.cluster.audit.AuditReader;
 import io.swarmdns.cluster.node.ClusterContext;
@@ -52,6 +53,7 @@ public final class BackupScheduler {
   private final VaultRegistry holders;
   private final EpochKeyRotation epochs;
   private final GroupJournals journals;
+  private final ForkMonitor forks;
   private final BackupFailureTracker failures;
   private final VaultSpaceMonitor spaceMonitor;
   private final AtomicBoolean saving = new AtomicBoolean();
@@ -72,6 +74,7 @@ public final class BackupScheduler {
     settings = context.settingsWriter();
     spaceMonitor = new VaultSpaceMonitor(vault, context.peers(), context.clock());
     failures = new BackupFailureTracker(context, settings, spaceMonitor);
+    forks = new ForkMonitor(context, holders);
     epochs = new EpochKeyRotation(vault, context.clock(), context.random());
     journals =
         new GroupJournals(
@@ -100,7 +103,7 @@ public final class BackupScheduler {
     }
   }
 
-  /// Returns the groups that this node leads and that are due for a backup.
+  /// Returns the groups that this node leads and that are due for a backup or a check for forks.
   private List<GroupContext> dueGroups() {
     var now = context.state().settings();
     var due = new ArrayList<GroupContext>();
@@ -114,11 +117,15 @@ public final class BackupScheduler {
             .filter(group -> group.log().status().isLeader())
             .filter(group -> group.state().position().index() >= 0) // skip empty groups
             .filter(_ -> !failures.isBackingOff(number))
-            .filter(group -> isDue(now, number))
+            .filter(group -> isDue(group) || forks.isCheckDue(group))
             .ifPresent(due::add);
       }
     }
     return due;
+  }
+
+  private boolean isDue(GroupContext group) {
+    return isDue(context.state().settings(), group.number()) || forks.needsBackup(group);
   }
 
   private boolean isDue(Settings now, int group) {
@@ -160,10 +167,15 @@ public final class BackupScheduler {
     }
   }
 
-  /// Backs up one group. A failure is recorded, and does not prevent the backup of other groups.
+  /// Backs up one group if necessary. A failure is recorded, and does not prevent the backup of
+  /// other groups.
   private void saveDue(GroupContext group, PointSigner signer) throws InterruptedException {
     try {
-      save(group, epoch(signer), signer);
+      var check = forks.check(group, signer.keys());
+      if (!isDue(group)) {
+        return;
+      }
+      save(group, check, epoch(signer), signer);
       failures.onSuccess(group.number());
       journals
           .of(group.number())
@@ -189,7 +201,7 @@ public final class BackupScheduler {
     }
   }
 
-  private void save(GroupContext group, Epoch epoch, PointSigner signer)
+  private void save(GroupContext group, ForkMonitor.Check check, Epoch epoch, PointSigner signer)
       throws IOException, InterruptedException {
     var cluster = context.state().settings();
     long startMillis = Math.max(context.clock().millis(), lastRecipientMillis(cluster));
@@ -201,12 +213,17 @@ public final class BackupScheduler {
     // recorded in the cluster's settings.
     state.setSequence(
         Math.max(last.map(SavedGroup::getSequence).orElse(0L) + 1, startMillis / 1000));
+    state.setSequence(Math.max(state.getSequence(), check.sequenceMin()));
+    if (check.fork().getFoundMillis() > 0) {
+      state.setFork(check.fork());
+    }
     state.setDurableMillis(last.map(SavedGroup::getDurableMillis).orElse(0L));
     var before = last.map(SavedGroup::getPoint).orElse(ByteString.EMPTY);
     ArrayList<ObjectName> objects;
     try (var snapshot = awaitSnapshot(group);
         var archive = new ArchiveWriter(vault, epoch, context.random())) {
-      long timeMillis = SnapshotStreams.split(snapshot.content(), archiveSink(archive));
+      var header = SnapshotStreams.split(snapshot.content(), archiveSink(archive));
+      long timeMillis = header.getTimeMillis();
       AuditLogBackup.save(
           AuditReader.of(context.files().dataDirectory()),
           group.number(),
@@ -214,18 +231,22 @@ public final class BackupScheduler {
           entry -> entry.getIndex() <= snapshot.index() || entry.getTimeMillis() <= timeMillis,
           archive);
       var written = archive.finish();
+      // A linked point ends before any internal entries, whose indexes another branch can reuse.
       var point =
           new Points.State(
               group.number(),
               state.getSequence(),
               before,
-              snapshot.index(),
-              snapshot.term(),
+              header.hasLineage() ? header.getIndex() : snapshot.index(),
+              header.hasLineage() ? header.getTerm() : snapshot.term(),
               timeMillis,
               List.copyOf(savedGroups(cluster, group.number())));
       state.setIndex(snapshot.index());
+      if (header.hasLineage()) {
+        state.setPosition(Lineages.end(header.getLineage()));
+      }
       state.setBytes(written.bytes());
-      state.setPoint(Points.add(vault, epoch, point, written, signer));
+      state.setPoint(Points.add(vault, epoch, point, header.getLineage(), written, signer));
       objects = new ArrayList<>(written.objects());
     }
     objects.addFirst(ObjectName.ofKey(epoch.id()));

@@ -5,13 +5,13 @@ import io.swarmdns.authority.state.RestoredDeletions;
 import io.swarmdns.authority.state.RestoredGroup;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.SnapshotStreams;
+import io.swarmdns.backup.archive.AmbiguousHistoryException;
 import io.swarmdns.backup.archive.EpochKeys;
+import io.swarmdns.backup.archive.GroupHistory;
 import io.swarmdns.backup.archive.Heirs;
-import io.swarmdns.backup.archive.Points;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.cluster.audit.AuditReader;
-import io.swarmdns.cluster.backup.JournalScan.Limit;
 import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.gossip.log.ratis.LogSeeder;
 import io.swarmdns.proto.BackupPoint;
@@ -28,14 +28,13 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -59,8 +58,7 @@ public final class ClusterRestore implements LogSnapshot {
   private final GroupBackupReader.Source source;
   private final long nowMillis;
 
-  /// The backups of each group, the newest first.
-  private final Map<Integer, List<BackupPoint>> points;
+  private final Collection<GroupHistory> histories;
 
   private final Set<Integer> damaged = new HashSet<>();
   private List<Succession> successions = List.of();
@@ -79,56 +77,76 @@ public final class ClusterRestore implements LogSnapshot {
   public record GroupSummary(int number, int zones, Instant until) {}
 
   private ClusterRestore(
-      GroupBackupReader.Source source, Map<Integer, List<BackupPoint>> points, long nowMillis) {
-    this.points = points;
+      GroupBackupReader.Source source, Collection<GroupHistory> histories, long nowMillis) {
+    this.histories = histories;
     this.source = source;
     this.nowMillis = nowMillis;
     serials = new RestoreSerials(nowMillis);
   }
 
+  /// Opens the preferred branch of each placement group.
+  public static ClusterRestore open(
+      Vault vault, BackupIdentity identity, long untilMillis, long nowMillis, List<String> refused)
+      throws IOException {
+    return open(vault, identity, List.of(), untilMillis, nowMillis, refused);
+  }
+
+  /// @param branches the IDs of the branches that the operator has selected
   /// @param untilMillis edits after this time are not restored; in milliseconds since 1970, by the
   ///   leader's clock
   /// @param nowMillis the current time, in milliseconds since 1970
   /// @param refused receives a sentence for each object that is missing or fails verification
   /// @throws IOException if there is nothing to restore, or the backups cannot be opened
   public static ClusterRestore open(
-      Vault vault, BackupIdentity identity, long untilMillis, long nowMillis, List<String> refused)
+      Vault vault,
+      BackupIdentity identity,
+      List<String> branches,
+      long untilMillis,
+      long nowMillis,
+      List<String> refused)
       throws IOException {
     return open(
         new GroupBackupReader.Source(
             vault, identity.signer(), EpochKeys.of(vault, identity), Optional.empty(), refused),
+        branches,
         untilMillis,
         nowMillis);
   }
 
-  /// Returns the backup points of each group, newest first. Groups without a point at or before
-  /// `untilMillis` are omitted.
-  static SortedMap<Integer, List<BackupPoint>> points(
-      Vault vault, SignerKeys signer, long untilMillis, List<String> refused) throws IOException {
-    var points = new TreeMap<Integer, List<BackupPoint>>();
-    for (var point : Points.signedBy(signer, vault, refused)) { // sorted, oldest first
-      points.computeIfAbsent(point.getGroup(), _ -> new ArrayList<>()).addFirst(point);
-    }
-    var oldest = points.values().stream().mapToLong(group -> group.getLast().getTimeMillis()).min();
-    points.values().removeIf(group -> group.getLast().getTimeMillis() > untilMillis);
-    if (points.isEmpty()) {
+  /// Selects the history of each group, in the order of the groups' numbers. Groups whose first
+  /// backup is later than `untilMillis` are omitted.
+  static List<GroupHistory> histories(
+      Vault vault, SignerKeys signer, List<String> branches, long untilMillis, List<String> refused)
+      throws IOException {
+    var histories = new ArrayList<>(GroupHistory.select(vault, signer, branches, refused).values());
+    var oldest =
+        histories.stream()
+            .flatMap(history -> history.points().stream())
+            .mapToLong(BackupPoint::getTimeMillis)
+            .min();
+    histories.removeIf(
+        history -> !history.points().isEmpty() && history.pointsUntil(untilMillis).isEmpty());
+    if (histories.isEmpty()) {
       throw new IOException(
           oldest.isPresent()
               ? "no backup is old enough: the oldest backup was made at "
                   + Instant.ofEpochMilli(oldest.getAsLong())
               : "no backup was found for the cluster that this backup key belongs to");
     }
-    return points;
+    return histories;
   }
 
-  static ClusterRestore open(GroupBackupReader.Source from, long untilMillis, long nowMillis)
+  static ClusterRestore open(
+      GroupBackupReader.Source from, List<String> branches, long untilMillis, long nowMillis)
       throws IOException {
-    var points = points(from.vault(), from.signer(), untilMillis, from.problems());
-    var limit = new Limit(Long.MAX_VALUE, untilMillis);
-    var restoration = new ClusterRestore(from, points, nowMillis);
+    var histories = histories(from.vault(), from.signer(), branches, untilMillis, from.problems());
+    var restoration = new ClusterRestore(from, histories, nowMillis);
     try {
-      for (var group : points.values()) {
-        restoration.open(group, limit);
+      for (var history : histories) {
+        restoration.open(history, untilMillis);
+      }
+      if (!branches.isEmpty()) {
+        restoration.collectPreferredSerials();
       }
       if (restoration.groups.isEmpty()) {
         throw new IOException(
@@ -136,7 +154,7 @@ public final class ClusterRestore implements LogSnapshot {
       }
       restoration.deduplicateZones();
       restoration.inherited = restoration.groups.getFirst().state().settings();
-      restoration.newest = restoration.newestSettings(points.getOrDefault(0, List.of()));
+      restoration.newest = restoration.newestSettings();
       return restoration;
     } catch (IOException | RuntimeException e) {
       restoration.close();
@@ -146,26 +164,42 @@ public final class ClusterRestore implements LogSnapshot {
 
   /// Opens the backup of one group. A damaged group does not prevent the restore of the other
   /// groups.
-  private void open(List<BackupPoint> points, Limit limit) throws IOException {
+  private void open(GroupHistory history, long untilMillis) throws IOException {
     try {
-      groups.add(GroupBackupReader.open(source, points, limit, serials));
+      groups.add(GroupBackupReader.open(source, history, untilMillis, serials));
+    } catch (AmbiguousHistoryException e) {
+      throw e;
     } catch (IOException e) {
       if (source.onlyZone().isPresent()) {
         throw e; // the requested zone may be in this group
       }
-      damaged.add(points.getFirst().getGroup());
+      damaged.add(history.group());
     }
+  }
+
+  /// Secondary servers can have the serials of the branches that a restore would have preferred.
+  private void collectPreferredSerials() throws IOException {
+    for (var preferred :
+        GroupHistory.read(source.vault(), source.signer(), List.of(), new ArrayList<>()).values()) {
+      if (!preferred.points().isEmpty()) {
+        GroupBackupReader.collectSerials(source, preferred, serials);
+      }
+    }
+  }
+
+  /// Describes the branches that are not restored.
+  public List<String> forks() {
+    return histories.stream().flatMap(history -> history.warnings().stream()).toList();
   }
 
   /// Returns the newest settings in the backups. The DNSSEC keys of signed zones come from these
   /// settings, even when an earlier point in time is restored.
-  ///
-  /// @param points the backup points of group 0, newest first
-  private Settings newestSettings(List<BackupPoint> points) {
+  private Settings newestSettings() {
     var restored = groups.getFirst();
     boolean hasLater =
         restored.number() == 0
-            && (restored.isLimited() || restored.readIndex() < points.getFirst().getIndex());
+            && (restored.isLimited()
+                || restored.readIndex() < restored.history().points().getFirst().getIndex());
     if (!hasLater || source.onlyZone().isPresent()) {
       return restored.state().settings();
     }
@@ -178,9 +212,10 @@ public final class ClusterRestore implements LogSnapshot {
             Optional.of(ZoneId.of(DomainName.ROOT)),
             problems);
     try (var last =
-        GroupBackupReader.open(noZones, points, Limit.NONE, new RestoreSerials(nowMillis))) {
+        GroupBackupReader.open(
+            noZones, restored.history(), Long.MAX_VALUE, new RestoreSerials(nowMillis))) {
       var settings = last.state().settings();
-      isNewestComplete = !last.isIncomplete(0);
+      isNewestComplete = !last.isIncomplete();
       if (!isNewestComplete && !settings.all(Kind.SIGNED_ZONE).isEmpty()) {
         source.problems().add(OLD_KEYS + String.join("; ", problems));
       }
@@ -312,7 +347,16 @@ public final class ClusterRestore implements LogSnapshot {
   /// Returns the zones and edits that the former cluster is known to have had, but that are missing
   /// from the backups.
   public List<MissingBackupData> missing() {
-    return MissingBackupData.find(groups, damaged, allZones());
+    return MissingBackupData.find(
+        groups.getFirst().state().settings(), groups, damaged, allZones());
+  }
+
+  /// Returns the missing edits of the group that contains a zone.
+  List<MissingBackupData> gaps(ZoneId zone) {
+    return groups.stream()
+        .filter(group -> group.state().zones().contains(zone))
+        .flatMap(group -> MissingBackupData.of(inherited, group, List.of()).stream())
+        .toList();
   }
 
   private Set<ZoneId> allZones() {
@@ -381,8 +425,8 @@ public final class ClusterRestore implements LogSnapshot {
   public long restoreAudit(Path dataDirectory, Consumer<String> omissions) {
     long count = 0;
     for (var group : groups) {
-      var all = points.getOrDefault(group.number(), List.of());
-      count += AuditLogBackup.restore(source, group, all, AuditReader.of(dataDirectory), omissions);
+
+      count += AuditLogBackup.restore(source, group, AuditReader.of(dataDirectory), omissions);
     }
     return count;
   }

@@ -2,8 +2,11 @@ package io.swarmdns.cluster.backup;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.swarmdns.authority.state.JournalledEdits;
+import io.swarmdns.backup.vault.Lineages;
 import io.swarmdns.gossip.log.CommittedEntries;
+import io.swarmdns.proto.HistoryPosition;
 import io.swarmdns.proto.JournalEntry;
+import io.swarmdns.proto.Lineage;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.proto.SettingKey.Kind;
 import java.util.ArrayList;
@@ -61,6 +64,27 @@ record CommittedEdits(
         committed.after(), committed.last(), entries, plainBytes, firstMillis, lastMillis);
   }
 
+  /// Returns the header of the segment that stores these entries. A linked segment starts and ends
+  /// at entries of the state machine, because the log's internal entries have no position.
+  ///
+  /// @param previous the last entry before this range, or the default instance if it is unlinked
+  /// @param lineage the group's lineage, which must include these entries
+  /// @param backup the last entry of the newest backup
+  io.swarmdns.proto.JournalSegment.Builder header(
+      HistoryPosition previous, Lineage lineage, HistoryPosition backup) {
+    var header =
+        io.swarmdns.proto.JournalSegment.newBuilder()
+            .setAfter(previous.getSpan() == 0 ? after : previous.getIndex())
+            .setLast(last);
+    if (!entries.isEmpty() && entries.getLast().getIndex() >= Lineages.startIndex(lineage)) {
+      header
+          .setLast(entries.getLast().getIndex())
+          .setAfterMillis(previous.getTimeMillis())
+          .setLineage(Lineages.excerpt(lineage, backup.getIndex(), entries.getLast()));
+    }
+    return header;
+  }
+
   /// Returns whether the range contains any edit other than backup metadata.
   boolean needSaving() {
     return firstMillis > 0;
@@ -70,11 +94,12 @@ record CommittedEdits(
     var settings = entry.getSettings();
     return switch (entry.getBodyCase()) {
       case SETTINGS ->
-          settings.getRemoveCount() == 0
+          !settings.getStartsSpan()
+              && settings.getRemoveCount() == 0
               && settings.getSetList().stream()
                   .allMatch(setting -> BACKUP_METADATA.contains(setting.getKey().getKind()));
       case CHANGESETS, UPLOAD -> false;
-      case BODY_NOT_SET -> true;
+      case BODY_NOT_SET -> !entry.getRecovery();
     };
   }
 }

@@ -19,9 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /// Runs the restore of a backup drill in a separate process with the lowest priority and a small
 /// heap, so that a failure does not affect the node.
-///
-/// @param vault a combined view of all vaults that this node can read
-public record DrillProcess(Vault vault) implements BackupDrill.Restorer {
+public final class DrillProcess implements BackupDrill.Restorer {
   private static final Logger LOG = LoggerFactory.getLogger(DrillProcess.class);
 
   /// The start of the line in which the process reports why it failed.
@@ -44,7 +42,8 @@ public record DrillProcess(Vault vault) implements BackupDrill.Restorer {
   }
 
   @Override
-  public List<DrilledGroup> restore(DrillOrder order) throws IOException, InterruptedException {
+  public List<DrilledGroup> restore(Vault vault, DrillOrder order)
+      throws IOException, InterruptedException {
     try {
       // The process builds its own copy of the zones.
       long bytes = PROCESS_BYTES + Region.bytesInUse();
@@ -62,11 +61,9 @@ public record DrillProcess(Vault vault) implements BackupDrill.Restorer {
             var out = process.getInputStream()) {
           order.writeDelimitedTo(in); // keeps the keys out of command lines and files
           in.flush();
-          while (restored.size() < order.getGroupsCount()) {
-            var step = DrillStep.parseDelimitedFrom(out);
-            if (step == null) {
-              throw new IOException(failureReason(process.waitFor(), errors));
-            }
+          for (var step = DrillStep.parseDelimitedFrom(out);
+              step != null;
+              step = DrillStep.parseDelimitedFrom(out)) {
             if (step.hasRestored()) {
               restored.add(step.getRestored());
             } else {
@@ -74,6 +71,9 @@ public record DrillProcess(Vault vault) implements BackupDrill.Restorer {
               in.flush();
             }
           }
+        }
+        if (process.waitFor() != 0) {
+          throw new IOException(failureReason(process.exitValue(), errors));
         }
         return restored;
       } finally {

@@ -1,18 +1,22 @@
 package io.swarmdns.cluster.backup;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.backup.archive.EpochKeys;
+import io.swarmdns.backup.vault.Lineages;
 import io.swarmdns.backup.vault.Vault;
-import io.swarmdns.cluster.backup.JournalScan.Limit;
 import io.swarmdns.proto.DrillOrder;
 import io.swarmdns.proto.DrilledGroup;
 import io.swarmdns.proto.OpenedKey;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// The restoring side of a [BackupDrill]. Reads every record of a backup, and writes nothing.
 public final class DrillRestore {
@@ -24,36 +28,56 @@ public final class DrillRestore {
     return keys;
   }
 
-  /// Restores a group up to the requested log index, and returns the number of zones, the digest
-  /// and the time of the last edit.
+  /// Selects, replays and checks the backups as a [ClusterRestore] does, but keeps only one group
+  /// in memory at a time.
   ///
-  /// @throws IOException if the group cannot be restored
-  public static DrilledGroup run(Vault vault, DrillOrder order, DrilledGroup group)
-      throws IOException {
+  /// @throws IOException if a restore would fail, or would require `--incomplete`
+  public static List<DrilledGroup> run(Vault vault, DrillOrder order) throws IOException {
     var signer = order.getSigner();
-    var refused = new ArrayList<String>();
-    var points =
-        ClusterRestore.points(vault, signer, Long.MAX_VALUE, refused).get(group.getGroup());
-    if (points == null) {
-      throw new IOException(
-          "no backup of placement group "
-              + group.getGroup()
-              + " was found in the reachable vaults");
-    }
     var source =
         new GroupBackupReader.Source(
             vault,
             signer,
             EpochKeys.of(signer.getSwarm(), keys(order.getKeysList())),
             Optional.empty(),
-            refused);
-    var limit = group.getIndex() == 0 ? Limit.NONE : new Limit(group.getIndex(), Long.MAX_VALUE);
-    try (var opened = GroupBackupReader.open(source, points, limit, new RestoreSerials(0))) {
-      return group.toBuilder()
-          .setZones(opened.state().zones().size())
-          .setDigest(opened.state().digest())
-          .setUntilMillis(opened.untilMillis())
-          .build();
+            new ArrayList<>());
+    var results = new ArrayList<DrilledGroup>();
+    var groups = new ArrayList<GroupBackupReader>();
+    var zones = new HashSet<ZoneId>();
+    var cluster = Settings.EMPTY;
+    for (var history :
+        ClusterRestore.histories(vault, signer, List.of(), Long.MAX_VALUE, source.problems())) {
+      try (var group =
+          GroupBackupReader.open(source, history, Long.MAX_VALUE, new RestoreSerials(0))) {
+        cluster = groups.isEmpty() ? group.state().settings() : cluster;
+        groups.add(group);
+        zones.addAll(group.state().zones());
+        results.add(result(group));
+      }
     }
+    var missing = MissingBackupData.find(cluster, groups, Set.of(), zones);
+    if (!missing.isEmpty()) {
+      throw new IOException(
+          "missing from the reachable vaults: "
+              + missing
+              + source.problems().stream()
+                  .findFirst()
+                  .map(first -> "; skipped: " + first)
+                  .orElse(""));
+    }
+    return results;
+  }
+
+  private static DrilledGroup result(GroupBackupReader group) throws IOException {
+    var state = group.state();
+    return DrilledGroup.newBuilder()
+        .setGroup(group.number())
+        .setIndex(state.position().index())
+        .setPosition(Lineages.end(state.lineage()))
+        .setZones(state.zones().size())
+        .setDigest(state.digest())
+        .setUntilMillis(group.untilMillis())
+        .addAllWarnings(group.history().warnings())
+        .build();
   }
 }

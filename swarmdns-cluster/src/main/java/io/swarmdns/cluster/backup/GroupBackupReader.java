@@ -2,14 +2,17 @@ package io.swarmdns.cluster.backup;
 
 import io.swarmdns.authority.state.RestoredGroup;
 import io.swarmdns.authority.state.RestoredGroup.Extent;
+import io.swarmdns.backup.archive.AmbiguousHistoryException;
 import io.swarmdns.backup.archive.ArchiveReader;
 import io.swarmdns.backup.archive.EpochKeys;
+import io.swarmdns.backup.archive.GroupHistory;
 import io.swarmdns.backup.archive.Journal;
 import io.swarmdns.backup.archive.Points;
+import io.swarmdns.backup.archive.UnlinkedHistory;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;
-import io.swarmdns.cluster.backup.JournalScan.Limit;
 import io.swarmdns.proto.BackupPoint;
+import io.swarmdns.proto.HistoryPosition;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.ZoneId;
@@ -19,16 +22,18 @@ import java.util.List;
 import java.util.Optional;
 
 /// The state of a placement group, restored from a backup point and the subsequent journal. The
-/// state is the newest one in the vault that is within a given [Limit] on the log index and time.
+/// state is the newest one in the vault that is not later than a given time.
 ///
+/// @param history the history that was restored
 /// @param point the backup point from which the state was restored
 /// @param untilMillis the time of the newest restored entry, by the leader's clock; no earlier
 ///   entry is missing
 /// @param readIndex the log index up to which all entries were read
 /// @param newestIndex the highest log index for which the vault has data, even if that data is
 ///   unusable
-/// @param isLimited whether later entries exist that the limit excludes
+/// @param isLimited whether later entries exist that the time limit excludes
 record GroupBackupReader(
+    GroupHistory history,
     BackupPoint point,
     ArchiveReader archive,
     RestoredGroup state,
@@ -47,37 +52,42 @@ record GroupBackupReader(
       EpochKeys keys,
       Optional<ZoneId> onlyZone,
       List<String> problems) {
-    private long readJournal(int group, long after, Journal.Sink sink) throws IOException {
-      return Journal.read(vault, group, after, signer, keys, sink, problems);
+    private long readJournal(GroupHistory history, BackupPoint point, Journal.Sink sink)
+        throws IOException {
+      return history.journal().read(point.getIndex(), point.getTimeMillis(), keys, sink, problems);
     }
   }
 
-  /// @param points all verified backup points of the group, newest first; at least one must be
-  ///   within the limit
+  /// @param limitMillis the first entry after this time is excluded, and so are all later entries
   /// @param serials receives the serials that the group's zones have had
   /// @throws IOException if none of the points can be opened
   static GroupBackupReader open(
-      Source from, List<BackupPoint> points, Limit limit, RestoreSerials serials)
+      Source from, GroupHistory selected, long limitMillis, RestoreSerials serials)
       throws IOException {
-    IOException failure =
-        new IOException("no backup is old enough for the requested point in time");
-    for (var point : points) {
-      if (limit.allows(point.getIndex(), point.getTimeMillis())) {
+    var history = UnlinkedHistory.check(selected, limitMillis, from.keys);
+    var failure =
+        new IOException(
+            "branch " + history.branch() + " has no suitable full backup in these vaults");
+    if (history.pointsUntil(limitMillis).isEmpty()) {
+      from.problems.add(ExceptionText.of(failure));
+    }
+    for (var point : history.pointsUntil(limitMillis)) {
+      try {
+        var archive = open(from, point);
         try {
-          var archive = open(from, point);
-          try {
-            var group = replay(from, points.getFirst(), point, archive, limit, serials);
-            collectNewestSerials(from, points.getFirst(), point, serials);
-            return group;
-          } catch (IOException | RuntimeException e) {
-            archive.close();
-            throw e;
-          }
-        } catch (IOException e) {
-          // The previous backup point and a longer part of the journal yield the same state.
-          from.problems.add("backup " + point.getSequence() + ": " + ExceptionText.of(e));
-          failure = e;
+          var group = replay(from, history, point, archive, limitMillis, serials);
+          collectNewestSerials(from, history, point, serials);
+          return group;
+        } catch (IOException | RuntimeException e) {
+          archive.close();
+          throw e;
         }
+      } catch (AmbiguousHistoryException e) {
+        throw e;
+      } catch (IOException e) {
+        // The previous backup point and a longer part of the journal yield the same state.
+        from.problems.add("backup " + point.getSequence() + ": " + ExceptionText.of(e));
+        failure = e;
       }
     }
     throw failure;
@@ -97,39 +107,44 @@ record GroupBackupReader(
         point.getIndex(), point.getTerm(), archive.streams(), archive::openAll);
   }
 
-  /// Collects the serials from the newest backup and its journal. When an old state is restored,
-  /// the journal of that state may not extend to the most recently published serials.
+  /// When an old state is restored, the journal of that state may not extend to the most recently
+  /// published serials.
   private static void collectNewestSerials(
-      Source from, BackupPoint newest, BackupPoint restored, RestoreSerials serials) {
-    if (newest.getIndex() > restored.getIndex()) {
-      try (var archive = Points.open(from.vault, newest, from.keys)) {
-        serials.published(
-            saved(newest, archive).serials(zone -> from.onlyZone.map(zone::equals).orElse(true)));
-        var survey = new JournalScan(Limit.NONE, newest.getIndex());
-        from.readJournal(newest.getGroup(), newest.getIndex(), survey);
-        serials.published(survey.serials());
-        serials.knownUntil(Math.max(newest.getTimeMillis(), survey.newestMillis()));
-      } catch (IOException e) {
-        from.problems.add(
-            "the zone serials in backup "
-                + newest.getSequence()
-                + ", which cannot be read: "
-                + ExceptionText.of(e));
-      }
+      Source from, GroupHistory history, BackupPoint restored, RestoreSerials serials) {
+    if (history.points().getFirst().getIndex() > restored.getIndex()) {
+      collectSerials(from, history, serials);
+    }
+  }
+
+  /// Collects the serials from a history's newest backup and its journal.
+  static void collectSerials(Source from, GroupHistory history, RestoreSerials serials) {
+    var newest = history.points().getFirst();
+    try (var archive = Points.open(from.vault, newest, from.keys)) {
+      serials.published(
+          saved(newest, archive).serials(zone -> from.onlyZone.map(zone::equals).orElse(true)));
+      var survey = new JournalScan(Long.MAX_VALUE, newest.getIndex());
+      from.readJournal(history, newest, survey);
+      serials.published(survey.serials());
+      serials.knownUntil(Math.max(newest.getTimeMillis(), survey.newestMillis()));
+    } catch (IOException e) {
+      from.problems.add(
+          "the zone serials in backup "
+              + newest.getSequence()
+              + ", which cannot be read: "
+              + ExceptionText.of(e));
     }
   }
 
   private static GroupBackupReader replay(
       Source from,
-      BackupPoint newest,
+      GroupHistory history,
       BackupPoint point,
       ArchiveReader archive,
-      Limit limit,
+      long limitMillis,
       RestoreSerials serials)
       throws IOException {
-    int group = point.getGroup();
-    var survey = new JournalScan(limit, point.getIndex());
-    long reached = from.readJournal(group, point.getIndex(), survey);
+    var survey = new JournalScan(limitMillis, point.getIndex());
+    long reached = from.readJournal(history, point, survey);
     serials.published(survey.serials());
     serials.knownUntil(Math.max(point.getTimeMillis(), survey.newestMillis()));
     // Edits of zones that are not loaded are rejected and have no effect.
@@ -139,17 +154,24 @@ record GroupBackupReader(
     try {
       var quiet = new Source(from.vault, from.signer, from.keys, from.onlyZone, new ArrayList<>());
       quiet.readJournal(
-          group,
-          point.getIndex(),
+          history,
+          point,
           entry -> {
             if (entry.getIndex() <= survey.lastIndex()) {
               state.apply(entry);
             }
           });
+      if (state.position().index() < survey.lastIndex() && survey.lastIndex() > point.getIndex()) {
+        throw new IOException(
+            "the journal became unreadable during the restore: " + quiet.problems);
+      }
+      if (state.mismatchMillis().isPresent()) {
+        UnlinkedHistory.checkMismatch(history, point, state.mismatchMillis().getAsLong());
+      }
       long untilMillis = Math.max(point.getTimeMillis(), state.position().timeMillis());
-      long newestIndex = newestIndex(from, newest, reached, untilMillis);
+      long newestIndex = newestIndex(history, reached, untilMillis);
       return new GroupBackupReader(
-          point, archive, state, untilMillis, reached, newestIndex, survey.isPastLimit());
+          history, point, archive, state, untilMillis, reached, newestIndex, survey.isPastLimit());
     } catch (IOException | RuntimeException e) {
       state.close();
       throw e;
@@ -158,20 +180,32 @@ record GroupBackupReader(
 
   /// Returns the index of the newest edit for which the vault has data. Journal segments after a
   /// gap count here, although they cannot be restored.
-  private static long newestIndex(Source from, BackupPoint newest, long reached, long untilMillis)
-      throws IOException {
-    long last = Journal.newest(from.vault, newest.getGroup(), reached, from.signer);
+  private static long newestIndex(GroupHistory history, long reached, long untilMillis) {
+    var newest = history.points().getFirst();
+    long last = history.journal().newestIndex(reached);
     // Internal Raft entries after the last edit also consume indexes.
-    return newest.getTimeMillis() > untilMillis ? Math.max(last, newest.getIndex()) : last;
+    return newest.hasLineage() || newest.getTimeMillis() > untilMillis
+        ? Math.max(last, newest.getIndex())
+        : last;
   }
 
   /// Returns whether some saved entries could not be read. The result is meaningless if the restore
   /// was limited to an earlier state.
+  boolean isIncomplete() {
+    return readIndex < newestIndex || !history.branch().unreadable().isEmpty();
+  }
+
+  /// Returns whether the vaults lack an entry that was saved according to the cluster's settings.
+  /// An entry of another branch is not missing, and neither is one that a later entry has replaced.
   ///
-  /// @param savedIndex the index up to which the group was saved, according to the cluster's
-  ///   settings
-  boolean isIncomplete(long savedIndex) {
-    return readIndex < Math.max(savedIndex, newestIndex);
+  /// @param index the entry's index, for settings from below feature level 11
+  boolean lacks(HistoryPosition saved, long index) {
+    if (saved.getSpan() == 0) {
+      return !point.hasLineage() && readIndex < index;
+    }
+    return history.branches().stream().noneMatch(branch -> branch.contains(saved))
+        && (saved.getSpan() == history.branch().tip().getSpan()
+            || saved.getTimeMillis() >= untilMillis);
   }
 
   int number() {

@@ -4,6 +4,7 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.backup.vault.Lineages;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.gossip.log.LogListener;
@@ -71,7 +72,7 @@ final class GroupJournal {
     this.context = context;
     this.group = group;
     this.tools = tools;
-    writer = new JournalSegmentWriter(context, group.number(), tools);
+    writer = new JournalSegmentWriter(context, group, tools);
     reporter =
         new JournalReporter(
             context,
@@ -122,9 +123,10 @@ final class GroupJournal {
       var now = currentSession();
       // Entries that are committed during this run wait for the next run, because each segment
       // carries 3 kB of signatures.
-      long committed = group.log().status().committedIndex();
-      boolean more = now.isPresent();
-      while (more && now.get().savedIndex() < committed) {
+      long applied =
+          Math.max(group.log().status().appliedIndex(), group.state().position().index());
+      boolean more = now.filter(this::canContinue).isPresent();
+      while (more && now.get().savedIndex() < applied) {
         more = saveNext(now.get());
       }
       var span = now.flatMap(JournalSession::compactableSpan);
@@ -146,6 +148,15 @@ final class GroupJournal {
             ExceptionText.of(e));
       }
     }
+  }
+
+  /// Returns whether the saved entries lead to this node's log. The cluster's settings can describe
+  /// another history, if only this group was recovered or reverted.
+  private boolean canContinue(JournalSession now) {
+    if (Lineages.excludes(group.state().lineage(), now.positionAt(now.savedIndex()))) {
+      now.markLogGap();
+    }
+    return !now.hasLogGap();
   }
 
   /// Returns the journal session for the current term. The result is empty if this node is not the
@@ -185,11 +196,23 @@ final class GroupJournal {
   }
 
   /// Returns whether a new backup is needed: the journal has grown large relative to the last
-  /// backup, log entries were purged before they were saved, or the journal cannot be written. In
-  /// the last case the backup usually fails too, which reports the cause to the cluster.
+  /// backup, log entries were purged before they were saved, too few vaults have the whole journal,
+  /// or the journal cannot be written. In the last case the backup usually fails too, which reports
+  /// the cause to the cluster.
   boolean needsBackup() {
     var now = session;
-    return now != null && (now.hasLogGap() || now.bytes() > bytesMax(now.point()) || isFailing());
+    return now != null
+        && (now.hasLogGap()
+            || now.bytes() > bytesMax(now.point())
+            || isStalled(now)
+            || isFailing());
+  }
+
+  private boolean isStalled(JournalSession now) {
+    return now.hasIncompleteCopy()
+        && now.notDurableSinceMillis()
+            .filter(since -> context.clock().millis() - since > FAILING_MILLIS_MAX)
+            .isPresent();
   }
 
   private boolean isFailing() {
@@ -234,11 +257,17 @@ final class GroupJournal {
     // is lost if the newest backup is lost.
     long backup = now.point().getIndex();
     boolean before = now.savedIndex() < backup;
-    var edits = CommittedEdits.of(before ? read.get().upTo(backup) : read.get());
+    // Only applied entries are in the lineage.
+    var edits =
+        CommittedEdits.of(read.get().upTo(before ? backup : group.state().position().index()));
+    if (before && edits.entries().isEmpty() && now.point().hasPosition()) {
+      now.skipTo(edits.last());
+      return true;
+    }
     if (!before && !edits.needSaving()) {
       return false;
     }
-    var segment = writer.write(now.term(), edits);
+    var segment = writer.write(now, edits);
     segment.ifPresent(now::add);
     reporter.schedule();
     return segment.isPresent();
@@ -249,7 +278,7 @@ final class GroupJournal {
     var read = group.log().committedAfter(span.after(), SEGMENT_BYTES_MAX);
     if (read.isPresent()) { // otherwise keep the small segments
       writer
-          .write(now.term(), CommittedEdits.of(read.get().upTo(span.last())))
+          .write(now, CommittedEdits.of(read.get().upTo(span.last())))
           .ifPresent(now::replaceCompacted);
     }
   }

@@ -22,7 +22,7 @@ final class JournalReplicator {
   private final String name;
   private final JournalSession.Context context;
   private final boolean isComplete;
-  private final String region;
+
   private final Queue<JournalSegment> pending = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean sending = new AtomicBoolean();
   private final Set<ObjectName> sentKeys = new HashSet<>(); // used only by the sending thread
@@ -40,7 +40,6 @@ final class JournalReplicator {
     this.context = context;
     this.isComplete = isComplete;
     this.replicatedIndex = replicatedIndex;
-    region = context.regions().apply(name);
   }
 
   String name() {
@@ -55,7 +54,7 @@ final class JournalReplicator {
 
   /// Returns the index that the vault has reached, and whether copying currently fails.
   JournalProgress progress() {
-    return new JournalProgress(name, region, replicatedIndex, failing);
+    return new JournalProgress(name, context.regions().apply(name), replicatedIndex, failing);
   }
 
   /// Queues segments to be copied after the segments that are already queued.
@@ -102,7 +101,14 @@ final class JournalReplicator {
         copy(segment.key(), vault.get());
         sentKeys.add(segment.key());
       }
-      copy(segment.name(), vault.get());
+      // A reverted leader can write a linked segment again. The name determines the entries, but
+      // the
+      // ciphertext differs, so the vault rejects the first attempt.
+      if (!failing
+          || segment.name().position().getSpan() == 0
+          || !vault.get().has(segment.name())) {
+        copy(segment.name(), vault.get());
+      }
       if (failing) {
         LOG.info("copying the backup journal to {} has resumed", name);
       }

@@ -16,10 +16,10 @@ import java.util.Map;
 import java.util.Set;
 
 /// Scans a journal before it is applied. The scan finds the zones that are changed by the entries
-/// within the restore's [Limit]. It also finds the highest zone serials in the whole journal,
+/// within the restore's time limit. It also finds the highest zone serials in the whole journal,
 /// including the entries after the limit.
 final class JournalScan implements Journal.Sink {
-  private final Limit limit;
+  private final long limitMillis;
   private final Set<ZoneId> touched = new HashSet<>();
 
   /// Maps each zone to the zones that were changed in the same changeset.
@@ -30,27 +30,16 @@ final class JournalScan implements Journal.Sink {
   private long lastIndex;
   private long newestMillis;
 
-  /// The limit of a restore. The first entry that exceeds the index or the time is excluded, and so
-  /// are all later entries.
-  ///
-  /// @param timeMillis the time limit, by the leader's clock
-  record Limit(long index, long timeMillis) {
-    static final Limit NONE = new Limit(Long.MAX_VALUE, Long.MAX_VALUE);
-
-    boolean allows(long entryIndex, long entryMillis) {
-      return entryIndex <= index && entryMillis <= timeMillis;
-    }
-  }
-
+  /// @param limitMillis the first entry after this time is excluded, and so are all later entries
   /// @param begin the log index before the first entry of the journal
-  JournalScan(Limit limit, long begin) {
-    this.limit = limit;
+  JournalScan(long limitMillis, long begin) {
+    this.limitMillis = limitMillis;
     lastIndex = begin;
   }
 
   @Override
   public void take(JournalEntry entry) throws IOException {
-    pastLimit |= !limit.allows(entry.getIndex(), entry.getTimeMillis());
+    pastLimit |= entry.getTimeMillis() > limitMillis;
     newestMillis = Math.max(newestMillis, entry.getTimeMillis());
     if (!pastLimit) {
       lastIndex = entry.getIndex();

@@ -1,5 +1,6 @@
 package io.swarmdns.cluster.backup;
 
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.backup.archive.Journal;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.cluster.node.ClusterContext;
@@ -10,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 /// Writes segments of a group's journal to this node's vault. Not thread-safe.
 final class JournalSegmentWriter {
   private final ClusterContext context;
-  private final int group;
+  private final GroupContext group;
   private final GroupJournal.Context tools;
 
   /// The name of the segment for which the last write failed, or null.
   private @Nullable ObjectName unfinished;
 
-  JournalSegmentWriter(ClusterContext context, int group, GroupJournal.Context tools) {
+  JournalSegmentWriter(ClusterContext context, GroupContext group, GroupJournal.Context tools) {
     this.context = context;
     this.group = group;
     this.tools = tools;
@@ -24,21 +25,29 @@ final class JournalSegmentWriter {
 
   /// Writes a segment.
   ///
-  /// @param term the Raft term in which this node leads
   /// @return the segment, or empty if this node has no signing key; such a node leads only briefly
-  Optional<JournalSegment> write(long term, CommittedEdits edits) throws IOException {
+  Optional<JournalSegment> write(JournalSession session, CommittedEdits edits) throws IOException {
     var signer = BackupSigners.of(context.trust().identity());
     if (signer.isEmpty()) {
       return Optional.empty();
     }
     var epoch = tools.epochs().currentEpoch(context.state().settings(), signer.get());
-    var range = new Journal.Range(group, term, edits.after(), edits.last());
-    var name = ObjectName.ofJournal(group, term, range.after(), range.last());
+    var header =
+        edits
+            .header(
+                session.positionAt(edits.after()),
+                group.state().lineage(),
+                session.point().getPosition())
+            .setGroup(group.number())
+            .setTerm(session.term())
+            .build();
+    var name = Journal.name(header);
     if (name.equals(unfinished)) {
       tools.vault().delete(name); // left by a failed write, and never copied
     }
     unfinished = name;
-    Journal.add(tools.vault(), epoch, range, edits.entries(), signer.get(), context.random());
+    Journal.addLinked(
+        tools.vault(), epoch, header, edits.entries(), signer.get(), context.random());
     unfinished = null;
     long bytes = tools.vault().size(name);
     tools.bytes().add(bytes);

@@ -3,6 +3,7 @@ package io.swarmdns.cluster.backup;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;
+import io.swarmdns.proto.HistoryPosition;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.SavedJournal;
 import java.util.ArrayList;
@@ -10,7 +11,10 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
@@ -25,6 +29,10 @@ final class JournalSession {
   private final Context context;
   private final List<JournalSegment> segments = new ArrayList<>();
   private final Map<String, JournalReplicator> replicators = new HashMap<>();
+
+  /// The last entry up to each log index at which a segment can start.
+  private final NavigableMap<Long, HistoryPosition> positions = new TreeMap<>();
+
   private SavedGroup point;
 
   /// The log index after which the segments of this session start.
@@ -37,7 +45,7 @@ final class JournalSession {
   /// Whether this node's vault has the backup and the whole journal after the backup.
   private boolean isComplete;
 
-  /// Whether the next entries to save have already been purged from the log.
+  /// Whether the next entries to save have been purged from the log, or were never in it.
   private boolean hasGap;
 
   /// The dependencies of a journal session.
@@ -67,13 +75,16 @@ final class JournalSession {
     this.context = context;
     restartAt(
         journal.map(SavedJournal::getIndex).orElse(point.getIndex()),
+        journal.map(SavedJournal::getPosition).orElse(point.getPosition()),
         journal.map(SavedJournal::getNodesList).orElse(point.getNodesList()));
     bytesBefore = journal.map(SavedJournal::getBytes).orElse(0L);
     savedMillis = journal.map(SavedJournal::getTimeMillis).orElse(point.getTimeMillis());
   }
 
   /// @param complete the holders that have the backup and the whole journal up to `index`
-  private void restartAt(long index, Collection<String> complete) {
+  private void restartAt(long index, HistoryPosition position, Collection<String> complete) {
+    positions.clear();
+    positions.put(index, position);
     baseIndex = index;
     savedIndex = index;
     hasGap = false;
@@ -109,9 +120,12 @@ final class JournalSession {
     boolean same = newest.getSequence() == point.getSequence();
     point = newest;
     if (!same && (hasGap || newest.getIndex() < baseIndex)) {
-      restartAt(newest.getIndex(), newest.getNodesList());
+      restartAt(newest.getIndex(), newest.getPosition(), newest.getNodesList());
     } else {
       segments.removeIf(segment -> segment.last() <= newest.getIndex());
+      positions
+          .headMap(Objects.requireNonNullElse(positions.floorKey(newest.getIndex()), 0L))
+          .clear();
       var holders = newest.getNodesList();
       replicators
           .values()
@@ -134,8 +148,8 @@ final class JournalSession {
     return point;
   }
 
-  /// Records that log entries were purged before they were saved. The journal can only continue
-  /// after a new backup.
+  /// Records that the log does not continue the saved entries. The journal can only continue after
+  /// a new backup.
   synchronized void markLogGap() {
     hasGap = true;
   }
@@ -149,10 +163,33 @@ final class JournalSession {
     return savedIndex;
   }
 
+  /// Returns the last saved entry up to a segment boundary, or the default instance if the entry is
+  /// unlinked.
+  synchronized HistoryPosition positionAt(long index) {
+    var position = positions.floorEntry(index);
+    return position == null || position.getValue().getSpan() == 0
+        ? HistoryPosition.getDefaultInstance()
+        : position.getValue();
+  }
+
+  /// Skips internal entries of the log.
+  synchronized void skipTo(long index) {
+    savedIndex = index;
+  }
+
+  /// Returns whether a working vault may lack older segments, so that it counts as a copy only
+  /// after a new backup.
+  synchronized boolean hasIncompleteCopy() {
+    return !isComplete
+        || replicators.values().stream()
+            .anyMatch(copy -> !copy.isComplete() && !copy.progress().failing());
+  }
+
   /// Adds a segment that was written to this node's vault, and queues the segment for the other
   /// vaults.
   synchronized void add(JournalSegment segment) {
     savedIndex = segment.last();
+    positions.put(savedIndex, segment.name().position());
     if (savedIndex > point.getIndex()) {
       segments.add(segment);
       savedMillis = segment.lastMillis();
@@ -199,9 +236,11 @@ final class JournalSession {
   /// Returns the number of copies that make an edit durable: on two nodes and in two regions, or
   /// fewer if the backup itself is stored on fewer nodes or in fewer regions.
   private JournalProgress.Requirement requirement() {
+    // The regions may have changed since the backup.
+    long regions = point.getNodesList().stream().map(context.regions).distinct().count();
     return new JournalProgress.Requirement(
         Math.min(DURABLE_COPIES, point.getNodesCount()),
-        Math.min(DURABLE_COPIES, point.getRegions()));
+        Math.min(DURABLE_COPIES, Math.min(point.getRegions(), (int) regions)));
   }
 
   /// Returns the time of the first edit that is saved but not yet durable.
@@ -228,6 +267,9 @@ final class JournalSession {
             .setTimeMillis(timeMillis(index.getAsLong()))
             .setRegions(JournalProgress.regionsOf(having))
             .setBytes(bytes());
+    if (positionAt(index.getAsLong()).getSpan() != 0) {
+      journal.setPosition(positionAt(index.getAsLong()));
+    }
     having.forEach(reach -> journal.addNodes(reach.node()));
     return Optional.of(journal.build());
   }

@@ -26,12 +26,15 @@ public record MissingBackupData(
 
   /// Compares the restored data with the former cluster's settings.
   ///
-  /// @param opened the groups that were read, group 0 first
+  /// @param opened the groups that were read
   /// @param damaged the groups that cannot be read
   /// @param restored all zones that were read
   static List<MissingBackupData> find(
-      List<GroupBackupReader> opened, Set<Integer> damaged, Set<ZoneId> restored) {
-    var cluster = opened.getFirst().state().settings();
+      Settings cluster,
+      List<GroupBackupReader> opened,
+      Set<Integer> damaged,
+      Set<ZoneId> restored) {
+
     var known = new TreeMap<Integer, GroupBackupReader>();
     opened.forEach(group -> known.put(group.number(), group));
     var missing = new ArrayList<MissingBackupData>();
@@ -44,16 +47,25 @@ public record MissingBackupData(
           missing.add(
               new MissingBackupData(number, zones, Optional.empty(), holders(cluster, number)));
         }
-      } else if (!group.isLimited()) {
-        var zones = missingZones(cluster, number, restored);
-        if (!zones.isEmpty() || group.isIncomplete(savedIndex(cluster, number))) {
-          var since = Instant.ofEpochMilli(group.untilMillis());
-          missing.add(
-              new MissingBackupData(number, zones, Optional.of(since), holders(cluster, number)));
-        }
+      } else {
+        of(cluster, group, missingZones(cluster, number, restored)).ifPresent(missing::add);
       }
     }
     return missing;
+  }
+
+  /// Returns the missing data of a group that was read.
+  ///
+  /// @param zones the group's zones that are missing entirely
+  static Optional<MissingBackupData> of(
+      Settings cluster, GroupBackupReader group, List<ZoneId> zones) {
+    if (group.isLimited()
+        || (zones.isEmpty() && !group.isIncomplete() && !lacksSaved(cluster, group))) {
+      return Optional.empty();
+    }
+    var since = Optional.of(Instant.ofEpochMilli(group.untilMillis()));
+    return Optional.of(
+        new MissingBackupData(group.number(), zones, since, holders(cluster, group.number())));
   }
 
   /// Returns the numbers of all groups that are known to have existed.
@@ -69,10 +81,11 @@ public record MissingBackupData(
     return numbers;
   }
 
-  private static long savedIndex(Settings cluster, int group) {
-    return Math.max(
-        cluster.savedGroup(group).map(SavedGroup::getIndex).orElse(0L),
-        cluster.savedJournal(group).map(SavedJournal::getIndex).orElse(0L));
+  private static boolean lacksSaved(Settings cluster, GroupBackupReader group) {
+    var backup = cluster.savedGroup(group.number()).orElse(SavedGroup.getDefaultInstance());
+    var journal = cluster.savedJournal(group.number()).orElse(SavedJournal.getDefaultInstance());
+    return group.lacks(backup.getPosition(), backup.getIndex())
+        || group.lacks(journal.getPosition(), journal.getIndex());
   }
 
   /// Returns the zones of a group that were not restored, except zones that were still being

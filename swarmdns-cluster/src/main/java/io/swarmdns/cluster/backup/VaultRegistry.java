@@ -93,14 +93,29 @@ public final class VaultRegistry {
     return List.copyOf(othersByName().values());
   }
 
+  /// Returns the names of all holders, starting with this node.
+  List<String> names() {
+    var nodes =
+        context.peers().placementNodes().stream()
+            .filter(place -> place.role() != Role.WITNESS)
+            .map(NodePlacement::node);
+    return Stream.of(Stream.of(context.name()), nodes, external.keySet().stream())
+        .flatMap(Function.identity())
+        .distinct()
+        .toList();
+  }
+
+  /// Returns false if the holder is another node that gossip considers dead.
+  boolean isAvailable(String holder) {
+    return holder.equals(context.name())
+        || external.containsKey(holder)
+        || context.peers().isAlive(holder);
+  }
+
   Map<String, Vault> othersByName() {
     var others = new TreeMap<String, Vault>();
-    Stream.concat(
-            context.peers().placementNodes().stream()
-                .filter(
-                    place -> place.role() != Role.WITNESS && !place.node().equals(context.name()))
-                .map(NodePlacement::node),
-            external.keySet().stream())
+    names().stream()
+        .filter(holder -> !holder.equals(context.name()))
         .forEach(holder -> reachableVault(holder).ifPresent(vault -> others.put(holder, vault)));
     return others;
   }

@@ -47,7 +47,7 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
 
   /// How far a backup point's time may be ahead of this node's clock. A point with a future time
   /// would count as the newest backup until that time.
-  private static final Duration CLOCK_SKEW_MAX = Duration.ofHours(1);
+  static final Duration CLOCK_SKEW_MAX = Duration.ofHours(1);
 
   /// The size limit for verifying the signature of a received object. Larger journal segments are
   /// stored without verification.

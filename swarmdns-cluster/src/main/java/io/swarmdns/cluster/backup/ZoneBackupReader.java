@@ -4,17 +4,20 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.RecoverySerials;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.backup.archive.EpochKeys;
-import io.swarmdns.backup.archive.Journal;
+import io.swarmdns.backup.archive.GroupHistory;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 
 /// Reads single zones from the backups of a running cluster. The caller supplies the decryption
@@ -22,7 +25,11 @@ import java.util.function.ToIntFunction;
 ///
 /// @param vault the vault that contains the backups
 /// @param signer the keys that verify the backups
-public record ZoneBackupReader(Vault vault, SignerKeys signer) {
+/// @param branches the IDs of the branches that the operator has selected
+/// @param warnings receives a sentence for each other branch and each gap in a journal, before the
+///   zone is read
+public record ZoneBackupReader(
+    Vault vault, SignerKeys signer, List<String> branches, Consumer<String> warnings) {
   /// Receives a restored zone.
   @FunctionalInterface
   public interface Reader {
@@ -37,16 +44,12 @@ public record ZoneBackupReader(Vault vault, SignerKeys signer) {
   /// `untilMillis`.
   public Set<ByteString> epochs(long untilMillis) throws IOException {
     Set<ByteString> epochs = new LinkedHashSet<>();
-    var points = ClusterRestore.points(vault, signer, untilMillis, new ArrayList<>());
-    for (var group : points.values()) {
-      var newest =
-          group.stream()
-              .filter(point -> point.getTimeMillis() <= untilMillis)
-              .findFirst()
-              .orElseThrow();
-      epochs.add(newest.getEpoch());
-      epochs.add(group.getFirst().getEpoch()); // the newest backup supplies later serials
-      epochs.addAll(Journal.epochs(vault, newest.getGroup(), newest.getIndex()));
+    // An ambiguous history is reported by the restore or drill that follows. The preferred branches
+    // always supply serials.
+    for (var ids : new HashSet<>(List.of(branches, List.<String>of()))) {
+      for (var history : GroupHistory.read(vault, signer, ids, new ArrayList<>()).values()) {
+        epochs.addAll(history.epochs(untilMillis));
+      }
     }
     return epochs;
   }
@@ -91,7 +94,9 @@ public record ZoneBackupReader(Vault vault, SignerKeys signer) {
             EpochKeys.of(signer.getSwarm(), keys),
             Optional.of(zone),
             new ArrayList<>());
-    try (var state = ClusterRestore.open(source, untilMillis, untilMillis)) {
+    try (var state = ClusterRestore.open(source, branches, untilMillis, untilMillis)) {
+      state.forks().forEach(warnings);
+      state.gaps(zone).forEach(gap -> warnings.accept("missing from the reachable vaults: " + gap));
       var found = state.find(zone);
       if (found.isEmpty()) {
         return false;

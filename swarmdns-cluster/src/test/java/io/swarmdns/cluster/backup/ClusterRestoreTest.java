@@ -19,7 +19,6 @@ import io.swarmdns.cluster.audit.AuditReader;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.DrillOrder;
-import io.swarmdns.proto.DrilledGroup;
 import io.swarmdns.proto.OfferedCatalog;
 import io.swarmdns.proto.OpenedKey;
 import io.swarmdns.proto.PlacedZone;
@@ -141,7 +140,7 @@ class ClusterRestoreTest {
     return Objects.requireNonNull(zones.get(name), name);
   }
 
-  private static int address(ZoneVersion zone) {
+  static int address(ZoneVersion zone) {
     var www = DomainName.parse("www." + zone.origin());
     var rrsets = new NodeRRsets(zone.origin());
     var nodes = zone.nodes();
@@ -483,7 +482,7 @@ class ClusterRestoreTest {
     rootGroup.nowMillis += 1_000;
     rootGroup.edit(9, "busy.");
     saveJournal(rootGroup, rootGroup.last() - 1);
-    var saved = new ZoneBackupReader(vault, signer.keys());
+    var saved = new ZoneBackupReader(vault, signer.keys(), List.of(), refused::add);
     assertEquals(Set.of(epoch.id()), saved.epochs(thenMillis));
     var keys = Map.of(epoch.id(), epoch.key());
     var read = new ArrayList<Zone>();
@@ -500,7 +499,7 @@ class ClusterRestoreTest {
 
   /// The digest covers every record of every zone.
   @Test
-  void aDrillRestoresExactlyUpToAnEntry() throws IOException {
+  void aDrillReplaysTheWholeJournal() throws IOException {
     applySampleEdits();
     var then = rootGroup.state().position();
     rootGroup.edit(9, "busy.");
@@ -511,12 +510,9 @@ class ClusterRestoreTest {
             .setSigner(signer.keys())
             .addKeys(OpenedKey.newBuilder().setEpoch(epoch.id()).setKey(epoch.key()))
             .build();
-    for (var position : List.of(then, now)) {
-      var wanted = DrilledGroup.newBuilder().setIndex(position.index()).build();
-      var restored = DrillRestore.run(vault, order, wanted);
-      assertEquals(position.digest(), restored.getDigest());
-      assertEquals(3, restored.getZones());
-    }
+    var restored = DrillRestore.run(vault, order).getFirst();
+    assertEquals(now.digest(), restored.getDigest());
+    assertEquals(3, restored.getZones());
   }
 
   /// Returns the name and last serial of each deleted zone after a restore, most recently deleted

@@ -1,6 +1,7 @@
 package io.swarmdns.cluster.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -8,6 +9,7 @@ import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.ObjectName.Span;
 import io.swarmdns.backup.vault.Vault;
+import io.swarmdns.proto.HistoryPosition;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.SavedJournal;
 import io.swarmdns.testkit.time.Poll;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.LongAdder;
@@ -31,8 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// region south.
 @Timeout(60)
 class JournalSessionTest {
-  private static final Map<String, String> REGIONS =
-      Map.of("n1", "east", "n2", "west", "n3", "south");
+
   private static final ObjectName KEY = ObjectName.ofKey(ByteString.copyFrom(new byte[16]));
 
   @TempDir
@@ -40,6 +42,8 @@ class JournalSessionTest {
   Path directory;
 
   private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
+  private final Map<String, String> regions =
+      new ConcurrentHashMap<>(Map.of("n1", "east", "n2", "west", "n3", "south"));
   private final LongAdder failures = new LongAdder();
 
   @SuppressWarnings("NullAway.Init") // set by setUp
@@ -114,7 +118,7 @@ class JournalSessionTest {
             "n1",
             local,
             name -> Optional.ofNullable(others.get(name)),
-            name -> REGIONS.getOrDefault(name, ""),
+            name -> regions.getOrDefault(name, ""),
             workers,
             failures,
             () -> {}));
@@ -221,5 +225,39 @@ class JournalSessionTest {
     assertEquals(40, session.savedIndex());
     save(session, 41);
     Poll.until(() -> durable(session) == 41);
+  }
+
+  @Test
+  void durabilityFollowsTheCurrentRegions() throws Exception {
+    regions.put("n2", "east");
+    var session = newSession(backup(1, 10, "n1", "n2"), Optional.empty());
+    save(session, 12);
+    Poll.until(() -> durable(session) == 12);
+    regions.put("n2", "west");
+    assertEquals(Optional.empty(), session.notDurableSinceMillis());
+    assertEquals(2, session.durable().orElseThrow().getRegions());
+  }
+
+  @Test
+  void aNewBackupMakesTheJournalDurableWithoutTheStoppedLeader() throws Exception {
+    other("n2").unreachable = true;
+    var session = newSession(backup(1, 10, "n2", "n3"), Optional.empty());
+    save(session, 12);
+    assertTrue(session.notDurableSinceMillis().isPresent() && session.hasIncompleteCopy());
+    session.updateBackup(backup(2, 12, "n1", "n3"));
+    assertEquals(Optional.empty(), session.notDurableSinceMillis());
+    assertFalse(session.hasIncompleteCopy());
+  }
+
+  @Test
+  void aSegmentThatWasSavedBeforeARevertDoesNotBlockTheJournal() throws Exception {
+    var end = HistoryPosition.newBuilder().setSpan(1).setIndex(12).build();
+    var name = ObjectName.ofJournal(0, 7, 10, end);
+    other("n2").put(name, new byte[] {1});
+    local.put(name, new byte[] {2});
+    var session = newSession(backup(1, 10, "n1", "n2"), Optional.empty());
+    session.add(new JournalSegment(name, KEY, new Span(10, 12), 1, 1, 100, 1));
+    Poll.until(() -> durable(session) == 12);
+    assertEquals(end, session.durable().orElseThrow().getPosition());
   }
 }

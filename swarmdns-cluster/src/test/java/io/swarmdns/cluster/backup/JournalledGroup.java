@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.SnapshotStreams;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.backup.archive.ArchiveWriter;
@@ -12,6 +13,7 @@ import io.swarmdns.backup.archive.Journal;
 import io.swarmdns.backup.archive.Points;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.backup.vault.Lineages;
 import io.swarmdns.cluster.audit.AuditFiles;
 import io.swarmdns.cluster.audit.AuditLogger;
 import io.swarmdns.cluster.audit.AuditReader;
@@ -19,8 +21,11 @@ import io.swarmdns.cluster.audit.AuditRecorder;
 import io.swarmdns.gossip.log.CommittedEntries;
 import io.swarmdns.proto.ChangesetBatch;
 import io.swarmdns.proto.FinishedChangeset;
+import io.swarmdns.proto.HistoryPosition;
 import io.swarmdns.proto.LogEntry;
+import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.check.ZoneTextLoader;
@@ -43,6 +48,7 @@ import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ForkJoinPool;
 import org.jspecify.annotations.Nullable;
@@ -53,12 +59,17 @@ final class JournalledGroup implements AutoCloseable {
 
   private final int number;
   private final NameHash hasher = NameHash.random();
-  private final ZoneStore leaderStore = new ZoneStore(hasher, ZoneValidator.NONE);
+
   private final ZoneStore store = new ZoneStore(hasher, ZoneValidator.NONE);
   private final GroupState state = new GroupState(store, new ProposedVersions(store));
   private final SecureRandom random = new SecureRandom();
   private final List<CommittedEntries.Entry> entries = new ArrayList<>();
-  private long sequence;
+
+  /// The number of the last restore point.
+  long sequence;
+
+  /// The leadership ID of the next entry.
+  long leadership;
 
   /// The timestamp of the next entry.
   long nowMillis = 1_000_000;
@@ -89,19 +100,71 @@ final class JournalledGroup implements AutoCloseable {
     return state;
   }
 
+  Map<String, Integer> zones() {
+    return RestoreProbe.zones(store);
+  }
+
+  /// Records a group's newest backup in the settings.
+  void recordBackup(int group, SavedGroup.Builder saved) {
+    set(
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.SAVED_GROUP, "" + group))
+            .setSavedGroup(saved)
+            .build());
+  }
+
   long last() {
     return entries.size();
   }
 
+  List<CommittedEntries.Entry> entries() {
+    return entries;
+  }
+
+  /// Returns a copy of this group whose log ends at an index.
+  JournalledGroup revertedTo(long index) {
+    var copy = new JournalledGroup(number);
+    copy.format = format;
+    copy.nowMillis = nowMillis;
+    copy.sequence = sequence;
+    for (var entry : entries.subList(0, (int) index)) {
+      copy.entries.add(entry);
+      copy.state.apply(entry.term(), entry.index(), entry.bytes());
+      copy.term = entry.term();
+    }
+    copy.leadership = copy.state.lineage().getLeadership();
+    return copy;
+  }
+
+  /// Starts the next term.
+  void elect(long leadershipId) {
+    term++;
+    leadership = leadershipId;
+  }
+
+  void markRecovery() {
+    append(LogEntry.newBuilder().setRecovery(true));
+  }
+
+  void startSpan() {
+    append(LogEntry.newBuilder().setSettings(SettingsChange.newBuilder().setStartsSpan(true)));
+  }
+
   private void append(LogEntry.Builder entry) {
-    byte[] bytes = entry.setFormat(format).setTimeMillis(nowMillis).build().toByteArray();
+    byte[] bytes =
+        entry
+            .setFormat(format)
+            .setLeadership(leadership)
+            .setTimeMillis(nowMillis)
+            .build()
+            .toByteArray();
     long index = entries.size() + 1L;
     entries.add(new CommittedEntries.Entry(term, index, bytes));
     state.apply(term, index, bytes);
   }
 
   private void change(ZoneChange... changes) throws IOException {
-    var proposal = (Proposal) leaderStore.propose(List.of(changes), List.of());
+    var proposal = (Proposal) store.propose(List.of(changes), List.of());
     var changeset = FinishedChangeset.newBuilder().setAuthor("somebody");
     for (var result : proposal.resultsInViews()) {
       var message = ZoneMessages.message(result);
@@ -112,7 +175,7 @@ final class JournalledGroup implements AutoCloseable {
       }
       changeset.addZones(message);
     }
-    leaderStore.publish(proposal);
+    store.discardProposals();
     append(
         LogEntry.newBuilder().setChangesets(ChangesetBatch.newBuilder().addChangesets(changeset)));
   }
@@ -157,7 +220,7 @@ final class JournalledGroup implements AutoCloseable {
       snapshot.writeTo(bytes);
     }
     try (var archive = new ArchiveWriter(vault, epoch, random)) {
-      long timeMillis =
+      var header =
           SnapshotStreams.split(
               new ByteArrayInputStream(bytes.toByteArray()),
               new SnapshotStreams.Sink() {
@@ -174,8 +237,10 @@ final class JournalledGroup implements AutoCloseable {
       if (auditLog != null) {
         AuditLogBackup.save(auditLog, number, Set.of(1), _ -> true, archive);
       }
-      var point = new Points.State(number, ++sequence, ByteString.EMPTY, last(), term, timeMillis);
-      Points.add(vault, epoch, point, archive.finish(), signer);
+      var point =
+          new Points.State(
+              number, ++sequence, ByteString.EMPTY, last(), term, header.getTimeMillis());
+      Points.add(vault, epoch, point, header.getLineage(), archive.finish(), signer);
     }
   }
 
@@ -183,22 +248,37 @@ final class JournalledGroup implements AutoCloseable {
   void saveJournal(DirectoryVault vault, Epoch epoch, PointSigner signer, long after, long last)
       throws IOException {
     var committed = new CommittedEntries(after, last, entries.subList((int) after, (int) last));
-    Journal.add(
-        vault,
-        epoch,
-        new Journal.Range(number, term, after, last),
-        CommittedEdits.of(committed).entries(),
-        signer,
-        random);
+    var edits = CommittedEdits.of(committed);
+    var header =
+        edits
+            .header(
+                positionAt(after),
+                state.lineage(),
+                state
+                    .settings()
+                    .savedGroup(number)
+                    .orElse(SavedGroup.getDefaultInstance())
+                    .getPosition())
+            .setGroup(number)
+            .setTerm(term);
+    Journal.addLinked(vault, epoch, header.build(), edits.entries(), signer, random);
+  }
+
+  HistoryPosition positionAt(long index) {
+    if (index < Lineages.startIndex(state.lineage())) {
+      return HistoryPosition.getDefaultInstance();
+    }
+    var entry =
+        CommittedEdits.of(
+                new CommittedEntries(index - 1, index, List.of(entries.get((int) index - 1))))
+            .entries()
+            .getFirst();
+    return Lineages.end(Lineages.excerpt(state.lineage(), index, entry));
   }
 
   @Override
   public void close() {
     state.clear();
     store.epochs().collect();
-    var gone = new ArrayList<ZoneChange>();
-    leaderStore.current().zones().forEach(zone -> gone.add(new ZoneChange.Remove(zone.origin())));
-    leaderStore.commit(gone);
-    leaderStore.epochs().collect();
   }
 }

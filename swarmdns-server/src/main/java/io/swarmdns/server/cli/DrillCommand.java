@@ -27,8 +27,7 @@ public final class DrillCommand implements Callable<Integer> {
     Logging.configure(LogSection.Level.WARN, LogSection.Format.TEXT);
     var order = DrillOrder.parseDelimitedFrom(System.in);
     var vault = new DrillPipeVault(System.in, System.out);
-    for (var group : order.getGroupsList()) {
-      var restored = DrillRestore.run(vault, order, group);
+    for (var restored : DrillRestore.run(vault, order)) {
       DrillStep.newBuilder().setRestored(restored).build().writeDelimitedTo(System.out);
       System.out.flush();
     }

@@ -136,6 +136,15 @@ public final class RestoreCommand implements Callable<Integer> {
   private String cluster = "";
 
   @Option(
+      names = "--branch",
+      paramLabel = "ID",
+      description =
+          "Restores this branch of a placement group's history. The history forks after a recovery or a reverted disk, and"
+              + " the command then lists the IDs. Repeat the option for each group that has forked."
+              + " Default: the branch of the last recovery, and otherwise the later branch.")
+  private List<String> branches = List.of();
+
+  @Option(
       names = "--bootstrap",
       description =
           "For nodes with swarm.bootstrap; run the command on every node. The first founder restores the cluster, but only if all founders are empty and no peer is a member. The other nodes wait until it runs, and then join. A member is left unchanged.")
@@ -169,6 +178,9 @@ public final class RestoreCommand implements Callable<Integer> {
         && (files != null || spec.commandLine().getParseResult().hasMatchedOption("--name"))) {
       throw new ParameterException(
           spec.commandLine(), "--bootstrap cannot be used with --files or --name");
+    }
+    if (files != null && !branches.isEmpty()) {
+      throw new ParameterException(spec.commandLine(), "--branch cannot be used with --files");
     }
     var configuration = config.read();
     var out = spec.commandLine().getOut();
@@ -231,8 +243,10 @@ public final class RestoreCommand implements Callable<Integer> {
     var refused = new ArrayList<String>();
     long now = System.currentTimeMillis();
     try (var backup =
-        ClusterRestore.open(saved.vault(), saved.identity(), untilMillis(), now, refused)) {
+        ClusterRestore.open(
+            saved.vault(), saved.identity(), branches, untilMillis(), now, refused)) {
       refused.forEach(sentence -> out.println("skipped: " + sentence));
+      backup.forks().forEach(sentence -> out.println("warning: " + sentence));
       out.printf("restoring %d zones (%d bytes) ...%n", backup.zones(), backup.bytes());
       backup
           .groups()

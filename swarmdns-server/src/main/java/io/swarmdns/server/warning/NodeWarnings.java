@@ -226,7 +226,7 @@ public final class NodeWarnings {
     return warnIf(
         journal.lagMillis() > JOURNAL_LAG_MAX.toMillis(),
         "journal",
-        "recent changes have not been backed up to another node",
+        "recent changes have not been backed up to another node or region",
         "The node's log shows which node cannot store them");
   }
 

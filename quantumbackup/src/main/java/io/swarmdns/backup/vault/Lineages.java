@@ -1,0 +1,67 @@
+package io.swarmdns.backup.vault;
+
+import io.swarmdns.proto.HistoryPosition;
+import io.swarmdns.proto.JournalEntry;
+import io.swarmdns.proto.Lineage;
+import io.swarmdns.system.Internal;
+
+/// Functions of a [Lineage], the history of a placement group's log (docs/formats/backup.md).
+@Internal
+public final class Lineages {
+  /// The number of spans that an [#excerpt] has beyond the requested ones. They link a journal
+  /// segment to an older restore point in a vault that lacks the newest one.
+  private static final int EXTRA_SPANS = 8;
+
+  private Lineages() {}
+
+  /// Returns the position of the last entry, or the default instance if the lineage is empty.
+  public static HistoryPosition end(Lineage lineage) {
+    return lineage.getSpansCount() == 0
+        ? HistoryPosition.getDefaultInstance()
+        : lineage.getSpansList().getLast().getLast();
+  }
+
+  /// Returns the index below which the lineage says nothing about the history.
+  public static long startIndex(Lineage lineage) {
+    return lineage.getSpansCount() == 0 ? Long.MAX_VALUE : lineage.getSpans(0).getFirstIndex();
+  }
+
+  /// Returns whether an entry is known not to be part of the history.
+  public static boolean excludes(Lineage lineage, HistoryPosition entry) {
+    return entry.getIndex() >= startIndex(lineage)
+        && lineage.getSpansList().reversed().stream()
+            .noneMatch(span -> isAtOrBefore(entry, span.getLast()));
+  }
+
+  /// Returns whether an entry can be `later` itself or a predecessor in the same span. The times
+  /// are compared too, because a machine that is reverted with its memory continues its span.
+  static boolean isAtOrBefore(HistoryPosition entry, HistoryPosition later) {
+    return entry.equals(later)
+        || (entry.getSpan() == later.getSpan()
+            && entry.getIndex() < later.getIndex()
+            && entry.getTimeMillis() <= later.getTimeMillis());
+  }
+
+  /// Returns the part of a history that includes `fromIndex` and ends with `last`, which the
+  /// lineage must cover.
+  public static Lineage excerpt(Lineage lineage, long fromIndex, JournalEntry last) {
+    var spans =
+        lineage.getSpansList().stream()
+            .filter(span -> span.getFirstIndex() <= last.getIndex())
+            .toList();
+
+    int older = (int) spans.stream().filter(span -> span.getLast().getIndex() < fromIndex).count();
+    var excerpt =
+        lineage.toBuilder()
+            .clearLeadership()
+            .clearSpans()
+            .addAllSpans(spans.subList(Math.max(0, older - EXTRA_SPANS), spans.size()));
+    excerpt
+        .getSpansBuilderList()
+        .getLast()
+        .getLastBuilder()
+        .setIndex(last.getIndex())
+        .setTimeMillis(last.getTimeMillis());
+    return excerpt.build();
+  }
+}

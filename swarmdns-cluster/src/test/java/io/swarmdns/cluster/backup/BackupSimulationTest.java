@@ -1,0 +1,31 @@
+package io.swarmdns.cluster.backup;
+
+import java.nio.file.Path;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Runs random sequences of changes, backups, reverted disks, recoveries, outages and expiry. The
+/// properties `backup.seeds` and `backup.first-seed` select the sequences.
+class BackupSimulationTest {
+  private static final int STEPS = 10;
+
+  static LongStream seeds() {
+    long first = Long.getLong("backup.first-seed", 0);
+    return LongStream.range(first, first + Long.getLong("backup.seeds", 20));
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void aRestoreReturnsTheSurvivingHistoryOrFailsWithTheCause(long seed, @TempDir Path directory)
+      throws Exception {
+    try (var simulation = new BackupSimulation(seed, directory)) {
+      for (int i = 0; i < STEPS; i++) {
+        simulation.step();
+        simulation.checkRestore();
+      }
+      simulation.checkPointInTime();
+    }
+  }
+}
