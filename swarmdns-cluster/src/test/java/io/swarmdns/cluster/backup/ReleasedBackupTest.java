@@ -1,5 +1,10 @@
 package io.swarmdns.cluster.backup;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import io.swarmdns.backup.archive.AmbiguousHistoryException;
+import java.io.IOException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -69,4 +74,19 @@ class ReleasedBackupTest {
     state.clear();
     store.epochs().collect();
   }
+
+@ParameterizedTest
+@ValueSource(strings = {"56f926ae", "14d852be"})
+void theJournalsOfLaterReleasesAreRestored(String release) throws Exception { assertRestored(released().resolveSibling(release).resolve("backup"), List.of()); }
+
+@Test
+void aForkedVaultOfTheThirdReleaseIsAmbiguous() throws Exception {
+var vault = released().resolveSibling("14d852be").resolve("forked");
+assertThrows(AmbiguousHistoryException.class, () -> assertRestored(vault, List.of()));
+assertRestored(vault, List.of("0-later", "1-later")); }
+
+private static void assertRestored(Path vault, List<String> branches) throws IOException {
+var identity = IdentityFile.read(Files.readString(vault.resolveSibling("golden.key")), PASSPHRASE.toCharArray());
+try (var backup = ClusterRestore.open(new DirectoryVault(vault), identity, branches, Long.MAX_VALUE, LATER_MILLIS, new ArrayList<>())) {
+assertEquals(Map.of("g0.test.", 1, "g1.test.", 1), RestoreProbe.restore(backup)); } }
 }
