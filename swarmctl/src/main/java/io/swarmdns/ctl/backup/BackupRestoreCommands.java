@@ -2,6 +2,7 @@ package io.swarmdns.ctl.backup;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.backup.archive.EpochKeys;
+import io.swarmdns.backup.archive.GroupHistory;
 import io.swarmdns.backup.archive.Points;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.InstantConverter;
@@ -32,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -87,10 +89,11 @@ final class BackupRestoreCommands {
       var identity = vault.identity(key, session.context());
       var refused = new ArrayList<String>();
       var newest = new TreeMap<Integer, BackupPoint>();
-      for (var point : Points.signedBy(identity.signer(), vault, refused)) { // ordered oldest first
-        if (until == null || point.getTimeMillis() <= until.toEpochMilli()) {
-          newest.put(point.getGroup(), point);
-        }
+      for (var history : GroupHistory.read(vault, identity.signer(), List.of(), refused).values()) {
+        history.warnings().forEach(session::warn);
+        history.pointsUntil(until == null ? Long.MAX_VALUE : until.toEpochMilli()).stream()
+            .findFirst()
+            .ifPresent(point -> newest.put(history.group(), point));
       }
       var listing = session.listing(COLUMNS, "zones", "no zones");
       var keys = EpochKeys.of(vault, identity);
@@ -132,6 +135,7 @@ final class BackupRestoreCommands {
 
     @Mixin private EditOptions edit = new EditOptions();
     @Mixin private PlacementOption placement = new PlacementOption();
+    @Mixin private final BranchOption branches = new BranchOption();
     @Mixin private YesOption yes = new YesOption();
 
     @Option(
@@ -169,7 +173,7 @@ final class BackupRestoreCommands {
       Path text = Files.createTempFile("swarmctl", ".zone"); // readable only by its owner
       try {
         var origin = view.zone(zone);
-        var downloader = new BackupZoneDownloader(session, key, origin, until);
+        var downloader = new BackupZoneDownloader(session, key, origin, until, branches);
         var steering = downloader.download(restoredName(), text);
         var header =
             edit.header(restoredName(), "the backup").setZoneStream(downloader.hasZoneStreams());
@@ -279,6 +283,7 @@ final class BackupRestoreCommands {
                   admin
                       .withDeadlineAfter(TIMEOUT_HOURS, TimeUnit.HOURS)
                       .drillBackups(request.build()));
+      drill.getWarningsList().forEach(session::warn);
       session.show(COLUMNS, drill);
       return succeeded(drill) ? ExitCode.DONE : ExitCode.FAILED;
     }

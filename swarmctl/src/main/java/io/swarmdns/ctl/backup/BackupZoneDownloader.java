@@ -3,6 +3,7 @@ package io.swarmdns.ctl.backup;
 import io.swarmdns.backup.archive.EpochKeys;
 import io.swarmdns.backup.archive.PointInTime;
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.steer.SteeringFiles;
 import io.swarmdns.proto.ApplySteeringRequest;
 import io.swarmdns.proto.SavedZoneRequest;
@@ -32,7 +33,11 @@ public final class BackupZoneDownloader {
 
   /// @param until the point in time to restore; null for the latest state
   BackupZoneDownloader(
-      CommandSession session, BackupKeyOption key, String zone, @Nullable Instant until)
+      CommandSession session,
+      BackupKeyOption key,
+      String zone,
+      @Nullable Instant until,
+      BranchOption branches)
       throws InterruptedException, IOException {
     this.session = session;
     var vault = new AdminApiVault(session.cluster());
@@ -41,9 +46,13 @@ public final class BackupZoneDownloader {
     if (until != null) {
       opened.setUntilMillis(PointInTime.lastMillis(until));
     }
-    var asked = opened.build();
+    var asked = opened.addAllBranches(branches.ids()).build();
     var epochs = session.cluster().call(admin -> admin.getSavedZoneEpochs(asked));
     hasZoneStreams = epochs.getZoneStreams();
+    if (!hasZoneStreams && !branches.ids().isEmpty()) {
+      throw CommandFailure.failed(
+          "--branch requires that all nodes are upgraded; swarmdnsd restore supports it now");
+    }
     if (!hasZoneStreams) {
       session.warn(
           "not every node has been upgraded, so zones are restored as zone files, without"
@@ -59,9 +68,10 @@ public final class BackupZoneDownloader {
   /// Opens the newest backups.
   ///
   /// @param zone any of the zones that will be downloaded
-  public static BackupZoneDownloader newest(CommandSession session, Path keyFile, String zone)
+  public static BackupZoneDownloader newest(
+      CommandSession session, Path keyFile, String zone, BranchOption branches)
       throws InterruptedException, IOException {
-    return new BackupZoneDownloader(session, BackupKeyOption.of(keyFile), zone, null);
+    return new BackupZoneDownloader(session, BackupKeyOption.of(keyFile), zone, null, branches);
   }
 
   /// Whether the files are zone streams. A cluster with nodes of an earlier release sends zone

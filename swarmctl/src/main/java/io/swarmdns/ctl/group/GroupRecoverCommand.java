@@ -1,6 +1,7 @@
 package io.swarmdns.ctl.group;
 
 import io.swarmdns.ctl.backup.BackupZoneDownloader;
+import io.swarmdns.ctl.backup.BranchOption;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.YesOption;
@@ -72,10 +73,14 @@ final class GroupRecoverCommand extends SwarmCommand {
       description = "Import the zones that an unfinished --from-backup has left in this directory.")
   private @Nullable Path resume;
 
+  @Mixin private final BranchOption branches = new BranchOption();
   @Mixin private YesOption yes = new YesOption();
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
+    if (key == null && !branches.ids().isEmpty()) {
+      throw CommandFailure.usage("--branch requires --from-backup --key FILE");
+    }
     if (resume != null) {
       if (fromBackup || !node.isEmpty() || key != null || withoutMissing) {
         throw CommandFailure.usage("--resume cannot be combined with another source");
@@ -137,7 +142,7 @@ final class GroupRecoverCommand extends SwarmCommand {
       return List.of();
     }
     var steering = new ArrayList<SteeringFiles>();
-    var backups = BackupZoneDownloader.newest(session, key, zones.getFirst());
+    var backups = BackupZoneDownloader.newest(session, key, zones.getFirst(), branches);
     for (int i = 0; i < zones.size(); i++) {
       var file = backups.hasZoneStreams() ? lost.stream(i) : lost.text(i);
       try {

@@ -38,9 +38,13 @@ import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.ZoneTextWriter;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /// Reads backups for clients: stored objects in encrypted form, and single zones if the client
 /// supplies the decryption keys. Also runs restore drills. Blocks.
@@ -50,6 +54,8 @@ public final class BackupRestoreHandler {
 
   /// Enough for a little more than a year of nightly drills.
   private static final int DRILLS_KEPT = 400;
+
+  private static final Duration DRILL_LAG_MAX = Duration.ofSeconds(10);
 
   /// The maximum number of object names in one response, which amounts to about 0.5 MiB.
   private static final int NAMES_MAX = 8_000;
@@ -93,8 +99,9 @@ public final class BackupRestoreHandler {
     responses.complete();
   }
 
-  private ZoneBackupReader zones() {
-    return new ZoneBackupReader(context.vaults().get(), signer());
+  private ZoneBackupReader zones(SavedZoneRequest request, Consumer<String> warnings) {
+    return new ZoneBackupReader(
+        context.vaults().get(), signer(), request.getBranchesList(), warnings);
   }
 
   private SignerKeys signer() {
@@ -112,17 +119,20 @@ public final class BackupRestoreHandler {
     }
     try {
       var vault = context.vaults().get();
-      var drill = new io.swarmdns.cluster.backup.BackupDrill(context.groups(), vault);
+      var drill =
+          new io.swarmdns.cluster.backup.BackupDrill(context.groups(), vault, DRILL_LAG_MAX);
       var cluster = context.clusterSettings();
       var outcome =
-          drill.run(cluster, signer, request.getKeysList(), new DrillProcess(vault)).toBuilder()
+          drill
+              .run(context::clusterSettings, signer, request.getKeysList(), new DrillProcess())
+              .toBuilder()
               .setTimeMillis(context.clock().millis())
               .setNode(context.node());
       boolean good = outcome.getFailure().isEmpty() && outcome.getDifferingCount() == 0;
       var last = cluster.get(Kind.BACKUP_DRILL, Settings.SINGLETON);
       long lastGoodMillis = last.map(it -> it.getBackupDrill().getGoodMillis()).orElse(0L);
       outcome.setGoodMillis(good ? outcome.getTimeMillis() : lastGoodMillis);
-      context.change(actor, now -> recordDrillChange(now, outcome.build()));
+      context.change(actor, now -> recordDrillChange(now, outcome.clone().clearWarnings().build()));
       return outcome.build();
     } finally {
       drilling.set(false);
@@ -155,7 +165,7 @@ public final class BackupRestoreHandler {
 
   public SavedZoneEpochs epochs(SavedZoneRequest request) {
     try {
-      var epochs = zones().epochs(untilMillis(request));
+      var epochs = zones(request, _ -> {}).epochs(untilMillis(request));
       return SavedZoneEpochs.newBuilder()
           .addAllEpochs(epochs)
           .setZoneStreams(context.clusterSettings().featureLevel() >= FeatureLevel.ONE_HISTORY)
@@ -172,7 +182,10 @@ public final class BackupRestoreHandler {
     var sender =
         new SavedZoneSender(
             restoredId(request), context.clusterSettings(), context.store().hasher(), responses);
-    read(request, request.getLost() ? sender::sendLost : sender::send);
+    responses.sendBlocking(
+        SavedZonePiece.newBuilder()
+            .addAllWarnings(read(request, request.getLost() ? sender::sendLost : sender::send))
+            .build());
     responses.complete();
   }
 
@@ -210,7 +223,8 @@ public final class BackupRestoreHandler {
     return new RecoverySerials(context.clusterSettings(), context.clock().instant());
   }
 
-  private void read(SavedZoneRequest request, ZoneBackupReader.Reader reader)
+  /// Returns warnings about other branches and missing changes.
+  private List<String> read(SavedZoneRequest request, ZoneBackupReader.Reader reader)
       throws InterruptedException {
     var id = Arguments.zone(request.getOrigin());
     var as = restoredId(request);
@@ -226,13 +240,20 @@ public final class BackupRestoreHandler {
           "a lost zone is exported only in its newest state and under its own name");
     }
     try {
+      var warnings = new ArrayList<String>();
+      var zones = zones(request, warnings::add);
       boolean found =
           request.getLost()
-              ? zones().readLost(id, serials(), keys, reader)
-              : zones().read(id, untilMillis(request), keys, reader);
+              ? zones.readLost(id, serials(), keys, reader)
+              : zones.read(id, untilMillis(request), keys, reader);
       if (!found) {
-        throw Arguments.notFound("the backups contain no zone " + id + " for the requested time");
+        throw Arguments.notFound(
+            "the backups contain no zone "
+                + id
+                + " for the requested time"
+                + warnings.stream().map(warning -> "; " + warning).collect(Collectors.joining()));
       }
+      return warnings;
     } catch (IOException e) {
       throw unreadable(e);
     } catch (IllegalArgumentException e) {

@@ -12,6 +12,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Raises the serials of a placement group that is recovered from a copy which may lack
 /// acknowledged changes. A secondary server that has a lost serial would otherwise stop
@@ -99,5 +100,18 @@ public record RecoverySerials(Settings cluster, Instant now) {
         .setChangesets(batch)
         .build()
         .toByteArray();
+  }
+
+  /// Returns the entry that records the recovery in the group's lineage, so that later backups
+  /// supersede those of the former voters. The result is empty below [FeatureLevel#ONE_HISTORY].
+  public Optional<byte[]> marker() {
+    var entry =
+        LogEntry.newBuilder()
+            .setFormat(cluster.featureLevel())
+            .setTimeMillis(now.toEpochMilli())
+            .setRecovery(true);
+    return cluster.featureLevel() < FeatureLevel.ONE_HISTORY
+        ? Optional.empty()
+        : Optional.of(entry.build().toByteArray());
   }
 }

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// Makes a surviving node the only voter of its cluster after a majority of the voters has been
 /// permanently lost. The node must be stopped.
@@ -56,8 +57,10 @@ public final class ClusterRecovery {
     try (var offline = new OfflineGroupState()) {
       RatisRecovery.replay(files.log(), LogLocation.id(cluster, 0, 0), offline.state());
       new RecoveryRecorder(files, files.identity().load()).begin(offline.state().settings());
-      return new RecoverySerials(offline.state().settings(), Instant.now())
-          .entries(offline.state());
+      var serials = new RecoverySerials(offline.state().settings(), Instant.now());
+      // The marker comes last, so that a repeated run still sees the time of the last change.
+      return Stream.concat(serials.entries(offline.state()).stream(), serials.marker().stream())
+          .toList();
     }
   }
 

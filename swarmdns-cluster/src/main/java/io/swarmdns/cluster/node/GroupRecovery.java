@@ -115,6 +115,8 @@ final class GroupRecovery {
     // After a crash the directory is either complete or absent.
     var partial =
         Files.createTempDirectory(Files.createDirectories(context.files().groups()), "partial");
+    var serials = new RecoverySerials(context.settings().get(), context.shared().clock().instant());
+    long seedIndex = placed.getFounding() * INDEXES_PER_FOUNDING;
     try (var offline = new OfflineGroupState()) {
       if (source > 0) {
         var copy =
@@ -126,8 +128,9 @@ final class GroupRecovery {
             copy.log(),
             copy.logId(context.trust().identity().subject().cluster()),
             offline.state());
-        raiseSerials(offline.state(), context);
+        raiseSerials(offline.state(), serials);
       }
+      serials.marker().ifPresent(entry -> offline.state().apply(LogSeeder.TERM, seedIndex, entry));
       var log = partial.resolve(place.directory().getFileName());
       int incarnation =
           new IncarnationFile(
@@ -136,12 +139,7 @@ final class GroupRecovery {
       var self =
           new LogMember(
               PeerIds.of(node, incarnation), context.options().host(), place.port(), Vote.VOTER);
-      LogSeeder.seed(
-          log,
-          place.id(),
-          self,
-          offline.state().snapshotWithoutUploads(),
-          placed.getFounding() * INDEXES_PER_FOUNDING);
+      LogSeeder.seed(log, place.id(), self, offline.state().snapshotWithoutUploads(), seedIndex);
       LOG.warn(
           "recovered placement group {} with {} zones",
           place.group(),
@@ -150,8 +148,7 @@ final class GroupRecovery {
     Files.move(partial, directory, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  private static void raiseSerials(GroupState state, LocalGroup.Context context) {
-    var serials = new RecoverySerials(context.settings().get(), context.shared().clock().instant());
+  private static void raiseSerials(GroupState state, RecoverySerials serials) {
     for (byte[] entry : serials.entries(state)) {
       state.apply(state.position().term(), state.position().index() + 1, entry);
     }

@@ -1,15 +1,12 @@
 package io.swarmdns.cluster.backup;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import io.swarmdns.backup.archive.AmbiguousHistoryException;
-import java.io.IOException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
+import io.swarmdns.backup.archive.AmbiguousHistoryException;
 import io.swarmdns.backup.keys.IdentityFile;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.zone.name.NameHash;
@@ -18,6 +15,7 @@ import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +25,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Verifies that a backup made by version 0.1.0 can still be restored. The README beside the backup
 /// describes how it was created.
@@ -75,18 +75,32 @@ class ReleasedBackupTest {
     store.epochs().collect();
   }
 
-@ParameterizedTest
-@ValueSource(strings = {"56f926ae", "14d852be"})
-void theJournalsOfLaterReleasesAreRestored(String release) throws Exception { assertRestored(released().resolveSibling(release).resolve("backup"), List.of()); }
+  @ParameterizedTest
+  @ValueSource(strings = {"56f926ae", "14d852be"})
+  void theJournalsOfLaterReleasesAreRestored(String release) throws Exception {
+    assertRestored(released().resolveSibling(release).resolve("backup"), List.of());
+  }
 
-@Test
-void aForkedVaultOfTheThirdReleaseIsAmbiguous() throws Exception {
-var vault = released().resolveSibling("14d852be").resolve("forked");
-assertThrows(AmbiguousHistoryException.class, () -> assertRestored(vault, List.of()));
-assertRestored(vault, List.of("0-later", "1-later")); }
+  @Test
+  void aForkedVaultOfTheThirdReleaseIsAmbiguous() throws Exception {
+    var vault = released().resolveSibling("14d852be").resolve("forked");
+    assertThrows(AmbiguousHistoryException.class, () -> assertRestored(vault, List.of()));
+    assertRestored(vault, List.of("0-later", "1-later"));
+  }
 
-private static void assertRestored(Path vault, List<String> branches) throws IOException {
-var identity = IdentityFile.read(Files.readString(vault.resolveSibling("golden.key")), PASSPHRASE.toCharArray());
-try (var backup = ClusterRestore.open(new DirectoryVault(vault), identity, branches, Long.MAX_VALUE, LATER_MILLIS, new ArrayList<>())) {
-assertEquals(Map.of("g0.test.", 1, "g1.test.", 1), RestoreProbe.restore(backup)); } }
+  private static void assertRestored(Path vault, List<String> branches) throws IOException {
+    var identity =
+        IdentityFile.read(
+            Files.readString(vault.resolveSibling("golden.key")), PASSPHRASE.toCharArray());
+    try (var backup =
+        ClusterRestore.open(
+            new DirectoryVault(vault),
+            identity,
+            branches,
+            Long.MAX_VALUE,
+            LATER_MILLIS,
+            new ArrayList<>())) {
+      assertEquals(Map.of("g0.test.", 1, "g1.test.", 1), RestoreProbe.restore(backup));
+    }
+  }
 }

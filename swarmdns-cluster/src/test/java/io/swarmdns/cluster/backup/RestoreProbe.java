@@ -44,13 +44,17 @@ final class RestoreProbe {
   /// Restores the zones like `swarmdnsd restore` without `--incomplete`.
   static Map<String, Integer> restore(
       Vault vault, Epoch epoch, long untilMillis, String... branches) throws IOException {
-    try (var backup = open(vault, epoch, untilMillis, branches)) { return restore(backup); } }
+    try (var backup = open(vault, epoch, untilMillis, branches)) {
+      return restore(backup);
+    }
+  }
 
-static Map<String, Integer> restore(ClusterRestore backup) throws IOException { var snapshot = new ByteArrayOutputStream();
-      if (!backup.missing().isEmpty()) {
-        throw new IOException("missing: " + backup.missing());
-      }
-      backup.writeTo(snapshot);
+  static Map<String, Integer> restore(ClusterRestore backup) throws IOException {
+    var snapshot = new ByteArrayOutputStream();
+    if (!backup.missing().isEmpty()) {
+      throw new IOException("missing: " + backup.missing());
+    }
+    backup.writeTo(snapshot);
     try (var restored = new JournalledGroup(0)) {
       restored.state().restore(new ByteArrayInputStream(snapshot.toByteArray()), 1, 1);
       return restored.zones();

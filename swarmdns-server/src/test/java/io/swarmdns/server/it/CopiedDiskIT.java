@@ -148,7 +148,7 @@ class CopiedDiskIT {
     at.ctl("record", "set", ZONE, label, "A", "192.0.2.1", "--timeout", "60s").mustSucceed();
   }
 
-  private static void copy(Path from, Path to) throws IOException {
+  static void copy(Path from, Path to) throws IOException {
     try (var paths = Files.walk(from)) {
       for (var path :
           paths.filter(each -> Files.isDirectory(each) || Files.isRegularFile(each)).toList()) {

@@ -15,7 +15,8 @@ public final class LogSeeder {
   /// The default index of the seed snapshot.
   public static final long INDEX = 1;
 
-  private static final long TERM = 1;
+  /// The term of the seed snapshot.
+  public static final long TERM = 1;
 
   private LogSeeder() {}
 
