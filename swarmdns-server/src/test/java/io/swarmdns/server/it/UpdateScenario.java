@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -31,12 +32,20 @@ final class UpdateScenario implements AutoCloseable {
   /// Without a pause, the clients would starve the restarting node of CPU time.
   private static final int BETWEEN_UPDATES_MILLIS = 100;
 
+  /// A node acknowledges an UPDATE after this time even if another node does not serve it yet.
+  private static final Duration LIVE_WAIT_MAX = Duration.ofSeconds(2);
+
   private final TestCluster cluster;
   private final List<TestNode> nodes;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final List<Future<?>> clients = new ArrayList<>();
   private final AtomicInteger sent = new AtomicInteger();
   private final ConcurrentLinkedQueue<Name> acknowledged = new ConcurrentLinkedQueue<>();
+
+  /// The last two nodes that were restarted. The other nodes wait for such a node only when gossip
+  /// has reported it as ready, which is later than the node's own report.
+  private final ConcurrentLinkedQueue<TestNode> restarted = new ConcurrentLinkedQueue<>();
+
   private final int serialBefore;
   private volatile boolean isStopped;
 
@@ -82,7 +91,7 @@ final class UpdateScenario implements AutoCloseable {
 
   /// Sends an UPDATE whose prerequisite fails if the cluster's own retries evaluate it twice. The
   /// client's retries are new requests, and therefore omit the prerequisite. After the
-  /// acknowledgement, every ready node must serve the new record.
+  /// acknowledgement, every awaited node must serve the new record.
   private void send(int client) throws Exception {
     int number = sent.incrementAndGet();
     var owner = new Name("u" + number, Name.fromString(ZONE));
@@ -95,7 +104,9 @@ final class UpdateScenario implements AutoCloseable {
     var firstMessage = new SignedUpdate(update, key);
     var retryMessage = new SignedUpdate(retry, key);
     int rcode = Rcode.SERVFAIL;
+    long sentNanos = 0;
     for (int i = 0; i < TRIES_MAX && rcode == Rcode.SERVFAIL; i++) {
+      sentNanos = System.nanoTime();
       var message = i == 0 ? firstMessage : retryMessage;
       try {
         rcode = message.send(nodes.get((client + i) % nodes.size()).dns());
@@ -105,8 +116,13 @@ final class UpdateScenario implements AutoCloseable {
     }
     assertEquals(Rcode.string(Rcode.NOERROR), Rcode.string(rcode), owner.toString());
     acknowledged.add(owner);
+    boolean timedOut = System.nanoTime() - sentNanos >= LIVE_WAIT_MAX.toNanos();
     for (var node : nodes) {
-      if (node.isAlive() && node.isReady()) {
+      if (timedOut || restarted.contains(node)) {
+        cluster.await(
+            node.name() + " serves " + owner,
+            () -> !node.isReady() || node.answers(owner.toString(), ADDRESS));
+      } else if (node.isAlive() && node.isReady()) {
         assertTrue(
             node.answers(owner.toString(), ADDRESS) || !node.isReady(),
             () -> node.name() + " lacks " + owner + ", which was acknowledged");
@@ -122,6 +138,10 @@ final class UpdateScenario implements AutoCloseable {
         () -> leaders.addAll(nodes.stream().filter(UpdateScenario::isLeader).toList()));
     var leader = leaders.getFirst();
     int before = acknowledged.size();
+    restarted.add(leader);
+    if (restarted.size() > 2) {
+      restarted.remove();
+    }
     leader.kill();
     cluster.await(
         "updates are acknowledged again",
