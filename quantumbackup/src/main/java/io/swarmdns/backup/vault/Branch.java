@@ -104,13 +104,20 @@ public record Branch(
     boolean hasFenced =
         !recovery.equals(other.recovery)
             && (other.recovery.getSpan() == 0 || spans.containsKey(other.recovery.getSpan()));
+    // In a common span, a long segment can hide that a shorter one was abandoned. The spans that
+    // only
+    // this branch has are therefore the better evidence.
     var shared = Set.copyOf(other.members);
+    var own =
+        members.stream()
+            .filter(member -> member.isLinked() && !shared.contains(member))
+            .map(Member::position)
+            .filter(
+                end -> end.getSpan() == tip().getSpan() || !other.spans.containsKey(end.getSpan()));
     long otherMillis = other.tip().getTimeMillis();
     return !hasFenced
         && writtenMillis() - otherMillis < CONCURRENCY_AGE_MAX.toMillis()
-        && members.stream()
-            .filter(member -> member.position.getTimeMillis() > 0 && !shared.contains(member))
-            .anyMatch(member -> member.position.getTimeMillis() <= otherMillis);
+        && own.anyMatch(end -> end.getTimeMillis() <= otherMillis);
   }
 
   /// Describes the branch for an operator.

@@ -30,6 +30,6 @@ public final class ForkWarning {
             + " was reverted: the vaults contain changes up to "
             + Instant.ofEpochMilli(fork.getWrittenMillis())
             + " that this cluster lacks. A new full backup supersedes them; swarmctl backup drill shows how to restore them."
-            + " If no disk was reverted, stop the copy of this cluster that uses the same vaults");
+            + " If this is unexpected, look for a clone of the cluster that uses the same vaults");
   }
 }

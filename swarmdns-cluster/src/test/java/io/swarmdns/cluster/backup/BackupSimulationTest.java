@@ -13,7 +13,11 @@ class BackupSimulationTest {
 
   static LongStream seeds() {
     long first = Long.getLong("backup.first-seed", 0);
-    return LongStream.range(first, first + Long.getLong("backup.seeds", 20));
+    // The additional seeds revert to one image twice, the second time with the memory.
+    return LongStream.concat(
+            LongStream.range(first, first + Long.getLong("backup.seeds", 20)),
+            LongStream.of(233, 270, 399))
+        .distinct();
   }
 
   @ParameterizedTest(name = "seed {0}")
