@@ -327,4 +327,22 @@ class ZoneRestoreTest {
     assertFalse(
         AutomaticPtrs.accepts(zone(BASE), ZoneId.parse("forward."), /* isSourcePrivate= */ true));
   }
+
+  @Test
+  void anOverlayThatDiffersOnlyInItsPrivacyIsRestored() throws Exception {
+    assertCommitted(
+        edit(node, ZoneEdit.newBuilder().setOrigin(OVERLAY).setOverlay(true).setPrivate(true)));
+    var saved = save(OVERLAY);
+    cluster.makePublic(OVERLAY);
+    assertCommitted(restore(OVERLAY, saved));
+    assertTrue(cluster.isPrivate(OVERLAY));
+  }
+
+  @Test
+  void aResumedRecoveryDoesNotOverwriteLaterChanges() throws Exception {
+    var saved = save(BASE);
+    assertCommitted(node.importStream(node.header(BASE).setLost(true), saved));
+    assertCommitted(edit(node, setAddress(BASE, "192.0.2.2")));
+    assertRefused(Refused.Kind.INVALID, node.importStream(node.header(BASE).setLost(true), saved));
+  }
 }

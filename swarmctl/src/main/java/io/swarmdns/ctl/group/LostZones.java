@@ -74,7 +74,10 @@ record LostZones(CommandSession session, int group, Path directory) {
             .setGroup(group)
             .setComment("restored from a backup");
     var call = new ZoneImportCall(header.build(), ZoneFileUpload.of(file, SOURCE));
-    if (!(new EditRunner(session, options, SOURCE).submit(call) instanceof SubmissionResult.Done)) {
+    var runner = new EditRunner(session, options, SOURCE);
+    var outcome = runner.submit(call);
+    if (!(outcome instanceof SubmissionResult.Done)) {
+      var _ = runner.report(outcome, call.requestId());
       throw CommandFailure.failed("was not imported; retry with: " + resumeCommand());
     }
     Files.delete(file);

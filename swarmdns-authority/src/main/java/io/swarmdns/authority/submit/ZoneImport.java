@@ -211,6 +211,13 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
         && !base.changesMarks(loaded.version())) {
       return unchanged();
     }
+    if (job.header().getLost()) {
+      return EditOutcome.rejected(
+          Refused.Kind.INVALID,
+          job.zone(),
+          "the lost zone exists again, and may be newer than the backup",
+          "to restore the backup anyway, delete the zone first");
+    }
     var broken = loaded.brokenSignature(base);
     if (broken.isPresent()) {
       return new EditOutcome.Rejected(broken.get());
@@ -230,6 +237,9 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
             .flatMap(ImportDiff::message);
     if (difference.isPresent()) {
       var edit = submission(job, unmoved, zone).addAllDifference(difference.get().getChangesList());
+      if (changes.orElseThrow().stream().allMatch(Soa::isOfSerialAlone)) {
+        edit.clearFromBackup(); // The leader would reject it for an overlay, as it reverts nothing.
+      }
       var outcome = Submissions.await(group.leader().submit(edit.build()));
       if (!outcome.isTooLarge()) { // The leader may have added signatures or derived data.
         return outcome;
