@@ -116,7 +116,7 @@ public record ClusterFiles(Path dataDirectory) {
 
   /// Returns the recoveries that led to this node's log, oldest first.
   public List<RecoveryRecord> recoveries() throws IOException {
-    return new RecoveryFile(this).state().getRecoveriesList();
+    return identity().readRecoveries().getRecoveriesList();
   }
 
   /// The file with which the operator lets this node rejoin a recovered cluster.

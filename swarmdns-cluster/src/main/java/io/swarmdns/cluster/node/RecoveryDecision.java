@@ -19,7 +19,7 @@ import java.util.List;
 record RecoveryDecision(
     String self, List<RecoveryRecord> own, Settings settings, Situation situation) {
   enum Situation {
-    /// The node has just joined or has lost its log, so it has no settings and nothing to lose.
+    /// The node has no log yet, so it has no settings and nothing to lose.
     EMPTY,
     /// The operator has requested that the node rejoin.
     REJOIN_REQUESTED,

@@ -1,36 +1,20 @@
 package io.swarmdns.cluster.node;
 
-import com.google.protobuf.TextFormat;
-import io.swarmdns.gossip.identity.PrivateFiles;
+import io.swarmdns.gossip.identity.IdentityDirectory;
 import io.swarmdns.proto.RecoveryRecord;
 import io.swarmdns.proto.RecoveryState;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 
 /// Stores the recoveries that led to this node's log, and the node's fence. They are kept outside
 /// the log, because they decide with which nodes the log may communicate. Thread-safe.
 final class RecoveryFile {
-  private final Path file;
+  private final IdentityDirectory directory;
   private volatile RecoveryState state;
   private RecoveryState stored;
 
   RecoveryFile(ClusterFiles files) throws IOException {
-    file = files.identity().path().resolve("recoveries");
-    var content = RecoveryState.newBuilder();
-    try {
-      if (Files.exists(file)) {
-        TextFormat.Parser.newBuilder()
-            .setAllowUnknownFields(true)
-            .build()
-            .merge(Files.readString(file, StandardCharsets.ISO_8859_1), content);
-      }
-    } catch (TextFormat.ParseException e) {
-      throw new IOException(
-          file + " is damaged: restore it from a copy, or join the cluster again", e);
-    }
-    stored = content.build();
+    directory = files.identity();
+    stored = directory.readRecoveries();
     state = stored;
   }
 
@@ -69,7 +53,7 @@ final class RecoveryFile {
   synchronized void write(RecoveryState.Builder content) throws IOException {
     var next = content.build();
     if (!next.equals(stored)) {
-      PrivateFiles.write(file, TextFormat.printer().printToString(next));
+      directory.writeRecoveries(next);
     }
     stored = next;
     state = next;

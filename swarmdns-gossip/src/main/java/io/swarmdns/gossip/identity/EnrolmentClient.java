@@ -7,6 +7,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.proto.EnrolReply;
 import io.swarmdns.proto.EnrolRequest;
 import io.swarmdns.proto.EnrolmentGrpc;
+import io.swarmdns.proto.RecoveryState;
 import io.swarmdns.proto.Role;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.pki.Pkcs10Request;
@@ -30,7 +31,7 @@ public record EnrolmentClient(InstantSource clock) {
   private static final int REPLY_MAX_BYTES = 64 * 1024;
 
   /// The result of a successful enrolment. It is not stored until [#write] is called.
-  public record Joined(Identity identity, Admission admission) {
+  public record Joined(Identity identity, Admission admission, RecoveryState recoveries) {
     /// Writes the identity and the admission to a directory, which must not already contain an
     /// identity.
     public void write(IdentityDirectory directory) throws IOException {
@@ -42,6 +43,9 @@ public record EnrolmentClient(InstantSource clock) {
       }
       PrivateFiles.makeDirectory(directory.path());
       admission.write(directory.path());
+      if (!recoveries.equals(directory.readRecoveries())) {
+        directory.writeRecoveries(recoveries);
+      }
       directory.write(identity);
     }
   }
@@ -171,7 +175,8 @@ public record EnrolmentClient(InstantSource clock) {
               .toList();
       return new Joined(
           new Identity(pair.getPrivate(), chain, issuing),
-          new Admission(reply.getRole(), peers, reply.getPredecessors()));
+          new Admission(reply.getRole(), peers, reply.getPredecessors()),
+          RecoveryState.newBuilder().addAllRecoveries(reply.getRecoveriesList()).build());
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       throw new IdentityException(
           "the cluster's enrolment response is invalid: " + e.getMessage(), e);

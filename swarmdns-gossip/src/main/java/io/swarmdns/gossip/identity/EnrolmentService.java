@@ -271,7 +271,7 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
     return HexFormat.of().formatHex(ClusterId.sha256(key.getEncoded()), 0, ENROLMENT_BYTES);
   }
 
-  private static EnrolReply reply(
+  private EnrolReply reply(
       ClusterCa issuer,
       CertifiedSubject subject,
       byte[] signingRequest,
@@ -284,6 +284,8 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
               .setRole(granted.role())
               .setPredecessors(granted.predecessors())
               .setSwarm(issuer.cluster())
+              .addAllRecoveries(
+                  recovery.apply(StandingRequest.getDefaultInstance()).getRecoveriesList())
               .setEnrolment(ByteString.copyFrom(HexFormat.of().parseHex(subject.enrolment())))
               .addAllCertificateChain(Certificates.encoded(chain));
       granted.peers().stream()

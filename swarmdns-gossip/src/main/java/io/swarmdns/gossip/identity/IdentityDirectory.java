@@ -1,6 +1,9 @@
 package io.swarmdns.gossip.identity;
 
+import com.google.protobuf.TextFormat;
+import io.swarmdns.proto.RecoveryState;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -23,6 +26,7 @@ import java.util.Optional;
 /// - A new issuing key replaces only `issuer.pem`, which then also contains the private keys.
 public final class IdentityDirectory {
   private static final int ISSUERS_MAX = 1;
+  private static final String RECOVERIES = "recoveries";
 
   private final Path directory;
 
@@ -91,6 +95,28 @@ public final class IdentityDirectory {
       throw new IdentityException("cannot encode the certificate for " + issuerFile(), e);
     }
     Files.deleteIfExists(issuerKeyFile());
+  }
+
+  /// Reads the recoveries of this node's cluster; see docs/formats/log-snapshot.md.
+  public RecoveryState readRecoveries() throws IOException {
+    var file = directory.resolve(RECOVERIES);
+    var content = RecoveryState.newBuilder();
+    try {
+      if (Files.exists(file)) {
+        TextFormat.Parser.newBuilder()
+            .setAllowUnknownFields(true)
+            .build()
+            .merge(Files.readString(file, StandardCharsets.ISO_8859_1), content);
+      }
+    } catch (TextFormat.ParseException e) {
+      throw new IOException(
+          file + " is damaged: restore it from a copy, or join the cluster again", e);
+    }
+    return content.build();
+  }
+
+  public void writeRecoveries(RecoveryState state) throws IOException {
+    PrivateFiles.write(directory.resolve(RECOVERIES), TextFormat.printer().printToString(state));
   }
 
   /// Deletes the issuing key and its certificate, so that a removed node cannot enrol other nodes.

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.cluster.node.ClusterFiles;
 import io.swarmdns.gossip.channel.LocalControlServer;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.StatusRequest;
@@ -84,6 +85,8 @@ class RecoveryFenceIT {
       n1.start();
       change(cluster, n2, "first");
       var n3 = cluster.join(n1, "n3", "--role", "backup");
+      assertEquals(
+          new ClusterFiles(n1.data()).recoveries(), new ClusterFiles(n3.data()).recoveries());
       awaitAnswers(cluster, n3, "first");
       assertFalse(Files.exists(n2.data().resolve("fenced")), "the group has kept its log");
       assertEquals("", lostChanges(n2));
