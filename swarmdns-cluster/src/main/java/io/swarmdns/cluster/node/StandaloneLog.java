@@ -37,7 +37,9 @@ final class StandaloneLog implements AutoCloseable {
                 LogLocation.ofRootGroup(files, standalone, admission, identity.subject().cluster()),
                 standalone,
                 new ClusterTrust(
-                    identity, new EnrolledKeys(state::settings), InstantSource.system()),
+                    identity,
+                    new EnrolledKeys(state::settings, new RecoveryFile(files)),
+                    InstantSource.system()),
                 admission,
                 identity.subject().name(),
                 state)
