@@ -98,6 +98,7 @@ class JournalSessionTest {
   @AfterEach
   void close() {
     workers.shutdownNow();
+    workers.close(); // waits, because a running copy would create files while JUnit deletes them
   }
 
   private static SavedGroup backup(long sequence, long index, String... nodes) {
