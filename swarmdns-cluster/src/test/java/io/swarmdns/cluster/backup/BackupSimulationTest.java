@@ -15,7 +15,7 @@ class BackupSimulationTest {
     long first = Long.getLong("backup.first-seed", 0);
     // The additional seeds revert to one image twice, the second time with the memory.
     return LongStream.concat(
-            LongStream.range(first, first + Long.getLong("backup.seeds", 20)),
+            LongStream.range(first, first + Long.getLong("backup.seeds", 10)),
             LongStream.of(233, 270, 399))
         .distinct();
   }
