@@ -4,6 +4,7 @@ import io.swarmdns.proto.HistoryPosition;
 import io.swarmdns.proto.JournalEntry;
 import io.swarmdns.proto.Lineage;
 import io.swarmdns.system.Internal;
+import java.util.stream.Collectors;
 
 /// Functions of a [Lineage], the history of a placement group's log (docs/formats/backup.md).
 @Internal
@@ -31,6 +32,21 @@ public final class Lineages {
     return entry.getIndex() >= startIndex(lineage)
         && lineage.getSpansList().reversed().stream()
             .noneMatch(span -> isAtOrBefore(entry, span.getLast()));
+  }
+
+  /// Returns the first index at which a history may differ from another one.
+  public static long forkIndex(Lineage lineage, Lineage other) {
+    var ends =
+        other.getSpansList().stream()
+            .map(Lineage.Span::getLast)
+            .collect(
+                Collectors.toMap(HistoryPosition::getSpan, HistoryPosition::getIndex, Math::min));
+    return lineage.getSpansList().stream()
+        .map(Lineage.Span::getLast)
+        .filter(end -> ends.containsKey(end.getSpan()))
+        .mapToLong(end -> Math.min(end.getIndex(), ends.getOrDefault(end.getSpan(), 0L)) + 1)
+        .max()
+        .orElse(0);
   }
 
   /// Returns whether an entry can be `later` itself or a predecessor in the same span. The times

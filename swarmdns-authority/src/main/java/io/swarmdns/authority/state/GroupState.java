@@ -74,6 +74,13 @@ public final class GroupState extends GroupView implements LogStateMachine {
   private volatile Optional<EarlyZonePublisher> early = Optional.empty();
   private volatile Optional<IxfrJournalFile> ixfrJournal = Optional.empty();
   private volatile TextSigner textSigner = _ -> Optional.empty();
+  private volatile ReplacementCheck replacementCheck = _ -> false;
+
+  /// Compares the history of a leader's snapshot with this state; see [#prepareReplacement].
+  @FunctionalInterface
+  public interface ReplacementCheck {
+    boolean losesChanges(Lineage snapshot) throws IOException;
+  }
 
   /// Receives the results of the requests in each applied log entry. Called by the thread that
   /// applies entries, after the results are visible to queries. Must return quickly.
@@ -414,6 +421,23 @@ public final class GroupState extends GroupView implements LogStateMachine {
   /// answers.
   public void serveDuringRestore(ServedZones served) {
     early = Optional.of(new EarlyZonePublisher(store, served));
+  }
+
+  public void setReplacementCheck(ReplacementCheck check) {
+    replacementCheck = check;
+  }
+
+  @Override
+  public boolean prepareReplacement(InputStream start) throws IOException {
+    SnapshotHeader header;
+    try {
+      header = new SnapshotFrames.Reader(start).read().getHeader();
+    } catch (IOException _) {
+      // Only a restored cluster's first snapshot has a longer header, and it precedes every fork.
+      // A damaged snapshot fails its checksum later.
+      return false;
+    }
+    return replacementCheck.losesChanges(header.getLineage());
   }
 
   @Override

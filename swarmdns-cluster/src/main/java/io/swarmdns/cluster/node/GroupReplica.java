@@ -81,6 +81,7 @@ final class GroupReplica implements AutoCloseable {
   private final ProposedVersions own;
   private final GroupState state;
   private final ChangesetParser parser;
+  private final SnapshotConflicts snapshotConflicts;
   private final ProgressTracker board = new ProgressTracker();
   private final LeaderConflicts leaderConflicts = new LeaderConflicts(System::nanoTime);
   private final CatchUpTracker catchUp = new CatchUpTracker(System::nanoTime);
@@ -152,6 +153,8 @@ final class GroupReplica implements AutoCloseable {
     own = new ProposedVersions(store);
     state = new GroupState(store, own);
     state.setClusterSettings(settings);
+    snapshotConflicts = new SnapshotConflicts(state);
+    state.setReplacementCheck(snapshotConflicts);
     parser =
         new ChangesetParser(
             new ZoneTextLoader(store.hasher(), shared.clock()),
@@ -328,6 +331,7 @@ final class GroupReplica implements AutoCloseable {
               hasDiverged = true;
               supervisor.discardAndResync(why);
             });
+    snapshotConflicts.start(point -> exportAfter(point, lostChanges));
     started = new Started(peers, supervisor, comparison, divergence);
     reconciler = now.opened.opener.isStandalone() ? null : reconciler(peers);
     supervisor.start();
@@ -353,7 +357,9 @@ final class GroupReplica implements AutoCloseable {
 
   /// See [DivergenceMonitor#failure].
   Optional<String> exportFailure() {
-    return Optional.ofNullable(started).flatMap(now -> now.divergence.failure());
+    return Optional.ofNullable(started)
+        .flatMap(now -> now.divergence.failure())
+        .or(snapshotConflicts::failure);
   }
 
   /// Returns whether the group's leader is known to have this node's committed entries.

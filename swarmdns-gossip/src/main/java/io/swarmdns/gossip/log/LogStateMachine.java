@@ -29,6 +29,15 @@ public interface LogStateMachine {
   ///   and the log tries an older snapshot or stops
   void restore(InputStream snapshot, long index, long term) throws IOException;
 
+  /// Called before a leader's snapshot replaces the log. This call can overlap the others.
+  ///
+  /// @param start the unverified beginning of the snapshot
+  /// @return whether the snapshot lacks applied entries, so that a copy of the log must be kept
+  /// @throws IOException to reject the snapshot, which the leader then sends again
+  default boolean prepareReplacement(InputStream start) throws IOException {
+    return false;
+  }
+
   /// Resets the state to empty. The log then applies all entries from the beginning.
   void clear();
 

@@ -23,6 +23,7 @@ public final class RecordingMachine implements LogStateMachine {
   private final List<String> violations = new ArrayList<>();
   private final AtomicBoolean inside = new AtomicBoolean();
   private volatile String poison = "";
+  private volatile boolean isDiverged;
   private long lastIndex = -1;
   private int restores;
   private int snapshots;
@@ -95,6 +96,16 @@ public final class RecordingMachine implements LogStateMachine {
       lastIndex = index;
       restores++;
     });
+  }
+
+  /// Makes this machine report that a snapshot of one entry has another history.
+  public void diverge() {
+    isDiverged = true;
+  }
+
+  @Override
+  public boolean prepareReplacement(InputStream start) throws IOException {
+    return isDiverged && new DataInputStream(start).readInt() == 1;
   }
 
   @Override

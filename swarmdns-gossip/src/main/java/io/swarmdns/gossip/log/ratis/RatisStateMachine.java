@@ -4,6 +4,7 @@ import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogStateMachine;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.Collection;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -160,6 +161,18 @@ final class RatisStateMachine extends BaseStateMachine {
   public void pause() {
     getLifeCycle().transition(LifeCycle.State.PAUSING);
     getLifeCycle().transition(LifeCycle.State.PAUSED);
+  }
+
+  /// Keeps a copy of the log if the snapshot that starts with this chunk has another history.
+  ///
+  /// @return whether the log was copied
+  boolean prepareReplacement(InputStream firstChunk) throws IOException {
+    firstChunk.skipNBytes(SnapshotFile.HEADER_BYTES);
+    boolean isDiverged = machine.prepareReplacement(firstChunk);
+    if (isDiverged) {
+      store.copyLogAside();
+    }
+    return isDiverged;
   }
 
   /// Called if Ratis fails between [#pause] and [#reinitialize].

@@ -18,6 +18,9 @@ import org.apache.ratis.util.ProtoUtils;
 final class SnapshotReceiver {
   private final RaftServer server;
 
+  /// The applied index at which the log was copied. A repeated snapshot causes no second copy.
+  private long copiedIndex = Long.MIN_VALUE;
+
   SnapshotReceiver(RaftServer server) {
     this.server = server;
   }
@@ -32,6 +35,7 @@ final class SnapshotReceiver {
           .asException();
     }
     try {
+      prepareReplacement(division, chunk.getSnapshotChunk());
       return server.installSnapshot(chunk);
     } catch (IOException | RuntimeException e) {
       var machine = (RatisStateMachine) division.getStateMachine();
@@ -39,6 +43,25 @@ final class SnapshotReceiver {
         machine.installationFailed(e);
       }
       throw e;
+    }
+  }
+
+  private void prepareReplacement(
+      RaftServer.Division division, InstallSnapshotRequestProto.SnapshotChunkProto chunk)
+      throws IOException {
+    long applied = division.getInfo().getLastAppliedIndex();
+    if (chunk.getRequestIndex() > 0
+        || chunk.getFileChunksCount() == 0
+        || applied == copiedIndex
+        || applied >= chunk.getTermIndex().getIndex()) {
+      return;
+    }
+    if (applied < division.getRaftLog().getLastCommittedIndex()) {
+      throw new IOException("this node is still applying its own committed entries");
+    }
+    if (((RatisStateMachine) division.getStateMachine())
+        .prepareReplacement(chunk.getFileChunks(0).getData().newInput())) {
+      copiedIndex = applied;
     }
   }
 

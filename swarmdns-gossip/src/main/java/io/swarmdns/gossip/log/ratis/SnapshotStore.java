@@ -43,6 +43,13 @@ final class SnapshotStore implements StateMachineStorage {
     this.directory = directory;
   }
 
+  /// Copies the log and its snapshots, because a snapshot of another history will replace them.
+  synchronized void copyLogAside() throws IOException {
+    LOG.error(
+        "the leader's snapshot lacks committed entries of this node; the log was copied to {}",
+        directory.copyAside());
+  }
+
   /// Rescans the directory and returns the snapshots, newest first. Verifies new files, and renames
   /// corrupt ones to `damaged-*`.
   synchronized List<SnapshotFile> scan() throws IOException {

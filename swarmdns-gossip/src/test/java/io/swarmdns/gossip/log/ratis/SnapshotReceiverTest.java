@@ -1,11 +1,13 @@
 package io.swarmdns.gossip.log.ratis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.gossip.log.MemberChange;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,9 +25,11 @@ final class SnapshotReceiverTest {
   private static final String INSTALL_SNAPSHOT = "RaftServerImpl.installSnapshot";
 
   private RatisCluster cluster;
+  private Path directory;
 
   @BeforeEach
   void startLeaderWithSnapshot(@TempDir Path directory) throws Exception {
+    this.directory = directory;
     cluster = new RatisCluster(directory, options -> options);
     var leader = cluster.log(cluster.start(1).getFirst());
     cluster.propose("in the snapshot");
@@ -89,6 +93,20 @@ final class SnapshotReceiverTest {
         () -> log.status().health().text().contains("cannot install the snapshot"));
     log.reopen();
     assertCatchesUp(joiner);
+  }
+
+  @Test
+  void onlyADivergedLogIsCopiedBeforeASnapshotReplacesIt() throws Exception {
+    var member = cluster.join("diverged");
+    cluster.machine("diverged").diverge();
+    cluster.change(new MemberChange.Add(member));
+    cluster.change(new MemberChange.Add(cluster.join("intact")));
+    assertCatchesUp("diverged");
+    try (var own = Files.list(directory.resolve("diverged"))) {
+      assertEquals(
+          1, own.filter(path -> path.getFileName().toString().startsWith("lost-")).count());
+    }
+    assertFalse(Files.exists(directory.resolve("intact/lost-1")));
   }
 
   private void assertCatchesUp(String joiner) throws Exception {
