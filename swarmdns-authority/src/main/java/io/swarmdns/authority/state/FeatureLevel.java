@@ -44,8 +44,8 @@ public final class FeatureLevel {
   /// Zones can also be steered, private, or in a view, and primary nodes can be non-voting.
   public static final int DNSSEC_SAFETY = 10;
 
-  /// From this level on, backups name the history of the log that they belong to, and single
-  /// zones are restored from zone streams.
+  /// From this level on, backups name the history of the log that they belong to, and single zones
+  /// are restored from zone streams.
   public static final int ONE_HISTORY = 11;
 
   /// The highest feature level that this build supports.
