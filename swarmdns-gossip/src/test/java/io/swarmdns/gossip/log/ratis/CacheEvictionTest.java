@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.swarmdns.testkit.time.Poll;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,12 +29,20 @@ final class CacheEvictionTest {
       }
       var log = (SegmentedRaftLog) cluster.engine("n0").division().orElseThrow().getRaftLog();
 
-      CompletableFuture<Void> closed;
-      try (var _ = log.readLock()) {
-        closed = CompletableFuture.runAsync(() -> cluster.stop("n0"));
-        Poll.until("the closing thread waits for the lock", CacheEvictionTest::isClosingBlocked);
-        for (long index = 1; index <= log.getLastCommittedIndex(); index++) {
-          var _ = log.get(index); // a cache miss wakes the eviction thread
+      var isLocked = new CompletableFuture<Void>();
+      var closed = isLocked.thenRunAsync(() -> cluster.stop("n0"));
+      // The closing thread first waits for other writers, such as the one that records the last
+      // commit. Each iteration lets the waiting writers pass.
+      boolean isClosing = false;
+      while (!isClosing && !closed.isDone()) {
+        try (var _ = log.readLock()) {
+          isLocked.complete(null);
+          Poll.until(
+              "a thread waits for the lock", () -> closed.isDone() || isWaitingIn("writeLock"));
+          isClosing = isWaitingIn("writeLock", "close");
+          for (long index = 1; isClosing && index <= log.getLastCommittedIndex(); index++) {
+            var _ = log.get(index); // a cache miss wakes the eviction thread
+          }
         }
       }
       closed.get(Poll.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
@@ -43,12 +53,15 @@ final class CacheEvictionTest {
     }
   }
 
-  private static boolean isClosingBlocked() {
+  /// Returns whether a waiting thread has all these methods of the log on its stack.
+  private static boolean isWaitingIn(String... methods) {
     return Thread.getAllStackTraces().entrySet().stream()
         .filter(thread -> thread.getKey().getState() == Thread.State.WAITING)
-        .flatMap(thread -> Arrays.stream(thread.getValue()))
-        .anyMatch(frame ->
-            frame.getClassName().equals(SegmentedRaftLog.class.getName())
-                && frame.getMethodName().equals("close"));
+        .anyMatch(thread ->
+            Arrays.stream(thread.getValue())
+                .filter(frame -> frame.getClassName().startsWith(RaftLog.class.getPackageName()))
+                .map(StackTraceElement::getMethodName)
+                .toList()
+                .containsAll(List.of(methods)));
   }
 }
