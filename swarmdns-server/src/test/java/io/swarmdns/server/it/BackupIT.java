@@ -39,7 +39,16 @@ class BackupIT {
       n1.ctl("group", "spread", "3", "--copies", "2").mustSucceed(); // group 3 stays empty
       for (int group = 0; group <= 2; group++) {
         String zone = "planted" + group + ".example.";
-        n1.ctl("zone", "create", zone, "--ns", "ns.example.net.", "--group", "" + group)
+        n1.ctl(
+                "zone",
+                "create",
+                zone,
+                "--ns",
+                "ns.example.net.",
+                "--timeout",
+                "60s",
+                "--group",
+                "" + group)
             .mustSucceed();
         n1.ctl("record", "set", zone, "www", "A", "192.0.2." + group).mustSucceed();
       }

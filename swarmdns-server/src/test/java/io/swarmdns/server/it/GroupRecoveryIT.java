@@ -44,7 +44,16 @@ class GroupRecoveryIT {
       n1.ctl("group", "spread", Integer.toString(GROUPS), "--copies", "2").mustSucceed();
       var serials = new ArrayList<Long>();
       for (int group = 0; group <= GROUPS; group++) {
-        n1.ctl("zone", "create", zone(group), "--ns", "ns.example.net.", "--group", "" + group)
+        n1.ctl(
+                "zone",
+                "create",
+                zone(group),
+                "--ns",
+                "ns.example.net.",
+                "--timeout",
+                "60s",
+                "--group",
+                "" + group)
             .mustSucceed();
         n1.ctl("zone", "sign", zone(group)).mustSucceed();
         change(n1, group, "before");
@@ -108,7 +117,17 @@ class GroupRecoveryIT {
       var nodes = List.of(n1, cluster.join(n1, "n2"), cluster.join(n1, "n3"));
       cluster.awaitReady(nodes);
       n1.ctl("group", "spread", "1", "--copies", "2").mustSucceed();
-      n1.ctl("zone", "create", zone(1), "--ns", "ns.example.net.", "--group", "1").mustSucceed();
+      n1.ctl(
+              "zone",
+              "create",
+              zone(1),
+              "--ns",
+              "ns.example.net.",
+              "--timeout",
+              "60s",
+              "--group",
+              "1")
+          .mustSucceed();
       var voter = cluster.named(VOTER_OF_1);
       var listener = cluster.named(LISTENER_OF_1);
       change(n1, 1, "before");

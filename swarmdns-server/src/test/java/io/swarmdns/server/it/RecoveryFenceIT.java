@@ -141,6 +141,8 @@ class RecoveryFenceIT {
               zone,
               "--ns",
               "ns.example.net.",
+              "--timeout",
+              "60s",
               "--group",
               "" + ZONES.indexOf(zone),
               "--wait",

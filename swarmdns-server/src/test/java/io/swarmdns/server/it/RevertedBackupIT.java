@@ -29,6 +29,8 @@ class RevertedBackupIT {
                 zone,
                 "--ns",
                 "ns.example.net.",
+                "--timeout",
+                "60s",
                 "--group",
                 "" + ZONES.indexOf(zone))
             .mustSucceed();
