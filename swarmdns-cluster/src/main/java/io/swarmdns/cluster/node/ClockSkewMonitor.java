@@ -59,8 +59,7 @@ public final class ClockSkewMonitor {
   /// unreachable on their other ports.
   public static ClockSkewMonitor of(ClusterContext context) {
     var identity = context.trust().identity();
-    var standing =
-        new NodeStatusClient(identity.root(), identity.subject().enrolment(), context.clock());
+    var standing = new NodeStatusClient(identity, context.clock());
     return new ClockSkewMonitor(
         context.name(), () -> controlPorts(context), standing::clock, context.workers());
   }

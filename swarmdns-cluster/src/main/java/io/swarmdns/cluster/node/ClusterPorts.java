@@ -71,6 +71,7 @@ final class ClusterPorts implements AutoCloseable {
     var state = context.state();
     var enrolment =
         new EnrolmentService(
+            trust.identity().root(),
             context.authority(),
             handler,
             enrolled -> state.settings().isRevoked(enrolled),

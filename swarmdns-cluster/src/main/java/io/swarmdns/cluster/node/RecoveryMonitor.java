@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds the nodes on the other side of a recovery, which gossip cannot reach. The monitor queries
-/// the members that gossip misses. It presents no certificate, because either side may have removed
+/// the members that gossip misses. It does not use mutual TLS, because either side may have removed
 /// the other's nodes. A request is therefore only a reason to call back, and only replies are
 /// passed to the [RecoveryFence]. Thread-safe.
 final class RecoveryMonitor {
@@ -65,9 +65,7 @@ final class RecoveryMonitor {
     file = context.shared().recoveries();
     fence = new RecoveryFence(context, groups, root);
     var identity = context.trust().identity();
-    client =
-        new NodeStatusClient(
-            identity.root(), identity.subject().enrolment(), context.shared().clock());
+    client = new NodeStatusClient(identity, context.shared().clock());
   }
 
   /// Answers another node's query.

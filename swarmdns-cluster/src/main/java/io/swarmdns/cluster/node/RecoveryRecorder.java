@@ -65,9 +65,7 @@ record RecoveryRecorder(ClusterFiles files, Identity identity) {
 
   /// A voter has survived if it is running and has no leader.
   private List<String> lostVoters(List<LogMember> members) {
-    var client =
-        new NodeStatusClient(
-            identity.root(), identity.subject().enrolment(), InstantSource.system());
+    var client = new NodeStatusClient(identity, InstantSource.system());
     return members.parallelStream()
         .filter(member -> member.vote().isVoting())
         .filter(member ->

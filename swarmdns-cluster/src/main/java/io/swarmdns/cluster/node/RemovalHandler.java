@@ -55,7 +55,7 @@ final class RemovalHandler {
     var known = new ArrayList<>(seeds);
     known.addAll(SwimMembership.lastKnown(files.members()));
     var identity = trust.identity();
-    var client = new NodeStatusClient(identity.root(), identity.subject().enrolment(), clock);
+    var client = new NodeStatusClient(identity, clock);
     monitor =
         new RemovalMonitor(
             control -> client.query(control, recoveries.state().getRecoveriesList()::equals),

@@ -51,6 +51,7 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
   private static final double GLOBAL_PER_SECOND = 10;
   private static final Context.Key<String> REMOTE = Context.key("swarmdns-remote-address");
 
+  private final X509Certificate root;
   private final Supplier<Optional<ClusterCa>> authority;
   private final EnrolmentHandler handler;
   private final Predicate<String> revoked;
@@ -76,22 +77,25 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
   /// @param recovery describes this node's side of a recovery to the caller
   /// @param nanoClock a monotonic clock such as [System#nanoTime]
   public EnrolmentService(
+      X509Certificate root,
       Supplier<Optional<ClusterCa>> authority,
       EnrolmentHandler handler,
       Predicate<String> revoked,
       Function<StandingRequest, RecoveryStanding> recovery,
       LongSupplier nanoClock) {
-    this(authority, handler, revoked, recovery, nanoClock, InstantSource.system());
+    this(root, authority, handler, revoked, recovery, nanoClock, InstantSource.system());
   }
 
   /// @param clock the source of the time that is reported to other nodes
   EnrolmentService(
+      X509Certificate root,
       Supplier<Optional<ClusterCa>> authority,
       EnrolmentHandler handler,
       Predicate<String> revoked,
       Function<StandingRequest, RecoveryStanding> recovery,
       LongSupplier nanoClock,
       InstantSource clock) {
+    this.root = root;
     this.authority = authority;
     this.handler = handler;
     this.revoked = revoked;
@@ -158,6 +162,13 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
       observer.onError(
           EnrolmentException.malformed("the enrolment ID must have 16 bytes")
               .status()
+              .asRuntimeException());
+      return;
+    }
+    if (request.hasRecovery() && !StandingSignature.isValid(request, root)) {
+      observer.onError(
+          Status.PERMISSION_DENIED
+              .withDescription("only nodes of this cluster may query its recoveries")
               .asRuntimeException());
       return;
     }

@@ -7,7 +7,7 @@ import io.swarmdns.proto.EnrolmentGrpc;
 import io.swarmdns.proto.RecoveryRecord;
 import io.swarmdns.proto.StandingReply;
 import io.swarmdns.proto.StandingRequest;
-import java.security.cert.X509Certificate;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -24,13 +24,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Queries other nodes for their time, their recoveries and the revocation of an enrolment. The
-/// client presents no certificate. A node that was removed or has a wrong clock fails mutual TLS,
-/// and needs these queries to find the cause.
+/// client does not use mutual TLS, because a node that was removed or has a wrong clock would fail
+/// the handshake. Such a node needs these queries to find the cause.
 public final class NodeStatusClient {
   private static final Duration DEADLINE = Duration.ofSeconds(5);
   private static final int REPLY_MAX_BYTES = 1 << 20;
   private static final Logger LOG = LoggerFactory.getLogger(NodeStatusClient.class);
 
+  private final Identity identity;
   private final byte[] fingerprint;
   private final ByteString enrolment;
   private final InstantSource clock;
@@ -40,11 +41,11 @@ public final class NodeStatusClient {
   /// @param node the name in the responding node's certificate
   public record RevocationStatus(String node, boolean revoked) {}
 
-  /// @param root the cluster's root certificate; only nodes of this cluster are trusted
-  /// @param enrolment the enrolment ID to check, 32 hexadecimal digits
-  public NodeStatusClient(X509Certificate root, String enrolment, InstantSource clock) {
-    this.fingerprint = ClusterId.fingerprint(root);
-    this.enrolment = ByteString.copyFrom(HexFormat.of().parseHex(enrolment));
+  /// @param identity this node's identity, which may be revoked or expired
+  public NodeStatusClient(Identity identity, InstantSource clock) {
+    this.identity = identity;
+    this.fingerprint = ClusterId.fingerprint(identity.root());
+    this.enrolment = ByteString.copyFrom(HexFormat.of().parseHex(identity.subject().enrolment()));
     this.clock = clock;
   }
 
@@ -99,10 +100,12 @@ public final class NodeStatusClient {
       StandingRequest.Builder request,
       Function<Consumer<CertifiedKey>, PinnedRootTrust> trust) {
     var server = new AtomicReference<@Nullable CertifiedKey>();
+    StandingRequest signed;
     ManagedChannel channel;
     try {
+      signed = StandingSignature.sign(request.setEnrolment(enrolment).build(), identity);
       channel = trust.apply(server::set).connect(control, REPLY_MAX_BYTES);
-    } catch (IdentityException e) {
+    } catch (IdentityException | GeneralSecurityException e) {
       LOG.warn("cannot query other nodes for this node's membership status: {}", e.getMessage());
       return Optional.empty();
     }
@@ -110,7 +113,7 @@ public final class NodeStatusClient {
       var reply =
           EnrolmentGrpc.newBlockingStub(channel)
               .withDeadlineAfter(DEADLINE.toMillis(), TimeUnit.MILLISECONDS)
-              .standing(request.setEnrolment(enrolment).build());
+              .standing(signed);
       return Optional.ofNullable(server.get()).map(certificate -> new Standing(certificate, reply));
     } catch (StatusRuntimeException e) {
       LOG.debug("membership status query to {} failed: {}", control, e.getStatus());

@@ -67,7 +67,7 @@ class EnrolmentTest {
 
   @TempDir Path temporary;
 
-  private static final String REVOKED = "0123456789abcdef0123456789abcdef";
+  private final Identity removed = cluster.node("removed");
 
   /// Redeems join tokens from memory. A real node uses the replicated settings.
   private static final class FakeHandler implements EnrolmentHandler {
@@ -93,40 +93,36 @@ class EnrolmentTest {
   @Test
   void aRemovedNodeLearnsItsStatusWithoutACertificate() throws Exception {
     var at = serve(cluster, Optional.empty());
-    var root = cluster.authority().root();
     var clock = InstantSource.system();
     assertEquals(
         Optional.of(new NodeStatusClient.RevocationStatus("server", true)),
-        new NodeStatusClient(root, REVOKED, clock).query(at, List::isEmpty));
+        new NodeStatusClient(removed, clock).query(at, List::isEmpty));
     assertEquals(
         Optional.empty(),
-        new NodeStatusClient(root, REVOKED, clock).query(at, theirs -> theirs.size() == 1),
+        new NodeStatusClient(removed, clock).query(at, theirs -> theirs.size() == 1),
         "a removal by the other side of a recovery does not count");
     assertEquals(
         Optional.of(new NodeStatusClient.RevocationStatus("server", false)),
-        new NodeStatusClient(root, "f".repeat(32), clock).query(at, List::isEmpty));
+        new NodeStatusClient(cluster.node("member"), clock).query(at, List::isEmpty));
     var stranger = serve(new TestCluster(), Optional.empty());
     assertEquals(
-        Optional.empty(),
-        new NodeStatusClient(root, REVOKED, clock).query(stranger, List::isEmpty));
+        Optional.empty(), new NodeStatusClient(removed, clock).query(stranger, List::isEmpty));
   }
 
   /// To a node with a wrong clock, the other nodes' certificates appear expired or not yet valid.
   @Test
   void theTimeIsReportedDespiteClockSkew() throws Exception {
     var at = serve(cluster, Optional.empty());
-    var root = cluster.authority().root();
     for (int days : new int[] {-1_000, 0, 27, 400}) {
       InstantSource wrong = () -> Instant.now().plus(Duration.ofDays(days));
-      var clock = new NodeStatusClient(root, REVOKED, wrong).clock(at).orElseThrow();
+      var clock = new NodeStatusClient(removed, wrong).clock(at).orElseThrow();
       assertEquals("server", clock.node());
       var off = clock.offset().plusDays(days).abs();
       assertTrue(off.compareTo(Duration.ofMinutes(1)) < 0, off::toString);
     }
     var stranger = serve(new TestCluster(), Optional.empty());
     assertEquals(
-        Optional.empty(),
-        new NodeStatusClient(root, REVOKED, InstantSource.system()).clock(stranger));
+        Optional.empty(), new NodeStatusClient(removed, InstantSource.system()).clock(stranger));
   }
 
   @AfterEach
@@ -155,9 +151,10 @@ class EnrolmentTest {
             of.trust(of.node("server")),
             List.of(
                 new EnrolmentService(
+                        of.authority().root(),
                         () -> authority,
                         handler,
-                        REVOKED::equals,
+                        removed.subject().enrolment()::equals,
                         _ -> RecoveryStanding.getDefaultInstance(),
                         System::nanoTime)
                     .definition(),

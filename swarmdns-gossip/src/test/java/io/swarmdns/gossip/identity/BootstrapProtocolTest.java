@@ -113,6 +113,7 @@ class BootstrapProtocolTest {
   private HostPort member(BootstrapPeer... peers) throws IOException {
     return serve(
         new EnrolmentService(
+                cluster.authority().root(),
                 () -> Optional.of(cluster.authority()),
                 new FakeHandler(peers),
                 _ -> false,

@@ -96,9 +96,7 @@ public final class ReusedVolume {
     if (!plan.isRemovable(identity.subject().name())) {
       return false;
     }
-    var client =
-        new NodeStatusClient(
-            identity.root(), identity.subject().enrolment(), InstantSource.system());
+    var client = new NodeStatusClient(identity, InstantSource.system());
     long confirmations =
         plan.founders().stream()
             .flatMap(founder ->
