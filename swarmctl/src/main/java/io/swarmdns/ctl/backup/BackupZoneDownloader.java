@@ -127,6 +127,7 @@ public final class BackupZoneDownloader {
         session.cluster().stream(admin -> admin.exportSavedZone(wanted), IDLE_TIMEOUT)) {
       for (var piece = pieces.next(); piece != null; piece = pieces.next()) {
         piece.getTextBytes().writeTo(out);
+        piece.getWarningsList().stream().filter(shownWarnings::add).forEach(session::warn);
         deleted.addAllPools(piece.getDeletedSteering().getPoolsList());
         deleted.addAllPolicies(piece.getDeletedSteering().getPoliciesList());
       }

@@ -182,10 +182,9 @@ public final class BackupRestoreHandler {
     var sender =
         new SavedZoneSender(
             restoredId(request), context.clusterSettings(), context.store().hasher(), responses);
-    responses.sendBlocking(
-        SavedZonePiece.newBuilder()
-            .addAllWarnings(read(request, request.getLost() ? sender::sendLost : sender::send))
-            .build());
+    var warnings = new ArrayList<String>();
+    read(request, warnings, request.getLost() ? sender::sendLost : sender::send);
+    responses.sendBlocking(SavedZonePiece.newBuilder().addAllWarnings(warnings).build());
     responses.complete();
   }
 
@@ -193,9 +192,14 @@ public final class BackupRestoreHandler {
   public void export(SavedZoneRequest request, ResponseStream<TextPiece> responses)
       throws InterruptedException {
     var as = restoredId(request);
+    var warnings = new ArrayList<String>();
     read(
         request,
+        warnings,
         (zone, serial, saved) -> {
+          if (!warnings.isEmpty()) {
+            responses.sendBlocking(TextPiece.newBuilder().addAllWarnings(warnings).build());
+          }
           if (context.clusterSettings().isPrivate(zone.id())) {
             // The zone may have become private only after the requested time.
             responses.sendBlocking(
@@ -223,8 +227,8 @@ public final class BackupRestoreHandler {
     return new RecoverySerials(context.clusterSettings(), context.clock().instant());
   }
 
-  /// Returns warnings about other branches and missing changes.
-  private List<String> read(SavedZoneRequest request, ZoneBackupReader.Reader reader)
+  /// @param warnings receives the other branches and missing changes, before `reader` is called
+  private void read(SavedZoneRequest request, List<String> warnings, ZoneBackupReader.Reader reader)
       throws InterruptedException {
     var id = Arguments.zone(request.getOrigin());
     var as = restoredId(request);
@@ -240,7 +244,6 @@ public final class BackupRestoreHandler {
           "a lost zone is exported only in its newest state and under its own name");
     }
     try {
-      var warnings = new ArrayList<String>();
       var zones = zones(request, warnings::add);
       boolean found =
           request.getLost()
@@ -253,7 +256,6 @@ public final class BackupRestoreHandler {
                 + " for the requested time"
                 + warnings.stream().map(warning -> "; " + warning).collect(Collectors.joining()));
       }
-      return warnings;
     } catch (IOException e) {
       throw unreadable(e);
     } catch (IllegalArgumentException e) {
