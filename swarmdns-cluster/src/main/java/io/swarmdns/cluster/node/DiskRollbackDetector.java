@@ -5,6 +5,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.placement.GossipNode;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.gossip.log.LogRole;
 import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.proto.CheckReplicaReply;
@@ -121,10 +122,13 @@ final class DiskRollbackDetector {
   }
 
   private void compareLastEntry() {
+    // The peer ID is read first, because it changes while the closed log is still in place.
+    var follower = opener.peerId();
     var before = log.status();
     var position = state.position();
     // While the log is being replayed or replaced, the state does not reflect the log's last entry.
-    if (before.appliedIndex() < Math.max(position.index(), before.committedIndex())) {
+    if (before.role() == LogRole.NONE
+        || before.appliedIndex() < Math.max(position.index(), before.committedIndex())) {
       return;
     }
     var ids = new ArrayList<EntryId>();
@@ -133,7 +137,10 @@ final class DiskRollbackDetector {
     }
     log.termAt(before.committedIndex())
         .ifPresent(term -> ids.add(id(before.committedIndex(), term, 0)));
-    verdict = new Verdict(leadership(before), !missing(ids).isEmpty());
+    verdict =
+        new Verdict(
+            new Leadership(before.leader().orElse(""), before.term(), follower),
+            !missing(ids).isEmpty());
   }
 
   static EntryId id(long index, long term, long timeMillis) {
