@@ -19,6 +19,7 @@ import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneChange;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -432,9 +433,8 @@ public final class GroupState extends GroupView implements LogStateMachine {
     SnapshotHeader header;
     try {
       header = new SnapshotFrames.Reader(start).read().getHeader();
-    } catch (IOException _) {
+    } catch (EOFException _) {
       // Only a restored cluster's first snapshot has a longer header, and it precedes every fork.
-      // A damaged snapshot fails its checksum later.
       return false;
     }
     return replacementCheck.losesChanges(header.getLineage());
