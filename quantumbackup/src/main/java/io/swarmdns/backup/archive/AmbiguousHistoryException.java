@@ -9,7 +9,7 @@ import java.io.IOException;
 public final class AmbiguousHistoryException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  AmbiguousHistoryException(int group, String reason) {
+  public AmbiguousHistoryException(int group, String reason) {
     super("the history of placement group " + group + " is ambiguous: " + reason);
   }
 }

@@ -59,6 +59,7 @@ public record GroupHistory(
         history.requireUnambiguous(ids);
       }
     }
+
     return histories;
   }
 

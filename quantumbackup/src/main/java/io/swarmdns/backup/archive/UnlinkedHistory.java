@@ -2,6 +2,7 @@ package io.swarmdns.backup.archive;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.backup.vault.JoinedVault;
+import io.swarmdns.backup.vault.Lineages;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.BackupPoint;
@@ -33,9 +34,6 @@ public final class UnlinkedHistory {
   /// The suffix of the branch ID with which the operator states that there is no fork.
   private static final String ALL = "-all";
 
-  /// A recovered placement group starts a new log at a multiple of 2³⁶, and again with term 1.
-  private static final int LOG_INDEX_BITS = 36;
-
   private static final long CLOCK_SKEW_MAX_MILLIS = 5_000;
   private static final long COMMIT_DELAY_MAX_MILLIS = 1_000;
 
@@ -51,7 +49,7 @@ public final class UnlinkedHistory {
       if (index == next.index) {
         return term == next.term && millis == next.millis;
       }
-      if (index >> LOG_INDEX_BITS < next.index >> LOG_INDEX_BITS) {
+      if (Lineages.founding(index) < Lineages.founding(next.index)) {
         return nextMillis <= next.nextMillis + CLOCK_SKEW_MAX_MILLIS;
       }
       long toleranceMillis = term == next.term ? 0 : CLOCK_SKEW_MAX_MILLIS;

@@ -1,6 +1,7 @@
 package io.swarmdns.backup.vault;
 
 import io.swarmdns.proto.HistoryPosition;
+import io.swarmdns.proto.Lineage;
 import io.swarmdns.system.Internal;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,6 +9,7 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -16,13 +18,13 @@ import java.util.stream.Stream;
 /// to both branches.
 ///
 /// @param members the objects, highest index first
-/// @param spans the end of each known span of the history, by span ID
+/// @param spans the known spans of the history, by span ID
 /// @param recovery the history's last recovery, or the default instance
 /// @param unreadable the segments that may continue the branch, but cannot be read
 @Internal
 public record Branch(
     List<Member> members,
-    Map<Long, HistoryPosition> spans,
+    Map<Long, Lineage.Span> spans,
     HistoryPosition recovery,
     List<ObjectName> unreadable) {
   /// A branch that has been continued for this long after the other one ended has prevailed.
@@ -73,8 +75,8 @@ public record Branch(
   }
 
   public boolean contains(HistoryPosition entry) {
-    var end = spans.get(entry.getSpan());
-    return end != null && Lineages.isAtOrBefore(entry, end);
+    var span = spans.get(entry.getSpan());
+    return span != null && Lineages.isAtOrBefore(entry, span.getLast());
   }
 
   /// Returns the restore points, newest first. Unlinked points are ordered by their creation times,
@@ -101,12 +103,8 @@ public record Branch(
   /// Returns whether a less preferred branch was still written after this one had started, and was
   /// not fenced by a recovery. Either branch may then have the data that was last served.
   public boolean competesWith(Branch other) {
-    boolean hasFenced =
-        !recovery.equals(other.recovery)
-            && (other.recovery.getSpan() == 0 || spans.containsKey(other.recovery.getSpan()));
     // In a common span, a long segment can hide that a shorter one was abandoned. The spans that
-    // only
-    // this branch has are therefore the better evidence.
+    // only this branch has are therefore the better evidence.
     var shared = Set.copyOf(other.members);
     var own =
         members.stream()
@@ -115,9 +113,48 @@ public record Branch(
             .filter(
                 end -> end.getSpan() == tip().getSpan() || !other.spans.containsKey(end.getSpan()));
     long otherMillis = other.tip().getTimeMillis();
-    return !hasFenced
+    return !hasFenced(other)
         && writtenMillis() - otherMillis < CONCURRENCY_AGE_MAX.toMillis()
         && own.anyMatch(end -> end.getTimeMillis() <= otherMillis);
+  }
+
+  private boolean hasFenced(Branch other) {
+    return !recovery.equals(other.recovery)
+        && (other.recovery.getSpan() == 0 || spans.containsKey(other.recovery.getSpan()));
+  }
+
+  /// The period in which a disk rollback may have discarded entries, excluding both ends.
+  ///
+  /// @param abandonedMillis the time of the last entry that is known to be discarded
+  public record Revert(long afterMillis, long abandonedMillis, long beforeMillis) {
+    public boolean contains(long millis) {
+      return afterMillis < millis && millis < beforeMillis;
+    }
+  }
+
+  /// Returns the revert that abandoned a less preferred branch. The result is empty if that branch
+  /// is fenced or unlinked.
+  public Optional<Revert> revertOf(Branch other) {
+    if (other.spans.isEmpty() || hasFenced(other)) {
+      return Optional.empty();
+    }
+    long commonMillis =
+        members.stream()
+            .filter(Set.copyOf(other.members)::contains)
+            .mapToLong(member -> member.position.getTimeMillis())
+            .max()
+            .orElse(0);
+    long knownIndex =
+        other.spans.values().stream().mapToLong(Lineage.Span::getFirstIndex).min().orElseThrow();
+    long restartMillis =
+        spans.values().stream()
+            .filter(span ->
+                span.getFirstIndex() >= knownIndex
+                    && !other.spans.containsKey(span.getLast().getSpan()))
+            .mapToLong(Lineage.Span::getFirstTimeMillis)
+            .min()
+            .orElse(tip().getTimeMillis());
+    return Optional.of(new Revert(commonMillis, other.tip().getTimeMillis(), restartMillis));
   }
 
   /// Describes the branch for an operator.

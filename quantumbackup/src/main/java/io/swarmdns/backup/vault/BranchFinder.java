@@ -81,14 +81,14 @@ public final class BranchFinder {
   /// Collects the predecessors of a tip. Each restore point extends the known history backwards.
   /// Where that knowledge ends, the branch continues with the next lower object.
   private Branch trace(Member tip, Lineage tipLineage) {
-    var spans = new HashMap<Long, HistoryPosition>();
+    var spans = new HashMap<Long, Lineage.Span>();
     long startIndex = addSpans(tipLineage, spans);
     var members = new ArrayList<>(List.of(tip));
     for (var object : objects.subList(objects.indexOf(tip) + 1, objects.size())) {
-      var end = spans.get(object.position().getSpan());
+      var span = spans.get(object.position().getSpan());
       boolean isOlder =
           object.position().getIndex() < startIndex && (tip.isLinked() || !object.isLinked());
-      if (isOlder || (end != null && Lineages.isAtOrBefore(object.position(), end))) {
+      if (isOlder || (span != null && Lineages.isAtOrBefore(object.position(), span.getLast()))) {
         members.add(object);
         if (isOlder || object.name().isPoint()) {
           startIndex = Math.min(startIndex, addSpans(lineage(object).orElse(tipLineage), spans));
@@ -99,10 +99,8 @@ public final class BranchFinder {
     return new Branch(members, spans, tipLineage.getRecovery(), List.of());
   }
 
-  private static long addSpans(Lineage lineage, Map<Long, HistoryPosition> spans) {
-    lineage
-        .getSpansList()
-        .forEach(span -> spans.putIfAbsent(span.getLast().getSpan(), span.getLast()));
+  private static long addSpans(Lineage lineage, Map<Long, Lineage.Span> spans) {
+    lineage.getSpansList().forEach(span -> spans.putIfAbsent(span.getLast().getSpan(), span));
     return Lineages.startIndex(lineage);
   }
 

@@ -13,7 +13,22 @@ public final class Lineages {
   /// segment to an older restore point in a vault that lacks the newest one.
   private static final int EXTRA_SPANS = 8;
 
+  /// The new log of a recovered group starts with term 1, far beyond every index of its
+  /// predecessors. Journals and relayed answers refer to changes by index, and must not confuse a
+  /// lost change with a new one.
+  private static final long INDEXES_PER_FOUNDING = 1L << 36;
+
   private Lineages() {}
+
+  /// Returns the first index of the log that a group's recovery creates.
+  public static long recoveredLogIndex(int founding) {
+    return founding * INDEXES_PER_FOUNDING;
+  }
+
+  /// Returns the `PlacedGroup.founding` of the recovered log with this index, or 0 for a first log.
+  public static long founding(long index) {
+    return index / INDEXES_PER_FOUNDING;
+  }
 
   /// Returns the position of the last entry, or the default instance if the lineage is empty.
   public static HistoryPosition end(Lineage lineage) {

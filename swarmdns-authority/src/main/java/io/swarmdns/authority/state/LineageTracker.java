@@ -59,7 +59,10 @@ final class LineageTracker {
     var first =
         HistoryPosition.newBuilder().setSpan(spanId(entryIndex, entry)).setIndex(entryIndex);
     var next = lineage().toBuilder().setLeadership(entry.getLeadership());
-    next.addSpansBuilder().setFirstIndex(entryIndex).setLast(first);
+    next.addSpansBuilder()
+        .setFirstIndex(entryIndex)
+        .setFirstTimeMillis(entry.getTimeMillis())
+        .setLast(first);
     if (next.getSpansCount() > SPANS_MAX) {
       next.removeSpans(0);
     }

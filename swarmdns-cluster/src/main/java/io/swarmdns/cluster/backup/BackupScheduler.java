@@ -244,6 +244,7 @@ public final class BackupScheduler {
       state.setIndex(snapshot.index());
       if (header.hasLineage()) {
         state.setPosition(Lineages.end(header.getLineage()));
+        state.setFounding(cluster.group(group.number()).getFounding());
       }
       state.setBytes(written.bytes());
       state.setPoint(Points.add(vault, epoch, point, header.getLineage(), written, signer));

@@ -14,7 +14,6 @@ import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.cluster.audit.AuditReader;
 import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.gossip.log.ratis.LogSeeder;
-import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignerKeys;
@@ -28,7 +27,6 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -58,7 +56,7 @@ public final class ClusterRestore implements LogSnapshot {
   private final GroupBackupReader.Source source;
   private final long nowMillis;
 
-  private final Collection<GroupHistory> histories;
+  private final ClusterHistory histories;
 
   private final Set<Integer> damaged = new HashSet<>();
   private List<Succession> successions = List.of();
@@ -77,7 +75,7 @@ public final class ClusterRestore implements LogSnapshot {
   public record GroupSummary(int number, int zones, Instant until) {}
 
   private ClusterRestore(
-      GroupBackupReader.Source source, Collection<GroupHistory> histories, long nowMillis) {
+      GroupBackupReader.Source source, ClusterHistory histories, long nowMillis) {
     this.histories = histories;
     this.source = source;
     this.nowMillis = nowMillis;
@@ -113,38 +111,13 @@ public final class ClusterRestore implements LogSnapshot {
         nowMillis);
   }
 
-  /// Selects the history of each group, in the order of the groups' numbers. Groups whose first
-  /// backup is later than `untilMillis` are omitted.
-  static List<GroupHistory> histories(
-      Vault vault, SignerKeys signer, List<String> branches, long untilMillis, List<String> refused)
-      throws IOException {
-    var histories = new ArrayList<>(GroupHistory.select(vault, signer, branches, refused).values());
-    var oldest =
-        histories.stream()
-            .flatMap(history -> history.points().stream())
-            .mapToLong(BackupPoint::getTimeMillis)
-            .min();
-    histories.removeIf(
-        history -> !history.points().isEmpty() && history.pointsUntil(untilMillis).isEmpty());
-    if (histories.isEmpty()) {
-      throw new IOException(
-          oldest.isPresent()
-              ? "no backup is old enough: the oldest backup was made at "
-                  + Instant.ofEpochMilli(oldest.getAsLong())
-              : "no backup was found for the cluster that this backup key belongs to");
-    }
-    return histories;
-  }
-
   static ClusterRestore open(
       GroupBackupReader.Source from, List<String> branches, long untilMillis, long nowMillis)
       throws IOException {
-    var histories = histories(from.vault(), from.signer(), branches, untilMillis, from.problems());
+    var histories = new ClusterHistory(from, branches, untilMillis);
     var restoration = new ClusterRestore(from, histories, nowMillis);
     try {
-      for (var history : histories) {
-        restoration.open(history, untilMillis);
-      }
+      histories.restore(history -> restoration.open(history, untilMillis));
       if (!branches.isEmpty()) {
         restoration.collectPreferredSerials();
       }
@@ -164,9 +137,10 @@ public final class ClusterRestore implements LogSnapshot {
 
   /// Opens the backup of one group. A damaged group does not prevent the restore of the other
   /// groups.
-  private void open(GroupHistory history, long untilMillis) throws IOException {
+  private Optional<Settings> open(GroupHistory history, long untilMillis) throws IOException {
     try {
       groups.add(GroupBackupReader.open(source, history, untilMillis, serials));
+      return groups.getLast().completeSettings();
     } catch (AmbiguousHistoryException e) {
       throw e;
     } catch (IOException e) {
@@ -174,6 +148,7 @@ public final class ClusterRestore implements LogSnapshot {
         throw e; // the requested zone may be in this group
       }
       damaged.add(history.group());
+      return Optional.empty();
     }
   }
 
@@ -189,7 +164,7 @@ public final class ClusterRestore implements LogSnapshot {
 
   /// Describes the branches that are not restored.
   public List<String> forks() {
-    return histories.stream().flatMap(history -> history.warnings().stream()).toList();
+    return histories.warnings();
   }
 
   /// Returns the newest settings in the backups. The DNSSEC keys of signed zones come from these

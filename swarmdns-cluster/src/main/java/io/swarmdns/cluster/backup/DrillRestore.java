@@ -44,18 +44,20 @@ public final class DrillRestore {
     var results = new ArrayList<DrilledGroup>();
     var groups = new ArrayList<GroupBackupReader>();
     var zones = new HashSet<ZoneId>();
-    var cluster = Settings.EMPTY;
-    for (var history :
-        ClusterRestore.histories(vault, signer, List.of(), Long.MAX_VALUE, source.problems())) {
+    var settings = new ArrayList<Settings>();
+    var histories = new ClusterHistory(source, List.of(), Long.MAX_VALUE);
+    histories.restore(history -> {
       try (var group =
           GroupBackupReader.open(source, history, Long.MAX_VALUE, new RestoreSerials(0))) {
-        cluster = groups.isEmpty() ? group.state().settings() : cluster;
+        settings.add(group.state().settings());
         groups.add(group);
         zones.addAll(group.state().zones());
         results.add(result(group));
+        return group.completeSettings();
       }
-    }
-    var missing = MissingBackupData.find(cluster, groups, Set.of(), zones);
+    });
+    results.set(0, results.getFirst().toBuilder().addAllWarnings(histories.warnings()).build());
+    var missing = MissingBackupData.find(settings.getFirst(), groups, Set.of(), zones);
     if (!missing.isEmpty()) {
       throw new IOException(
           "missing from the reachable vaults: "
@@ -77,7 +79,6 @@ public final class DrillRestore {
         .setZones(state.zones().size())
         .setDigest(state.digest())
         .setUntilMillis(group.untilMillis())
-        .addAllWarnings(group.history().warnings())
         .build();
   }
 }

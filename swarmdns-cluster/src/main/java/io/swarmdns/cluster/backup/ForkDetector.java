@@ -33,10 +33,21 @@ record ForkDetector(Supplier<Lineage> lineage, SpanStarter spans, InstantSource 
       return known;
     }
     // A deposed leader also finds a longer history, but cannot commit. The new entry also makes
-    // this
-    // history a branch of its own, even if the group has not changed since it was reverted.
+    // this history a branch of its own, even if the group has not changed since it was reverted.
     spans.start();
     return find(branches, known);
+  }
+
+  /// Discards a known fork if the branch that superseded this history no longer exists.
+  ///
+  /// @param branches the branches of all vaults
+  SavedGroup.Fork withoutDeletedRecovery(List<Branch> branches, SavedGroup.Fork known) {
+    long recoveryMillis = lineage.get().getRecovery().getTimeMillis();
+    boolean isDeleted =
+        known.getSupersedes()
+            && branches.stream()
+                .noneMatch(branch -> branch.recovery().getTimeMillis() > recoveryMillis);
+    return isDeleted ? SavedGroup.Fork.getDefaultInstance() : known;
   }
 
   private SavedGroup.Fork find(List<Branch> branches, SavedGroup.Fork known) {

@@ -84,7 +84,17 @@ final class ForkMonitor {
     return isEnabled()
         && (!saved.hasPosition()
             || saved.getPosition().getIndex() < group.state().lineage().getRecovery().getIndex()
+            || precedesAnotherGroupsFork(group.number(), saved)
             || last(group).filter(check -> !check.fork.equals(saved.getFork())).isPresent());
+  }
+
+  /// Only a later backup proves to a restore that the revert of another group has spared this one.
+  private boolean precedesAnotherGroupsFork(int group, SavedGroup saved) {
+    long nowSeconds = context.clock().instant().getEpochSecond();
+    return context.state().settings().savedGroups().entrySet().stream()
+        .filter(other -> other.getKey() != group)
+        .mapToLong(other -> other.getValue().getFork().getFoundMillis() / 1000)
+        .anyMatch(foundSeconds -> saved.getSequence() <= foundSeconds && foundSeconds < nowSeconds);
   }
 
   /// Compares a group's history with all reachable vaults. Blocks.
@@ -106,6 +116,9 @@ final class ForkMonitor {
             new JoinedVault(vaults, new ObjectChecks(signer)), group.number(), signer);
     var detector =
         new ForkDetector(group.state()::lineage, () -> startSpan(group), context.clock());
+    if (vaults.size() == all.size()) {
+      known = detector.withoutDeletedRecovery(branches, known);
+    }
     var fork = detector.check(branches, known);
     var delay = vaults.size() == all.size() ? INTERVAL : retryDelay(last);
     if (!fork.equals(known)) {

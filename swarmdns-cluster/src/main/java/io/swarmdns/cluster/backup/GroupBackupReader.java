@@ -2,6 +2,7 @@ package io.swarmdns.cluster.backup;
 
 import io.swarmdns.authority.state.RestoredGroup;
 import io.swarmdns.authority.state.RestoredGroup.Extent;
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.backup.archive.AmbiguousHistoryException;
 import io.swarmdns.backup.archive.ArchiveReader;
 import io.swarmdns.backup.archive.EpochKeys;
@@ -206,6 +207,11 @@ record GroupBackupReader(
     return history.branches().stream().noneMatch(branch -> branch.contains(saved))
         && (saved.getSpan() == history.branch().tip().getSpan()
             || saved.getTimeMillis() >= untilMillis);
+  }
+
+  /// Returns the restored settings, or an empty result if saved entries could not be read.
+  Optional<Settings> completeSettings() {
+    return isLimited || !isIncomplete() ? Optional.of(state.settings()) : Optional.empty();
   }
 
   int number() {

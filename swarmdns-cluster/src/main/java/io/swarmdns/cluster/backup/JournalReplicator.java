@@ -102,8 +102,7 @@ final class JournalReplicator {
         sentKeys.add(segment.key());
       }
       // A reverted leader can write a linked segment again. The name determines the entries, but
-      // the
-      // ciphertext differs, so the vault rejects the first attempt.
+      // the ciphertext differs, so the vault rejects the first attempt.
       if (!failing
           || segment.name().position().getSpan() == 0
           || !vault.get().has(segment.name())) {

@@ -1,6 +1,8 @@
 package io.swarmdns.cluster.backup;
 
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.backup.archive.GroupHistory;
+import io.swarmdns.backup.vault.Lineages;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.SavedJournal;
 import io.swarmdns.zone.name.ZoneId;
@@ -85,7 +87,16 @@ public record MissingBackupData(
     var backup = cluster.savedGroup(group.number()).orElse(SavedGroup.getDefaultInstance());
     var journal = cluster.savedJournal(group.number()).orElse(SavedJournal.getDefaultInstance());
     return group.lacks(backup.getPosition(), backup.getIndex())
-        || group.lacks(journal.getPosition(), journal.getIndex());
+        || group.lacks(journal.getPosition(), journal.getIndex())
+        || lacksRecovery(cluster.group(group.number()).getFounding(), backup, group.history());
+  }
+
+  /// Returns whether a group was recovered after its backup, and the vaults have only the old log.
+  private static boolean lacksRecovery(int founding, SavedGroup backup, GroupHistory history) {
+    return backup.getFounding() > 0
+        && backup.getFounding() < founding
+        && history.branches().stream()
+            .allMatch(branch -> Lineages.founding(branch.tip().getIndex()) < founding);
   }
 
   /// Returns the zones of a group that were not restored, except zones that were still being

@@ -7,6 +7,7 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.RecoverySerials;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.backup.vault.Lineages;
 import io.swarmdns.gossip.identity.PrivateFiles;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogMember.Vote;
@@ -34,10 +35,6 @@ import org.slf4j.LoggerFactory;
 final class GroupRecovery {
   private static final Logger LOG = LoggerFactory.getLogger(GroupRecovery.class);
   private static final Pattern DIRECTORY_NAME = Pattern.compile("([0-9]{1,3})\\.([0-9]{1,9})");
-
-  /// Each new log starts far beyond every index of its predecessors. Backup journals and relayed
-  /// answers refer to changes by index, and must not confuse a lost change with a new one.
-  private static final long INDEXES_PER_FOUNDING = 1L << 36;
 
   /// The name of the marker file with which `swarmdnsd recover` requests the recovery of a group.
   private static final String REQUEST = "recover";
@@ -116,7 +113,7 @@ final class GroupRecovery {
     var partial =
         Files.createTempDirectory(Files.createDirectories(context.files().groups()), "partial");
     var serials = new RecoverySerials(context.settings().get(), context.shared().clock().instant());
-    long seedIndex = placed.getFounding() * INDEXES_PER_FOUNDING;
+    long seedIndex = Lineages.recoveredLogIndex(placed.getFounding());
     try (var offline = new OfflineGroupState()) {
       if (source > 0) {
         var copy =

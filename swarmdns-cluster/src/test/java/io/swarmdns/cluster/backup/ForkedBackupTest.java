@@ -6,11 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.backup.archive.Epoch;
 import io.swarmdns.backup.archive.GroupHistory;
 import io.swarmdns.backup.vault.Branch;
 import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.proto.SavedGroup;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,15 +53,29 @@ class ForkedBackupTest {
     groups.forEach(JournalledGroup::close);
   }
 
-  /// Starts a group that has the zone `gNUMBER.` and a backup at index 2.
+  /// Starts a group that has the zone `gNUMBER.` and a backup at index 2. Its settings list the
+  /// groups 1 and 2.
   private JournalledGroup start(int number, int level) throws IOException {
     var group = new JournalledGroup(number);
     groups.add(group);
     group.format = level;
     group.create("g" + number + ".", 1);
-    group.recordBackup(number, SavedGroup.newBuilder());
+    group.set(
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.SAVED_GROUP, "" + number))
+            .setSavedGroup(SavedGroup.getDefaultInstance())
+            .build(),
+        placed(1, 1),
+        placed(2, 1));
     backUp(group);
     return group;
+  }
+
+  private static Setting placed(int group, int founding) {
+    return Setting.newBuilder()
+        .setKey(Settings.key(Kind.PLACED_GROUP, "" + group))
+        .setPlacedGroup(PlacedGroup.newBuilder().addNodes("n1").setFounding(founding))
+        .build();
   }
 
   private JournalledGroup revert(JournalledGroup original) {
@@ -163,6 +181,10 @@ class ForkedBackupTest {
     assertFalse(RestoreProbe.drill(vault, epoch, fenced));
     var fork = detect(fenced, NO_FORK);
     assertTrue(fork.getSupersedes());
+    var detector =
+        new ForkDetector(fenced.state()::lineage, fenced::startSpan, InstantSource.system());
+    assertEquals(fork, detector.withoutDeletedRecovery(branches(0), fork));
+    assertEquals(NO_FORK, detector.withoutDeletedRecovery(List.of(branches(0).getLast()), fork));
 
     later(fenced).markRecovery();
     backUp(fenced);
@@ -192,9 +214,11 @@ class ForkedBackupTest {
 
   @Test
   void aChoiceMustCoverEveryForkedGroup() throws IOException {
-    for (int number = 0; number <= 1; number++) {
-      var original = start(number, FeatureLevel.CURRENT);
+    var originals = List.of(start(0, FeatureLevel.CURRENT), start(1, FeatureLevel.CURRENT));
+    for (var original : originals) {
       edit(original, 1);
+    }
+    for (var original : originals) {
       edit(revert(original), 2);
     }
     assertEquals(Map.of("g0.", 2, "g1.", 2), restore());
@@ -202,6 +226,87 @@ class ForkedBackupTest {
     assertEquals(
         Map.of("g0.", 1, "g1.", 1),
         restore(branches(0).getLast().id(), branches(1).getLast().id()));
+  }
+
+  @Test
+  void aRevertedGroupIsNotCombinedWithChangesThatMayBeAbandoned() throws IOException {
+    var root = start(0, FeatureLevel.CURRENT);
+    var other = start(1, FeatureLevel.CURRENT);
+    start(2, FeatureLevel.CURRENT); // unchanged since the fork
+    edit(root, 1);
+    later(other).remove("g1.");
+    journal(other);
+    edit(revert(root), 2);
+
+    String current = branches(0).getFirst().id();
+    assertRefused(
+        "group 1 is ambiguous: it was not backed up after placement group 0 was reverted");
+    assertRefused(
+        "add --branch "
+            + current
+            + ". To restore the state before the fork, also add --until 1970-01-01T00:16:40Z");
+    assertEquals(Map.of("g0.", 2, "g2.", -1), restore(current));
+    assertEquals(
+        Map.of("g0.", -1, "g1.", -1, "g2.", -1),
+        RestoreProbe.restore(vault, epoch, 1_000_000, current));
+
+    edit(revert(other), 3);
+    assertEquals(Map.of("g0.", 2, "g1.", 3, "g2.", -1), restore());
+  }
+
+  @Test
+  void aGroupThatWasCreatedInAnAbandonedBranchIsOmitted() throws Exception {
+    var root = start(0, FeatureLevel.CURRENT);
+    later(root).set(placed(3, 1));
+    var added = later(new JournalledGroup(3));
+    groups.add(added);
+    added.format = FeatureLevel.CURRENT;
+    added.create("g3.", 1);
+    backUp(added);
+    var both = Map.of("g0.", -1, "g3.", -1);
+    assertEquals(both, restore(), "the journal of group 0 merely lags");
+    journal(root);
+
+    var reverted = revert(root);
+    edit(reverted, 1);
+    assertEquals(reverted.zones(), restore());
+    assertTrue(RestoreProbe.drill(vault, epoch, reverted));
+    String id = branches(3).getFirst().id();
+    try (var backup = RestoreProbe.open(vault, epoch, END)) {
+      assertTrue(backup.forks().getFirst().endsWith("--branch " + id), backup.forks()::toString);
+    }
+    assertEquals(both, restore(branches(0).getLast().id()));
+    assertEquals(Map.of("g0.", 1, "g3.", -1), restore(branches(0).getFirst().id(), id));
+  }
+
+  @Test
+  void aLaterBackupConfirmsAGroupThatWasNotReverted() throws Exception {
+    var root = start(0, FeatureLevel.CURRENT);
+    var other = start(1, FeatureLevel.CURRENT);
+    edit(root, 1);
+    edit(other, 1);
+    var reverted = revert(other);
+    edit(reverted, 2);
+    assertRefused("group 0 is ambiguous");
+    assertFalse(RestoreProbe.drill(vault, epoch, root));
+
+    backUp(root);
+    edit(reverted, 3);
+    assertEquals(Map.of("g0.", 1, "g1.", 3), restore());
+    assertTrue(RestoreProbe.drill(vault, epoch, root));
+  }
+
+  @Test
+  void aVaultWithOnlyTheOldLogOfARecoveredGroupIsIncomplete() throws IOException {
+    var root = start(0, FeatureLevel.CURRENT);
+    var lost = start(1, FeatureLevel.CURRENT);
+    root.recordBackup(1, SavedGroup.newBuilder().setFounding(1).setPosition(lost.positionAt(2)));
+    journal(root);
+    assertEquals(2, restore().size());
+
+    root.set(placed(1, 2));
+    journal(root);
+    assertRefused("group 1: any data changed after");
   }
 
   @Test

@@ -209,8 +209,10 @@ final class JournalledGroup implements AutoCloseable {
     change(new ZoneChange.Remove(DomainName.parse(zone)));
   }
 
-  void set(Setting setting) {
-    append(LogEntry.newBuilder().setSettings(SettingsChange.newBuilder().addSet(setting)));
+  void set(Setting... settings) {
+    append(
+        LogEntry.newBuilder()
+            .setSettings(SettingsChange.newBuilder().addAllSet(List.of(settings))));
   }
 
   /// Saves the current state as a restore point.

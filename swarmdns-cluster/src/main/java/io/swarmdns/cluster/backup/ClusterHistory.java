@@ -1,0 +1,137 @@
+package io.swarmdns.cluster.backup;
+
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.backup.archive.AmbiguousHistoryException;
+import io.swarmdns.backup.archive.GroupHistory;
+import io.swarmdns.backup.vault.Branch;
+import io.swarmdns.proto.BackupPoint;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Combines the histories of the placement groups for a restore or drill. A reverted machine can
+/// hold several groups, and each group's vault objects show only that group's fork. Not
+/// thread-safe.
+final class ClusterHistory {
+  private final List<GroupHistory> histories;
+  private final List<String> warnings = new ArrayList<>();
+
+  /// Restores one group.
+  @FunctionalInterface
+  interface Restorer {
+    /// Returns the group's settings, or an empty result if they may be incomplete.
+    Optional<Settings> restore(GroupHistory history) throws IOException;
+  }
+
+  /// Selects the history of each group. Groups whose first backup is later than `untilMillis` are
+  /// omitted.
+  ClusterHistory(GroupBackupReader.Source source, List<String> branches, long untilMillis)
+      throws IOException {
+    histories =
+        new ArrayList<>(
+            GroupHistory.select(source.vault(), source.signer(), branches, source.problems())
+                .values());
+    var oldest =
+        histories.stream()
+            .flatMap(history -> history.points().stream())
+            .mapToLong(BackupPoint::getTimeMillis)
+            .min();
+    histories.removeIf(
+        history -> !history.points().isEmpty() && history.pointsUntil(untilMillis).isEmpty());
+    if (histories.isEmpty()) {
+      throw new IOException(
+          oldest.isPresent()
+              ? "no backup is old enough: the oldest backup was made at "
+                  + Instant.ofEpochMilli(oldest.getAsLong())
+              : "no backup was found for the cluster that this backup key belongs to");
+    }
+  }
+
+  /// Restores the groups that belong to the history of group 0, in the order of their numbers.
+  ///
+  /// @throws AmbiguousHistoryException if the groups may belong to different histories
+  void restore(Restorer restorer) throws IOException {
+    var first = histories.getFirst();
+    var settings = restorer.restore(first);
+    if (first.group() == 0 && settings.isPresent()) {
+      omitAbandonedGroups(first, settings.get());
+    }
+    if (histories.stream().allMatch(history -> history.selection().isEmpty())) {
+      requireConsistent();
+    }
+    for (var history : histories.subList(1, histories.size())) {
+      var _ = restorer.restore(history);
+    }
+    histories.forEach(history -> warnings.addAll(history.warnings()));
+  }
+
+  /// Describes the branches and groups that [#restore] has omitted.
+  List<String> warnings() {
+    return warnings;
+  }
+
+  /// Groups are never removed. If group 0 was saved after a group's first entry and does not list
+  /// that group, the group was created in another branch.
+  private void omitAbandonedGroups(GroupHistory root, Settings cluster) {
+    long savedMillis =
+        root.branches().stream().mapToLong(Branch::writtenMillis).max().orElseThrow();
+    var abandoned =
+        histories.stream()
+            .filter(history ->
+                history.group() != 0
+                    && history.selection().isEmpty()
+                    && !cluster.groups().containsKey(history.group()))
+            .filter(history ->
+                history.branch().spans().values().stream()
+                    .anyMatch(span -> span.getFirstTimeMillis() < savedMillis))
+            .toList();
+    histories.removeAll(abandoned);
+    for (var history : abandoned) {
+      warnings.add(
+          "placement group %d is omitted, because it was created in another branch of the cluster's history; to restore its zones too, add --branch %s"
+              .formatted(history.group(), history.branch().id()));
+    }
+  }
+
+  /// Until a reverted group writes to the vaults, its abandoned branch looks like its only history.
+  private void requireConsistent() throws AmbiguousHistoryException {
+    for (var reverted : histories) {
+      for (var revert : reverts(reverted)) {
+        for (var history : histories) {
+          if (history.group() != reverted.group() && mayBeAbandoned(history, revert)) {
+            throw new AmbiguousHistoryException(
+                history.group(),
+                "it was not backed up after placement group %d was reverted, so its last changes may have been undone too. To restore them anyway, add %s. To restore the state before the fork, also add --until %s"
+                    .formatted(
+                        reverted.group(),
+                        branchOptions(),
+                        Instant.ofEpochMilli(revert.afterMillis())));
+          }
+        }
+      }
+    }
+  }
+
+  private String branchOptions() {
+    return histories.stream()
+        .filter(history -> history.branches().size() > 1)
+        .map(history -> "--branch " + history.branch().id())
+        .collect(Collectors.joining(" "));
+  }
+
+  private static List<Branch.Revert> reverts(GroupHistory history) {
+    return history.others().stream()
+        .flatMap(other -> history.branch().revertOf(other).stream())
+        .toList();
+  }
+
+  private static boolean mayBeAbandoned(GroupHistory history, Branch.Revert revert) {
+    return revert.contains(history.branch().tip().getTimeMillis())
+        && revert.contains(history.branch().writtenMillis())
+        && reverts(history).stream()
+            .noneMatch(own -> own.beforeMillis() > revert.abandonedMillis());
+  }
+}
