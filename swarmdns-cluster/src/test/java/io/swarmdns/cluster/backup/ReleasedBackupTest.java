@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Verifies that a backup made by version 0.1.0 can still be restored. The README beside the backup
-/// describes how it was created.
+/// Verifies that the backups of each release can still be restored. The README beside the backups
+/// describes how they were created.
 class ReleasedBackupTest {
   private static final String RELEASED = "/released/0.1.0";
   private static final String PASSPHRASE = "golden files";
@@ -86,6 +86,11 @@ class ReleasedBackupTest {
     var vault = released().resolveSibling("14d852be").resolve("forked");
     assertThrows(AmbiguousHistoryException.class, () -> assertRestored(vault, List.of()));
     assertRestored(vault, List.of("0-later", "1-later"));
+  }
+
+  @Test
+  void aLinkedForkIsResolvedWithoutTheOperator() throws Exception {
+    assertRestored(released().resolveSibling("0.2.0").resolve("forked"), List.of());
   }
 
   private static void assertRestored(Path vault, List<String> branches) throws IOException {
