@@ -23,9 +23,17 @@ test("the first zone is created in the browser, and all tabs sign in and out tog
   await see("There are no zones yet", first);
   const second = await openTab(profile, NODE);
   await press(second, "New zone");
+  // The conversion of the name is delayed until the reply for the name servers has arrived.
+  const isNameOnly = (request) => request.postData()?.includes('"name_servers":[]');
+  const delayed = [];
+  await second.route("**/*", (route) => (isNameOnly(route.request()) ? delayed.push(route) : route.continue()));
+  const requested = second.waitForRequest(isNameOnly);
   await second.getByLabel("Name", { exact: true }).fill("münchen.example");
+  await requested;
   await second.getByLabel("Name servers").fill("ns1.münchen.example, ns2.example.net");
   await second.getByLabel("IP addresses of ns1.xn--mnchen-3ya.example").fill("192.0.2.53 2001:db8::53");
+  await delayed[0].continue();
+  await (await requested).response();
   await look("new-zone", second);
   await press(second, "Create");
   await second.getByRole("heading", { name: "münchen.example" }).waitFor();

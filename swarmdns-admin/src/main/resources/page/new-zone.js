@@ -31,11 +31,14 @@ const addressRRsets = (name, text) =>
 export async function newZone(model, created) {
   const { servers, origin } = await suggestion(model);
   const [reading, addresses] = [h("p.help", { "aria-live": "polite" }), h("div")];
+  let requests = 0;
   // Converts the input, and asks for the addresses of the name servers that are inside the new zone.
   const read = async () => {
+    const request = ++requests;
     const { name, servers: typed } = Object.fromEntries(new FormData(addresses.closest("form")));
     const input = await convert({ zone: name, name_servers: items(typed) });
     const inside = input.name_servers.filter((server) => `.${server}`.endsWith(`.${splitZone(input.zone).origin}`));
+    if (request !== requests) return { ...input, inside }; // a late reply must not remove newer fields
     put(reading, bare(input.zone) !== bare(name.trim().toLowerCase()) && `Read as ${bare(input.zone)}`);
     for (const each of [...addresses.children]) if (!inside.includes(each.querySelector("input").name)) each.remove();
     for (const server of inside.filter((each) => !addresses.closest("form").elements[each]))
