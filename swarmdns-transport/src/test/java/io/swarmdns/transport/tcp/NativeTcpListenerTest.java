@@ -25,6 +25,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -106,6 +107,7 @@ class NativeTcpListenerTest extends TcpContract {
   /// depends on the machine.
   @ParameterizedTest
   @CsvSource({"1, 128", "20, 16"})
+  @Timeout(600) // JIT compilation can take minutes on a busy machine
   void aQueryAllocatesAlmostNothingOnceCompiled(int pipelined, int bytesMax) throws Exception {
     FrontendOptions options =
         FrontendOptions.on(UdpContract.address("127.0.0.1", 0))

@@ -38,6 +38,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
@@ -180,6 +181,7 @@ class NativeUdpListenerTest extends UdpContract {
   /// Code allocates until the JIT compiler has compiled it, and the number of warm-up rounds
   /// depends on the machine.
   @Test
+  @Timeout(600) // JIT compilation can take minutes on a busy machine
   void aHundredThousandQueriesAllocateNothingOnceCompiled() throws Exception {
     FrontendOptions options =
         FrontendOptions.on(address("127.0.0.1", 0)).withTransport(transport()).withEventLoops(1);
