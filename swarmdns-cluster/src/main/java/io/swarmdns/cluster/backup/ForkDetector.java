@@ -32,8 +32,8 @@ record ForkDetector(Supplier<Lineage> lineage, SpanStarter spans, InstantSource 
     if (lineage.get().getSpansCount() > 0 && find(branches, known).equals(known)) {
       return known;
     }
-    // A deposed leader also finds a longer history, but cannot commit. The new entry also makes
-    // this history a branch of its own, even if the group has not changed since it was reverted.
+    // A deposed leader also finds a longer history, but cannot commit. The new entry also starts
+    // a separate branch, even if the group has not changed since it was reverted.
     spans.start();
     return find(branches, known);
   }

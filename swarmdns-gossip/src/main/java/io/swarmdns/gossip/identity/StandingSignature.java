@@ -6,7 +6,6 @@ import io.swarmdns.system.pki.Pkcs10Request;
 import java.security.GeneralSecurityException;
 import java.security.Signature;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
 import java.util.HexFormat;
 
 /// Proves that a [StandingRequest] comes from a current or former node of the cluster. Mutual TLS
@@ -36,10 +35,7 @@ final class StandingSignature {
       return false;
     }
     try {
-      var chain = new ArrayList<X509Certificate>();
-      for (var encoded : request.getCertificateChainList()) {
-        chain.add(Certificates.read(encoded));
-      }
+      var chain = Certificates.read(request.getCertificateChainList());
       var subject =
           ClusterCertChain.verify(
               chain, root, ClusterCertChain.validFrom(chain), ClusterCertChain.Purpose.CLIENT);
