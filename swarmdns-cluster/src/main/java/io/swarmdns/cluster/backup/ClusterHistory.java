@@ -73,11 +73,10 @@ final class ClusterHistory {
     return warnings;
   }
 
-  /// Groups are never removed. If group 0 was saved after a group's first entry and does not list
-  /// that group, the group was created in another branch.
+  /// Groups are never removed. A group that group 0 does not list was therefore created in another
+  /// branch, or after group 0 was last saved.
   private void omitAbandonedGroups(GroupHistory root, Settings cluster) {
-    long savedMillis =
-        root.branches().stream().mapToLong(Branch::writtenMillis).max().orElseThrow();
+    long limitMillis = abandonedBeforeMillis(root);
     var abandoned =
         histories.stream()
             .filter(history ->
@@ -86,14 +85,34 @@ final class ClusterHistory {
                     && !cluster.groups().containsKey(history.group()))
             .filter(history ->
                 history.branch().spans().values().stream()
-                    .anyMatch(span -> span.getFirstTimeMillis() < savedMillis))
+                    .anyMatch(span -> span.getFirstTimeMillis() < limitMillis))
             .toList();
     histories.removeAll(abandoned);
     for (var history : abandoned) {
       warnings.add(
-          "placement group %d is omitted, because it was created in another branch of the cluster's history; to restore its zones too, add --branch %s"
-              .formatted(history.group(), history.branch().id()));
+          "placement group %d is omitted, because it was created in another branch of the cluster's history; to restore its zones too, add %s"
+              .formatted(
+                  history.group(),
+                  (branchOptions() + " --branch " + history.branch().id()).strip()));
     }
+  }
+
+  /// Returns the time before which an unlisted group must have been created to count as abandoned.
+  /// The groups' times come from different clocks, so a small difference counts only near a fork.
+  private static long abandonedBeforeMillis(GroupHistory root) {
+    var branch = root.branch();
+    if (!branch.equals(root.branches().getFirst())) {
+      return Long.MAX_VALUE; // later groups belong to the branch that the operator has rejected
+    }
+    long limitMillis =
+        Math.max(
+            branch.writtenMillis() - VaultService.CLOCK_SKEW_MAX.toMillis(),
+            branch.recovery().getTimeMillis());
+    for (var other : root.others()) {
+      long forkMillis = branch.revertOf(other).map(Branch.Revert::beforeMillis).orElse(0L);
+      limitMillis = Math.max(limitMillis, Math.max(forkMillis, other.writtenMillis()));
+    }
+    return limitMillis;
   }
 
   /// Until a reverted group writes to the vaults, its abandoned branch looks like its only history.
@@ -104,15 +123,19 @@ final class ClusterHistory {
           if (history.group() != reverted.group() && mayBeAbandoned(history, revert)) {
             throw new AmbiguousHistoryException(
                 history.group(),
-                "it was not backed up after placement group %d was reverted, so its last changes may have been undone too. To restore them anyway, add %s. To restore the state before the fork, also add --until %s"
-                    .formatted(
-                        reverted.group(),
-                        branchOptions(),
-                        Instant.ofEpochMilli(revert.afterMillis())));
+                "it was not backed up after placement group %d was reverted, so its last changes may have been undone too. To restore them anyway, add %s%s"
+                    .formatted(reverted.group(), branchOptions(), untilAdvice(revert)));
           }
         }
       }
     }
+  }
+
+  private static String untilAdvice(Branch.Revert revert) {
+    return revert.afterMillis() == 0
+        ? ""
+        : ". To restore the state before the fork, also add --until "
+            + Instant.ofEpochMilli(revert.afterMillis());
   }
 
   private String branchOptions() {

@@ -258,11 +258,7 @@ class ForkedBackupTest {
   void aGroupThatWasCreatedInAnAbandonedBranchIsOmitted() throws Exception {
     var root = start(0, FeatureLevel.CURRENT);
     later(root).set(placed(3, 1));
-    var added = later(new JournalledGroup(3));
-    groups.add(added);
-    added.format = FeatureLevel.CURRENT;
-    added.create("g3.", 1);
-    backUp(added);
+    startUnlistedGroup();
     var both = Map.of("g0.", -1, "g3.", -1);
     assertEquals(both, restore(), "the journal of group 0 merely lags");
     journal(root);
@@ -273,10 +269,43 @@ class ForkedBackupTest {
     assertTrue(RestoreProbe.drill(vault, epoch, reverted));
     String id = branches(3).getFirst().id();
     try (var backup = RestoreProbe.open(vault, epoch, END)) {
-      assertTrue(backup.forks().getFirst().endsWith("--branch " + id), backup.forks()::toString);
+      String advice = "add --branch " + branches(0).getFirst().id() + " --branch " + id;
+      assertTrue(backup.forks().getFirst().endsWith(advice), backup.forks()::toString);
     }
     assertEquals(both, restore(branches(0).getLast().id()));
     assertEquals(Map.of("g0.", 1, "g3.", -1), restore(branches(0).getFirst().id(), id));
+  }
+
+  private void startUnlistedGroup() throws IOException {
+    var added = later(new JournalledGroup(3));
+    groups.add(added);
+    added.format = FeatureLevel.CURRENT;
+    added.create("g3.", 1);
+    backUp(added);
+  }
+
+  @Test
+  void aNewGroupIsRestoredIfItsLeadersClockIsBehind() throws IOException {
+    var original = start(0, FeatureLevel.CURRENT);
+    edit(original, 1);
+    var root = revert(original);
+    edit(root, 2, 3, 4, 5, 6);
+    nowMillis -= 30_000;
+    startUnlistedGroup();
+    assertEquals(Map.of("g0.", 6, "g3.", -1), restore());
+    assertEquals(original.zones(), restore(branches(0).getLast().id()));
+  }
+
+  @Test
+  void aGroupThatStaysUnlistedIsOmittedWithoutASecondBranch() throws IOException {
+    var root = start(0, FeatureLevel.CURRENT);
+    startUnlistedGroup();
+    edit(root, 1);
+    assertEquals(Map.of("g0.", 1, "g3.", -1), restore());
+
+    nowMillis += VaultService.CLOCK_SKEW_MAX.toMillis();
+    backUp(root);
+    assertEquals(root.zones(), restore());
   }
 
   @Test
