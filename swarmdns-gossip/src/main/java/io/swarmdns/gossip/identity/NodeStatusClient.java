@@ -100,10 +100,11 @@ public final class NodeStatusClient {
       StandingRequest.Builder request,
       Function<Consumer<CertifiedKey>, PinnedRootTrust> trust) {
     var server = new AtomicReference<@Nullable CertifiedKey>();
-    StandingRequest signed;
+    StandingRequest message;
     ManagedChannel channel;
     try {
-      signed = StandingSignature.sign(request.setEnrolment(enrolment).build(), identity);
+      var unsigned = request.setEnrolment(enrolment).build();
+      message = unsigned.hasRecovery() ? StandingSignature.sign(unsigned, identity) : unsigned;
       channel = trust.apply(server::set).connect(control, REPLY_MAX_BYTES);
     } catch (IdentityException | GeneralSecurityException e) {
       LOG.warn("cannot query other nodes for this node's membership status: {}", e.getMessage());
@@ -113,7 +114,7 @@ public final class NodeStatusClient {
       var reply =
           EnrolmentGrpc.newBlockingStub(channel)
               .withDeadlineAfter(DEADLINE.toMillis(), TimeUnit.MILLISECONDS)
-              .standing(signed);
+              .standing(message);
       return Optional.ofNullable(server.get()).map(certificate -> new Standing(certificate, reply));
     } catch (StatusRuntimeException e) {
       LOG.debug("membership status query to {} failed: {}", control, e.getStatus());
