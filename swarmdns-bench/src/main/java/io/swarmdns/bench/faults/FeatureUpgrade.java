@@ -46,10 +46,14 @@ public record FeatureUpgrade(UpgradeRun upgrade, Path swarmctl) {
       if (zones.at(first, true).isEmpty() || zones.at(first, false).isEmpty()) {
         throw new IOException("one node holds all zones, so no query is relayed");
       }
+      // Views and steering need the same feature level.
+      boolean hadFeatures = error(first, "view create earlier --from 198.51.100.0/24").isEmpty();
       install(cluster, 0, upgrade.after());
       awaitAnswers(cluster, zones, "www", "192.0.2.2");
-      requireRefusals(cluster, zones);
-      requireRefusalsOfViews(cluster, zones);
+      if (!hadFeatures) {
+        requireRefusals(cluster, zones);
+        requireRefusalsOfViews(cluster, zones);
+      }
       install(cluster, 1, upgrade.after());
       Await.until(
           "the pool is created",
