@@ -220,7 +220,9 @@ public final class NettyUdpHandler extends ChannelInboundHandlerAdapter {
     /// after [#STOP_POLLS_MAX] polls if queries keep arriving.
     @Override
     public Future<?> stop() {
-      closeWhenIdle(STOP_POLLS_MAX);
+      // If another thread scheduled the first poll, a delayed event loop could run that poll before
+      // reading the socket at all.
+      channel.eventLoop().execute(() -> closeWhenIdle(STOP_POLLS_MAX));
       return channel.closeFuture();
     }
 
