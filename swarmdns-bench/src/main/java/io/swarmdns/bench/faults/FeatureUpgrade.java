@@ -50,7 +50,9 @@ public record FeatureUpgrade(UpgradeRun upgrade, Path swarmctl) {
       boolean hadFeatures = error(first, "view create earlier --from 198.51.100.0/24").isEmpty();
       install(cluster, 0, upgrade.after());
       awaitAnswers(cluster, zones, "www", "192.0.2.2");
-      if (!hadFeatures) {
+      if (hadFeatures) {
+        System.out.println("the earlier build has views and steering, so refusals are not tested");
+      } else {
         requireRefusals(cluster, zones);
         requireRefusalsOfViews(cluster, zones);
       }

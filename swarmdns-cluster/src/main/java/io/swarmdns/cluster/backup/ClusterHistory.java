@@ -5,6 +5,7 @@ import io.swarmdns.backup.archive.AmbiguousHistoryException;
 import io.swarmdns.backup.archive.GroupHistory;
 import io.swarmdns.backup.vault.Branch;
 import io.swarmdns.proto.BackupPoint;
+import io.swarmdns.proto.Lineage;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,6 +17,9 @@ import java.util.stream.Collectors;
 /// hold several groups, and each group's vault objects show only that group's fork. Not
 /// thread-safe.
 final class ClusterHistory {
+  /// The order of two leaders' times is unknown if they differ by less than this.
+  private static final long CLOCK_TOLERANCE_MILLIS = 5_000;
+
   private final List<GroupHistory> histories;
   private final List<String> warnings = new ArrayList<>();
 
@@ -75,44 +79,63 @@ final class ClusterHistory {
 
   /// Groups are never removed. A group that group 0 does not list was therefore created in another
   /// branch, or after group 0 was last saved.
-  private void omitAbandonedGroups(GroupHistory root, Settings cluster) {
-    long limitMillis = abandonedBeforeMillis(root);
-    var abandoned =
-        histories.stream()
-            .filter(history ->
-                history.group() != 0
-                    && history.selection().isEmpty()
-                    && !cluster.groups().containsKey(history.group()))
-            .filter(history ->
-                history.branch().spans().values().stream()
-                    .anyMatch(span -> span.getFirstTimeMillis() < limitMillis))
-            .toList();
-    histories.removeAll(abandoned);
-    for (var history : abandoned) {
-      warnings.add(
-          "placement group %d is omitted, because it was created in another branch of the cluster's history; to restore its zones too, add %s"
-              .formatted(
-                  history.group(),
-                  (branchOptions() + " --branch " + history.branch().id()).strip()));
+  private void omitAbandonedGroups(GroupHistory root, Settings cluster)
+      throws AmbiguousHistoryException {
+    for (var history : List.copyOf(histories)) {
+      if (history.group() == 0
+          || !history.selection().isEmpty()
+          || cluster.groups().containsKey(history.group())) {
+        continue;
+      }
+      if (isAbandoned(history, root)) {
+        histories.remove(history);
+        warnings.add(
+            "placement group %d is omitted, because it was created in another branch of the cluster's history; to restore its zones too, add %s"
+                .formatted(history.group(), optionsToInclude(history)));
+      } else {
+        warnings.add(
+            "placement group %d is restored, although the last saved settings do not list it. Check its zones: either the group is new, or a reverted disk has undone its creation"
+                .formatted(history.group()));
+      }
     }
   }
 
-  /// Returns the time before which an unlisted group must have been created to count as abandoned.
-  /// The groups' times come from different clocks, so a small difference counts only near a fork.
-  private static long abandonedBeforeMillis(GroupHistory root) {
+  private boolean isAbandoned(GroupHistory unlisted, GroupHistory root)
+      throws AmbiguousHistoryException {
     var branch = root.branch();
-    if (!branch.equals(root.branches().getFirst())) {
-      return Long.MAX_VALUE; // later groups belong to the branch that the operator has rejected
+    long createdMillis =
+        unlisted.branch().spans().values().stream()
+            .mapToLong(Lineage.Span::getFirstTimeMillis)
+            .min()
+            .orElse(Long.MAX_VALUE);
+    if (createdMillis == Long.MAX_VALUE) {
+      return false; // unlinked objects do not record when the group was created
     }
-    long limitMillis =
-        Math.max(
-            branch.writtenMillis() - VaultService.CLOCK_SKEW_MAX.toMillis(),
-            branch.recovery().getTimeMillis());
-    for (var other : root.others()) {
-      long forkMillis = branch.revertOf(other).map(Branch.Revert::beforeMillis).orElse(0L);
-      limitMillis = Math.max(limitMillis, Math.max(forkMillis, other.writtenMillis()));
+    long forkMillis =
+        reverts(root).stream()
+            .mapToLong(Branch.Revert::beforeMillis)
+            .reduce(branch.recovery().getTimeMillis(), Math::max);
+    if (!branch.equals(root.branches().getFirst())
+        || createdMillis < forkMillis - CLOCK_TOLERANCE_MILLIS
+        || createdMillis < branch.writtenMillis() - VaultService.CLOCK_SKEW_MAX.toMillis()) {
+      return true;
     }
-    return limitMillis;
+    boolean isUncertain =
+        root.others().stream()
+            .anyMatch(other ->
+                createdMillis
+                    < Math.max(forkMillis, other.writtenMillis()) + CLOCK_TOLERANCE_MILLIS);
+    if (isUncertain && root.selection().isEmpty()) {
+      throw new AmbiguousHistoryException(
+          unlisted.group(),
+          "it may have been created in either branch of the cluster's history. To restore its zones, add %s. To omit them, add only %s"
+              .formatted(optionsToInclude(unlisted), branchOptions()));
+    }
+    return isUncertain;
+  }
+
+  private String optionsToInclude(GroupHistory unlisted) {
+    return (branchOptions() + " --branch " + unlisted.branch().id()).strip();
   }
 
   /// Until a reverted group writes to the vaults, its abandoned branch looks like its only history.

@@ -297,11 +297,35 @@ class ForkedBackupTest {
   }
 
   @Test
+  void aGroupThatWasCreatedWhileTwoBranchesWereWrittenRequiresAChoice() throws Exception {
+    var fenced = start(0, FeatureLevel.CURRENT);
+    var recovered = revert(fenced);
+    recovered.markRecovery();
+    journal(recovered);
+    startUnlistedGroup();
+    edit(fenced, 1);
+
+    assertRefused("group 3 is ambiguous: it may have been created in either branch");
+    assertFalse(RestoreProbe.drill(vault, epoch, recovered));
+    String current = branches(0).getFirst().id();
+    var both = Map.of("g0.", -1, "g3.", -1);
+    assertEquals(recovered.zones(), restore(current));
+    assertEquals(both, restore(current, branches(3).getFirst().id()));
+
+    later(recovered).set(placed(3, 1));
+    journal(recovered);
+    assertEquals(both, restore());
+  }
+
+  @Test
   void aGroupThatStaysUnlistedIsOmittedWithoutASecondBranch() throws IOException {
     var root = start(0, FeatureLevel.CURRENT);
     startUnlistedGroup();
     edit(root, 1);
     assertEquals(Map.of("g0.", 1, "g3.", -1), restore());
+    try (var backup = RestoreProbe.open(vault, epoch, END)) {
+      assertTrue(backup.forks().getFirst().contains("group 3 is restored, although"));
+    }
 
     nowMillis += VaultService.CLOCK_SKEW_MAX.toMillis();
     backUp(root);
