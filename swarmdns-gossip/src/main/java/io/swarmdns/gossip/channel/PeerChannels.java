@@ -1,5 +1,6 @@
 package io.swarmdns.gossip.channel;
 
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
@@ -60,7 +61,16 @@ public final class PeerChannels implements AutoCloseable {
     return channel(new Target(Optional.empty(), address));
   }
 
-  private synchronized ManagedChannel channel(Target peer) {
+  private ManagedChannel channel(Target peer) {
+    var channel = cachedChannel(peer);
+    if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
+      // After a long outage, gRPC would delay the next connection attempt by up to two minutes.
+      channel.resetConnectBackoff();
+    }
+    return channel;
+  }
+
+  private synchronized ManagedChannel cachedChannel(Target peer) {
     if (closed) {
       throw new IllegalStateException("the connections to peers have been closed");
     }

@@ -3,6 +3,7 @@ package io.swarmdns.gossip.log;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /// A [ReplicatedLog] that delegates all methods to another log, unless they are overridden.
@@ -48,6 +49,11 @@ public interface ForwardingLog extends ReplicatedLog {
   @Override
   default CompletableFuture<Void> broadcastCommit() {
     return log().broadcastCommit();
+  }
+
+  @Override
+  default Set<WriteDelay> writeDelays() {
+    return log().writeDelays();
   }
 
   @Override

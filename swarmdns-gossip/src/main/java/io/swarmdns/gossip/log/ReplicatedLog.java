@@ -61,8 +61,15 @@ public interface ReplicatedLog extends AutoCloseable {
   CompletableFuture<Void> transferLeadership(String peerId);
 
   /// Sends the commit index to the followers immediately, instead of with the next entry or
-  /// heartbeat. Must be called on the leader. The future completes once a majority has responded.
+  /// heartbeat. Must be called on the leader. The future completes once a majority has responded to
+  /// requests that were sent after this call, which proves that no later leader existed at the time
+  /// of the call.
   CompletableFuture<Void> broadcastCommit();
+
+  /// Returns the current delays of this node's writes. Does not wait for the disk.
+  default Set<WriteDelay> writeDelays() {
+    return Set.of();
+  }
 
   /// Requests a snapshot of the applied state, even if the configured threshold has not been
   /// reached. The snapshot is written in the background; [LogStatus#snapshotIndex()] advances when

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class ElectionGuard {
   private final LostLogTail lostTail;
   private final HardStateFile hardState;
+  private final BooleanSupplier isWithdrawn;
   private final Supplier<RaftServer.@Nullable Division> division;
 
   /// Passes a RequestVote RPC to its recipient and returns the response.
@@ -31,25 +33,35 @@ final class ElectionGuard {
     RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException;
   }
 
+  /// @param isWithdrawn see [WriteMonitor#isWithdrawn]
   /// @param division supplies this log's Raft group in the Ratis server, or null until the group
   ///   has been created
   ElectionGuard(
       LostLogTail lostTail,
       HardStateFile hardState,
+      BooleanSupplier isWithdrawn,
       Supplier<RaftServer.@Nullable Division> division) {
     this.lostTail = lostTail;
     this.hardState = hardState;
+    this.isWithdrawn = isWithdrawn;
     this.division = division;
   }
 
   /// Responds to another node's vote request. A granted vote is persisted first.
   RequestVoteReplyProto vote(RequestVoteRequestProto request, VoteRpc ratis) throws IOException {
+    requireParticipation();
     var own = answer(request);
     var reply = own.isPresent() ? own.get() : ratis.requestVote(request);
     if (reply.getServerReply().getSuccess()) {
       hardState.persistVote();
     }
     return reply;
+  }
+
+  private void requireParticipation() throws IOException {
+    if (isWithdrawn.getAsBoolean()) {
+      throw new IOException("this node takes no part in the election, because its disk is slow");
+    }
   }
 
   /// Responds to a request that Ratis would handle incorrectly, and otherwise returns empty.
@@ -85,6 +97,7 @@ final class ElectionGuard {
   /// Sends this node's vote request.
   RequestVoteReplyProto requestVote(RequestVoteRequestProto request, VoteRpc rpc)
       throws IOException {
+    requireParticipation();
     if (!request.getPreVote()) {
       hardState.persistVote(); // A candidate votes for itself.
     }

@@ -6,9 +6,11 @@ import io.swarmdns.gossip.log.LogRole;
 import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.gossip.log.MemberChange;
 import io.swarmdns.gossip.log.SavedSnapshot;
+import io.swarmdns.gossip.log.WriteDelay;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /// One run of the log, from its start until it stops for any reason. The methods behave like those
@@ -35,6 +37,10 @@ interface LogSession extends AutoCloseable {
   CompletableFuture<Void> transferLeadership(String peerId);
 
   CompletableFuture<Void> broadcastCommit();
+
+  default Set<WriteDelay> writeDelays() {
+    return Set.of();
+  }
 
   void requestSnapshot();
 

@@ -7,6 +7,7 @@ import io.swarmdns.gossip.log.MemberChange;
 import io.swarmdns.gossip.log.MemberChangeRefusedException;
 import io.swarmdns.gossip.log.NotLeaderException;
 import io.swarmdns.gossip.log.OutcomeUnknownException;
+import io.swarmdns.gossip.log.Successors;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.time.Duration;
@@ -129,7 +130,7 @@ final class MemberChanger {
       Set<LogMember> before,
       Set<LogMember> after) {
     var followers = RatisPeers.followers(division);
-    var successors =
+    var responsive =
         before.stream()
             .filter(member -> member.vote().isVoting())
             .map(LogMember::peerId)
@@ -138,12 +139,16 @@ final class MemberChanger {
                     && followers.get(peer).lastContactMillis() < CONTACT_MAX_MILLIS)
             .toList();
     long voters = before.stream().filter(member -> member.vote().isVoting()).count();
-    if (successors.size() > voters / 2) {
+    // A witness is the last resort, because Ratis accepts it only if no voter has a higher
+    // priority.
+    if (responsive.size() > voters / 2) {
+      var successor =
+          Successors.choose(before, followers, responsive::contains).orElse(responsive.getFirst());
       await(
           server,
           () ->
               server.transferLeadershipAsync(
-                  requests.transfer(successors.getFirst(), options.timing().requestTimeout())));
+                  requests.transfer(successor, options.timing().requestTimeout())));
       return;
     }
     var weighed = new TreeSet<LogMember>();

@@ -3,6 +3,7 @@ package io.swarmdns.gossip.log.ratis;
 import io.swarmdns.gossip.log.LogException;
 import io.swarmdns.gossip.log.LogOverloadedException;
 import io.swarmdns.gossip.log.OutcomeUnknownException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +23,7 @@ final class Proposals {
   private final AtomicLong nextCallId = new AtomicLong();
   private int entries;
   private long bytes;
+  private long progressNanos;
 
   Proposals(int entriesMax, long bytesMax) {
     this.entriesMax = entriesMax;
@@ -57,6 +59,9 @@ final class Proposals {
                 + " entries and "
                 + bytesMax
                 + " bytes; try again later");
+      }
+      if (entries == 0) {
+        progressNanos = System.nanoTime();
       }
       entries++;
       bytes += entryBytes;
@@ -110,11 +115,17 @@ final class Proposals {
     }
   }
 
+  /// Returns how long proposals have been in flight without any of them completing.
+  synchronized Duration stalledFor() {
+    return entries == 0 ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - progressNanos);
+  }
+
   private boolean end(Proposal proposal) {
     if (inFlight.remove(proposal.callId) == null) {
       return false;
     }
     synchronized (this) {
+      progressNanos = System.nanoTime();
       entries--;
       bytes -= proposal.bytes;
     }

@@ -4,7 +4,7 @@ import io.grpc.CallOptions;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
-import io.grpc.StatusRuntimeException;
+import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.netty.channel.ChannelOption;
@@ -20,6 +20,10 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.RaftPeer;
@@ -81,11 +85,27 @@ final class RaftConnections implements AutoCloseable {
     if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
       channel.enterIdle(); // Otherwise the call fails without a new connection attempt.
     }
+    var response =
+        ClientCalls.futureUnaryCall(
+            channel.newCall(method, CallOptions.DEFAULT.withDeadlineAfter(timeout)), request);
+    // The call must outlive an interrupted caller, because an election ends before its requests
+    // time out.
+    response.addListener(
+        () -> {
+          if (hasTimedOut(response)) {
+            peer.disconnect(channel);
+          }
+        },
+        Runnable::run);
     try {
-      return ClientCalls.blockingUnaryCall(
-          channel, method, CallOptions.DEFAULT.withDeadlineAfter(timeout), request);
-    } catch (StatusRuntimeException e) {
-      var trailers = e.getTrailers();
+      return response.get(
+          2 * timeout.toMillis(),
+          TimeUnit.MILLISECONDS); // Once closed, the event loop delivers no result.
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted while waiting for " + id, e);
+    } catch (ExecutionException | TimeoutException e) {
+      var trailers = Status.trailersFromThrowable(e);
       if (trailers != null
           && AlreadyExistsException.class
               .getName()
@@ -94,6 +114,11 @@ final class RaftConnections implements AutoCloseable {
       }
       throw new IOException(ExceptionText.of(e), e);
     }
+  }
+
+  private static boolean hasTimedOut(Future<?> response) {
+    return response.state() == Future.State.FAILED
+        && Status.fromThrowable(response.exceptionNow()).getCode() == Status.Code.DEADLINE_EXCEEDED;
   }
 
   @Override
@@ -147,6 +172,13 @@ final class RaftConnections implements AutoCloseable {
       address = newAddress;
       disconnect();
       return true;
+    }
+
+    /// Closes one connection, which a firewall may have dropped silently. TCP would retransmit for
+    /// minutes.
+    private synchronized void disconnect(ManagedChannel channel) {
+      channels.values().remove(channel);
+      channel.shutdownNow();
     }
 
     /// Closes the connections, which fails their calls. The next call connects again.

@@ -24,9 +24,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
 /// earlier releases use.
 ///
 /// The other methods of that module are deliberately missing. With the client and admin methods, a
-/// node could append unvalidated entries or change the membership. With `readIndex`, a deposed
-/// leader would forward the read of [RatisLog#broadcastCommit] to the new leader. The read would
-/// succeed, and the deposed node would conclude that it is still the leader.
+/// node could append unvalidated entries or change the membership.
 final class RaftMethods {
   static final String RAFT_SERVICE = "ratis.grpc.RaftServerProtocolService";
   static final String ADMIN_SERVICE = "ratis.grpc.AdminProtocolService";

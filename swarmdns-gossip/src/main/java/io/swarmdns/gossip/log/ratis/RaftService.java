@@ -8,6 +8,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.StatusException;
+import io.grpc.StatusRuntimeException;
 import io.swarmdns.gossip.channel.CallExecutors;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
@@ -31,7 +32,6 @@ import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 
 /// Serves the [RaftMethods]: authorizes each request, and passes it to the Ratis server.
@@ -84,24 +84,33 @@ final class RaftService {
         votes.beforeConfiguration();
       }
     }
-    var reply = server.appendEntriesAsync(request);
     if (request.getEntriesCount() == 0) {
-      return reply;
+      return server.appendEntriesAsync(request);
     }
     var division =
         server.getDivision(
             RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId()));
-    return reply.thenApply(appended -> requireSynced(appended, division.getRaftLog()));
+    var writes = ((RatisStateMachine) division.getStateMachine()).data();
+    var log = division.getRaftLog();
+    if (writes.isTruncating(log)) {
+      throw notSynced(); // Ratis would also advance the commit index beyond the synced entries.
+    }
+    return server
+        .appendEntriesAsync(request)
+        .thenApply(reply -> {
+          // Ratis acknowledges resent entries at once, even if it is still writing their first
+          // copy.
+          if (writes.isTruncating(log) || reply.getMatchIndex() > log.getFlushIndex()) {
+            throw notSynced();
+          }
+          return reply;
+        });
   }
 
-  /// Ratis acknowledges resent entries at once, even if it is still writing their first copy.
-  private static AppendEntriesReplyProto requireSynced(AppendEntriesReplyProto reply, RaftLog log) {
-    if (reply.getMatchIndex() > log.getFlushIndex()) {
-      throw Status.UNAVAILABLE
-          .withDescription("the entries are not on disk yet")
-          .asRuntimeException();
-    }
-    return reply;
+  private static StatusRuntimeException notSynced() {
+    return Status.UNAVAILABLE
+        .withDescription("the entries are not on disk yet")
+        .asRuntimeException();
   }
 
   private CompletableFuture<RequestVoteReplyProto> vote(

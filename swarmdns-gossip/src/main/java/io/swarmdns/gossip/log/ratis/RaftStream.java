@@ -15,6 +15,8 @@ final class RaftStream<Q, R> extends ClientCall.Listener<R> {
   private final Consumer<R> responses;
   private final Consumer<Throwable> failures;
   private boolean isCancelled;
+  private boolean awaitsResponse;
+  private long silentSinceNanos;
 
   /// @param failures called if the stream ends for any reason other than [#cancel], including an
   ///   exception from `responses`
@@ -33,7 +35,17 @@ final class RaftStream<Q, R> extends ClientCall.Listener<R> {
   }
 
   void send(Q request) {
+    if (!awaitsResponse) {
+      awaitsResponse = true;
+      silentSinceNanos = System.nanoTime();
+    }
     call.sendMessage(request);
+  }
+
+  /// Returns the age of the first request that was sent after the last response, or 0 if there is
+  /// none.
+  long silentNanos(long now) {
+    return awaitsResponse ? now - silentSinceNanos : 0;
   }
 
   /// Ends the stream. No callback follows.
@@ -45,6 +57,7 @@ final class RaftStream<Q, R> extends ClientCall.Listener<R> {
   @Override
   public void onMessage(R response) {
     if (!isCancelled) {
+      awaitsResponse = false;
       call.request(1);
       responses.accept(response);
     }

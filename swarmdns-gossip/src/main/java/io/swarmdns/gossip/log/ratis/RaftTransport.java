@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ref.WeakReference;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -48,10 +49,17 @@ public final class RaftTransport implements ServerFactory, RaftServerRpc {
   /// The HTTP/2 flow control window. A fixed size avoids the pings with which gRPC would tune it.
   static final int FLOW_WINDOW_BYTES = 1 << 20;
 
+  /// The server pings a connection that is silent for this long. The pings keep the state in
+  /// firewalls, and close dead connections. Clients rely on request timeouts instead, because
+  /// earlier releases reject frequent pings.
+  private static final Duration KEEPALIVE = Duration.ofSeconds(20);
+
   private final RatisLogOptions options;
   private final RaftConnections connections;
   private final GroupAccess groups;
   private final ElectionGuard votes;
+  private final FollowerQuorum quorum;
+  private final WriteMonitor writes;
   private final EventLoops loops;
   private final ExecutorService blockingCalls;
   private final NettyServerBuilder builder;
@@ -74,12 +82,19 @@ public final class RaftTransport implements ServerFactory, RaftServerRpc {
 
   /// The transport takes ownership of the connections.
   RaftTransport(
-      RatisLogOptions options, RaftConnections connections, GroupAccess groups, ElectionGuard votes)
+      RatisLogOptions options,
+      RaftConnections connections,
+      GroupAccess groups,
+      ElectionGuard votes,
+      FollowerQuorum quorum,
+      WriteMonitor writes)
       throws SSLException {
     this.options = options;
     this.connections = connections;
     this.groups = groups;
     this.votes = votes;
+    this.quorum = quorum;
+    this.writes = writes;
     loops = new EventLoops(options.peerId() + "-log-in", 2);
     blockingCalls =
         Executors.newCachedThreadPool(
@@ -94,6 +109,7 @@ public final class RaftTransport implements ServerFactory, RaftServerRpc {
             .directExecutor()
             .callExecutor(new CallExecutors(blockingCalls))
             .maxInboundMessageSize(2 * RatisSettings.APPEND_BYTES_MAX)
+            .keepAliveTime(KEEPALIVE.toMillis(), TimeUnit.MILLISECONDS)
             .flowControlWindow(FLOW_WINDOW_BYTES);
   }
 
@@ -123,7 +139,13 @@ public final class RaftTransport implements ServerFactory, RaftServerRpc {
       RaftServer.Division server, LeaderState state, FollowerInfo follower) {
     var replicator =
         new Replicator(
-            server, state, follower, connections.add(follower.getPeer()), options.timing());
+            server,
+            state,
+            follower,
+            connections.add(follower.getPeer()),
+            quorum,
+            writes,
+            options.timing());
     Optional.ofNullable(replicators.put(follower.getId(), new WeakReference<>(replicator)))
         .map(WeakReference::get)
         .ifPresent(Replicator::supersede);
@@ -176,7 +198,7 @@ public final class RaftTransport implements ServerFactory, RaftServerRpc {
     throw new UnsupportedOperationException("only Replicator sends snapshots");
   }
 
-  /// Does nothing, because the channels reconnect by themselves.
+  /// Does nothing, because [RaftConnections] replaces failed connections.
   @Override
   public void handleException(RaftPeerId peer, Exception failure, boolean reconnect) {}
 

@@ -13,6 +13,7 @@ import io.swarmdns.gossip.log.MemberChange;
 import io.swarmdns.gossip.log.NotLeaderException;
 import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.gossip.log.SavedSnapshot;
+import io.swarmdns.gossip.log.WriteDelay;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -239,6 +241,11 @@ public final class RatisLog implements ReplicatedLog {
   @Override
   public void subscribe(LogListener listener) {
     leadership.subscribe(listener);
+  }
+
+  @Override
+  public Set<WriteDelay> writeDelays() {
+    return session.writeDelays();
   }
 
   @Override

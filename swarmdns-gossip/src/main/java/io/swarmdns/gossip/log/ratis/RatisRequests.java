@@ -37,24 +37,14 @@ final class RatisRequests {
 
   /// @param entry the content, which must not be modified afterwards
   RaftClientRequest append(long entryCallId, byte[] entry) {
-    return request(entryCallId, RaftClientRequest.writeRequestType())
-        .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(entry)))
-        .build();
-  }
-
-  RaftClientRequest read() {
-    return request(callId.incrementAndGet(), RaftClientRequest.readRequestType())
-        .setMessage(Message.EMPTY)
-        .build();
-  }
-
-  private RaftClientRequest.Builder request(long id, RaftClientRequest.Type type) {
     return RaftClientRequest.newBuilder()
         .setClientId(client)
         .setServerId(self)
         .setGroupId(group)
-        .setCallId(id)
-        .setType(type);
+        .setCallId(entryCallId)
+        .setType(RaftClientRequest.writeRequestType())
+        .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(entry)))
+        .build();
   }
 
   /// Builds a configuration change that takes effect only if the current members equal `before`.

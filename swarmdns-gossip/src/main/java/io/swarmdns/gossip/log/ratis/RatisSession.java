@@ -9,6 +9,7 @@ import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.gossip.log.MemberChange;
 import io.swarmdns.gossip.log.MemberChangeRefusedException;
 import io.swarmdns.gossip.log.SavedSnapshot;
+import io.swarmdns.gossip.log.WriteDelay;
 import io.swarmdns.system.AdaptivePoller;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
@@ -52,6 +53,9 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
   private final RaftConnections connections;
   private final MemberChanger memberChanger;
   private final Proposals proposals;
+  private final FollowerQuorum quorum = new FollowerQuorum();
+  private final LogWriteTracker writes = new LogWriteTracker();
+  private final WriteMonitor writeMonitor;
   private final SnapshotStore snapshots;
   private final SnapshotScheduler snapshotScheduler;
   private final HardStateFile hardState;
@@ -120,6 +124,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
     this.disk = new DiskSpaceCheck(directory.storage(), options.diskReserve(), System::nanoTime);
     this.start = stored.startOf(machine);
     this.submitter = new RatisSubmitter(requests, proposals, this::server);
+    this.writeMonitor = new WriteMonitor(writes, quorum, proposals, submitter, options);
     this.engine =
         full.isPresent()
             ? null
@@ -136,7 +141,9 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
             options,
             connections,
             new GroupAccess(options, this),
-            new ElectionGuard(lostTail, hardState, () -> division));
+            new ElectionGuard(lostTail, hardState, writeMonitor::isWithdrawn, () -> division),
+            quorum,
+            writeMonitor);
     try {
       return RaftServer.newBuilder()
           .setServerId(RatisPeers.id(options.peerId()))
@@ -155,7 +162,8 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
     if (!group.equals(requests.group())) {
       throw new IllegalArgumentException("this node has no replicated log for Raft group " + group);
     }
-    return new RatisStateMachine(machine, snapshots, snapshotScheduler, proposals, this, start);
+    return new RatisStateMachine(
+        machine, snapshots, snapshotScheduler, proposals, writes, this, start);
   }
 
   private void start(long logBytes) throws IOException {
@@ -213,8 +221,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
 
   private void persistHardState(RaftServer.Division current) throws IOException {
     if (current.getInfo().getLifeCycleState().isRunning()) { // The log may not be open yet.
-      var log = current.getRaftLog();
-      hardState.synced(log.getTermIndex(log.getFlushIndex()), current.getInfo().getCurrentTerm());
+      hardState.synced(writes.lastSynced(current.getRaftLog()), current.getInfo().getCurrentTerm());
     }
   }
 
@@ -323,7 +330,18 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
 
   @Override
   public CompletableFuture<Void> broadcastCommit() {
-    return submitter.broadcastCommit();
+    var current = division;
+    return current == null
+        ? CompletableFuture.failedFuture(RatisErrors.translate(null))
+        : quorum.confirm(current, options.timing().requestTimeout());
+  }
+
+  @Override
+  public Set<WriteDelay> writeDelays() {
+    var current = division;
+    return current != null && current.getInfo().getLifeCycleState().isRunning()
+        ? writeMonitor.delays(current.getRaftLog())
+        : Set.of();
   }
 
   @Override
@@ -370,6 +388,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
 
   @Override
   public void notLeader() {
+    quorum.update();
     leadership.lost();
   }
 

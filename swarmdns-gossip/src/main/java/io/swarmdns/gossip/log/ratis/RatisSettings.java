@@ -70,8 +70,6 @@ final class RatisSettings {
     // a brief interruption into an outage of 20 s.
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
         properties, time(timing.stepDownWait()));
-    // Reads are used only to broadcast the commit index (see RatisLog.broadcastCommit).
-    RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
   }
 
   private void log(RaftProperties properties, Path storage) {

@@ -5,6 +5,7 @@ import io.swarmdns.gossip.log.LogStateMachine;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +31,7 @@ final class RatisStateMachine extends BaseStateMachine {
   private final SnapshotStore store;
   private final SnapshotScheduler scheduler;
   private final Proposals proposals;
+  private final LogWriteTracker writes;
   private final Observer observer;
   private final Start start;
 
@@ -94,12 +96,14 @@ final class RatisStateMachine extends BaseStateMachine {
       SnapshotStore store,
       SnapshotScheduler scheduler,
       Proposals proposals,
+      LogWriteTracker writes,
       Observer observer,
       Start start) {
     this.machine = machine;
     this.store = store;
     this.scheduler = scheduler;
     this.proposals = proposals;
+    this.writes = writes;
     this.observer = observer;
     this.start = start;
   }
@@ -157,8 +161,15 @@ final class RatisStateMachine extends BaseStateMachine {
     }
   }
 
+  /// Called after the last chunk of a snapshot, before Ratis replaces the older snapshots. Ratis
+  /// never syncs the chunks.
   @Override
   public void pause() {
+    try {
+      store.syncReceived();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     getLifeCycle().transition(LifeCycle.State.PAUSING);
     getLifeCycle().transition(LifeCycle.State.PAUSED);
   }
@@ -173,6 +184,18 @@ final class RatisStateMachine extends BaseStateMachine {
       store.copyLogAside();
     }
     return isDiverged;
+  }
+
+  /// Called after Ratis has moved a received snapshot into place, before the snapshot is
+  /// acknowledged.
+  void finishInstallation() throws IOException {
+    writes.snapshotInstalled();
+    try {
+      store.syncInstalled();
+    } catch (IOException e) {
+      installationFailed(e);
+      throw e;
+    }
   }
 
   /// Called if Ratis fails between [#pause] and [#reinitialize].
@@ -329,10 +352,9 @@ final class RatisStateMachine extends BaseStateMachine {
     observer.removed();
   }
 
-  /// Returns an empty result. Reads are used only to broadcast the commit index.
   @Override
-  public CompletableFuture<Message> query(Message request) {
-    return CompletableFuture.completedFuture(Message.EMPTY);
+  public LogWriteTracker data() {
+    return writes;
   }
 
   /// Called by the apply thread, after the last entry and before Ratis closes the log.

@@ -64,8 +64,8 @@ final class RatisSubmitter {
     return async(() -> server.get().transferLeadershipAsync(requests.transfer(peerId, timeout)));
   }
 
-  CompletableFuture<Void> broadcastCommit() {
-    return async(() -> server.get().submitClientRequestAsync(requests.read()));
+  CompletableFuture<Void> stepDown(Duration timeout) {
+    return async(() -> server.get().transferLeadershipAsync(requests.stepDown(timeout)));
   }
 
   /// Triggers a snapshot, and logs a failure.

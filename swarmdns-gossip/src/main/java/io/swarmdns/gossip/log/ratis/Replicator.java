@@ -56,7 +56,9 @@ final class Replicator extends LogAppenderBase {
   private final EventLoop loop;
   private final long heartbeatNanos;
   private final long timeoutNanos;
-  private final AtomicLong nextCallId = new AtomicLong();
+  private final FollowerQuorum quorum;
+  private final WriteMonitor writes;
+  private final long term;
   private final Map<Purpose, RaftStream<AppendEntriesRequestProto, AppendEntriesReplyProto>>
       streams = new EnumMap<>(Purpose.class);
 
@@ -70,7 +72,10 @@ final class Replicator extends LogAppenderBase {
   private volatile boolean isResponsive = true;
 
   /// A request with at least this call ID is due immediately, to confirm the leadership.
-  private volatile long confirmationCallId;
+  private final AtomicLong confirmationCallId = new AtomicLong();
+
+  /// The newest request in response to which the follower has recognized this leader.
+  private volatile long recognizedCallId = -1;
 
   private volatile long metadataDueNanos = System.nanoTime();
   private long heartbeatDueNanos = metadataDueNanos;
@@ -87,9 +92,14 @@ final class Replicator extends LogAppenderBase {
       LeaderState state,
       FollowerInfo follower,
       RaftConnections.Peer peer,
+      FollowerQuorum quorum,
+      WriteMonitor writes,
       RatisLogOptions.Timing timing) {
     super(server, state, follower);
     this.peer = peer;
+    this.quorum = quorum;
+    this.writes = writes;
+    term = server.getInfo().getCurrentTerm();
     loop = peer.loop();
     heartbeatNanos = timing.electionMin().toNanos() / 2;
     timeoutNanos = timing.requestTimeout().toNanos();
@@ -110,6 +120,9 @@ final class Replicator extends LogAppenderBase {
   @Override
   public void start() {
     isStarted = !isSuperseded;
+    if (isStarted) {
+      quorum.add(this);
+    }
     run();
   }
 
@@ -130,15 +143,29 @@ final class Replicator extends LogAppenderBase {
 
   @Override
   public void triggerHeartbeat() {
-    confirmationCallId = nextCallId.get();
+    sendFrom(quorum.nextCallId());
+  }
+
+  /// Ensures that a request with at least this call ID is sent without waiting for the next
+  /// heartbeat.
+  void sendFrom(long callId) {
+    confirmationCallId.accumulateAndGet(callId, Math::max);
     run();
   }
 
-  /// Ratis calls this method after [#triggerHeartbeat], when the request may already have been
-  /// sent.
+  /// Returns whether the follower has recognized this leader in response to this call or a later
+  /// one.
+  boolean hasResponseFrom(long callId) {
+    return recognizedCallId >= callId;
+  }
+
+  long term() {
+    return term;
+  }
+
   @Override
   public long getCallId() {
-    return confirmationCallId;
+    return confirmationCallId.get();
   }
 
   @Override
@@ -150,6 +177,7 @@ final class Replicator extends LogAppenderBase {
   private void step() {
     if (!isRunning()) {
       cancelCalls();
+      quorum.remove(this);
       return;
     }
     long now = System.nanoTime();
@@ -161,6 +189,7 @@ final class Replicator extends LogAppenderBase {
       if (now - pauseEndNanos >= 0) {
         sendDue(now);
       }
+      writes.checkLeader(getServer());
     } catch (IOException | RuntimeException e) {
       fail(e);
     }
@@ -176,7 +205,9 @@ final class Replicator extends LogAppenderBase {
           TimeUnit.MILLISECONDS.toNanos(getFollower().getLastRpcTime().elapsedTimeMs());
       return silentNanos > SnapshotSender.CHUNKS_IN_FLIGHT_MAX * timeoutNanos;
     }
-    return pending != null && now - responseDueNanos > 0;
+    var heartbeats = streams.get(Purpose.HEARTBEATS);
+    return (pending != null && now - responseDueNanos > 0)
+        || (heartbeats != null && heartbeats.silentNanos(now) > timeoutNanos);
   }
 
   private void wakeAt(long nanos) {
@@ -209,7 +240,7 @@ final class Replicator extends LogAppenderBase {
       heartbeatDueNanos = now + heartbeatNanos;
       return;
     }
-    boolean isUrgent = isResponsive && lastCallId < confirmationCallId;
+    boolean isUrgent = isResponsive && lastCallId < confirmationCallId.get();
     boolean isHeartbeatDue = now - heartbeatDueNanos >= 0;
     if (isUrgent) {
       metadataDueNanos = now;
@@ -287,8 +318,7 @@ final class Replicator extends LogAppenderBase {
     // The commit indexes of all members would be most of a heartbeat, and only Ratis clients read
     // them.
     return getLeaderState()
-        .newAppendEntriesRequestProto(
-            getFollower(), entries, previous, nextCallId.getAndIncrement())
+        .newAppendEntriesRequestProto(getFollower(), entries, previous, quorum.nextCallId())
         .toBuilder()
         .clearCommitInfos()
         .build();
@@ -344,7 +374,10 @@ final class Replicator extends LogAppenderBase {
         }
         pending = null;
       }
-      getLeaderState().onAppendEntriesReply(this, reply);
+      if (isResponsive && reply.getTerm() <= term) {
+        recognizedCallId = Math.max(recognizedCallId, reply.getServerReply().getCallId());
+        quorum.update();
+      }
     }
     step();
   }

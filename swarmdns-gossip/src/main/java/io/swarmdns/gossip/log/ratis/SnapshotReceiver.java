@@ -5,6 +5,7 @@ import io.grpc.StatusException;
 import java.io.IOException;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.ProtoUtils;
@@ -36,7 +37,12 @@ final class SnapshotReceiver {
     }
     try {
       prepareReplacement(division, chunk.getSnapshotChunk());
-      return server.installSnapshot(chunk);
+      var reply = server.installSnapshot(chunk);
+      if (chunk.getSnapshotChunk().getDone()
+          && reply.getResult() == InstallSnapshotResult.SUCCESS) {
+        ((RatisStateMachine) division.getStateMachine()).finishInstallation();
+      }
+      return reply;
     } catch (IOException | RuntimeException e) {
       var machine = (RatisStateMachine) division.getStateMachine();
       if (machine.getLifeCycleState() == LifeCycle.State.PAUSED) {

@@ -3,6 +3,7 @@ package io.swarmdns.gossip.log.ratis;
 import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.gossip.log.SavedSnapshot;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.FileTrees;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -45,9 +46,12 @@ final class SnapshotStore implements StateMachineStorage {
 
   /// Copies the log and its snapshots, because a snapshot of another history will replace them.
   synchronized void copyLogAside() throws IOException {
+    var copy = directory.copyAside();
+    syncTree(copy);
+    sync(directory.root());
     LOG.error(
         "the leader's snapshot lacks committed entries of this node; the log was copied to {}",
-        directory.copyAside());
+        copy);
   }
 
   /// Rescans the directory and returns the snapshots, newest first. Verifies new files, and renames
@@ -145,8 +149,29 @@ final class SnapshotStore implements StateMachineStorage {
     return written.at(path);
   }
 
-  private static void sync(Path directory) throws IOException {
-    try (var channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+  /// Syncs the snapshots that Ratis has received. Each is in a temporary directory of its own.
+  void syncReceived() throws IOException {
+    Files.createDirectories(directory.temporary());
+    try (var received = Files.newDirectoryStream(directory.temporary(), Files::isDirectory)) {
+      for (var path : received) {
+        syncTree(path);
+      }
+    }
+  }
+
+  /// Makes the renaming of a received snapshot's directory durable.
+  void syncInstalled() throws IOException {
+    sync(directory.log());
+  }
+
+  private static void syncTree(Path root) throws IOException {
+    for (var path : FileTrees.bottomUp(root)) {
+      sync(path);
+    }
+  }
+
+  private static void sync(Path path) throws IOException {
+    try (var channel = FileChannel.open(path, StandardOpenOption.READ)) {
       channel.force(true);
     }
   }

@@ -9,11 +9,16 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.management.MBeanServerDelegate;
 import javax.management.NotificationListener;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordedEvent;
+import jdk.jfr.consumer.RecordingFile;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -107,6 +112,34 @@ final class SnapshotReceiverTest {
           1, own.filter(path -> path.getFileName().toString().startsWith("lost-")).count());
     }
     assertFalse(Files.exists(directory.resolve("intact/lost-1")));
+  }
+
+  @Test
+  void aSnapshotIsSyncedBeforeItIsRenamedAndTheRenamingIsSyncedToo() throws Exception {
+    var member = cluster.join("joiner");
+    var events = directory.resolve("syncs.jfr");
+    try (var recording = new Recording()) {
+      recording.enable("jdk.FileForce").withoutThreshold();
+      recording.start();
+      cluster.change(new MemberChange.Add(member));
+      assertCatchesUp("joiner");
+      recording.dump(events);
+    }
+    var synced =
+        RecordingFile.readAllEvents(events).stream()
+            .sorted(Comparator.comparing(RecordedEvent::getStartTime))
+            .map(event -> Path.of(event.getString("path")))
+            .toList();
+    var log = cluster.directory("joiner");
+    var snapshot =
+        synced.stream()
+            .filter(path ->
+                path.startsWith(log.temporary())
+                    && path.getFileName().toString().matches("snapshot\\.[0-9_]+"))
+            .findFirst()
+            .orElseThrow();
+    var expected = List.of(snapshot, Objects.requireNonNull(snapshot.getParent()), log.log());
+    assertEquals(expected, synced.stream().filter(expected::contains).distinct().toList());
   }
 
   private void assertCatchesUp(String joiner) throws Exception {
