@@ -3,8 +3,11 @@
 # For a parent chart that declares this dependency with "condition: swarmdns.enabled".
 enabled: true
 
-# The number of nodes, from 3 to 16. Pods 0 to 2 vote. A change restarts no pod.
+# The number of nodes, from 3 to 16. A change restarts no pod.
 replicaCount: 3
+
+# The number of pods that vote, counted from pod 0: 3 or 5. A change restarts no pod.
+voters: 3
 
 image:
   # An image that was built from the project's Dockerfile.

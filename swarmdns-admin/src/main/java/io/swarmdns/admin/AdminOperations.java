@@ -304,6 +304,7 @@ record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRe
 
     var placement = new PlacementHandler(context);
     rows.unary(AdminGrpc.getSpreadZonesMethod(), MANAGE, placement::spread);
+    rows.unary(AdminGrpc.getSetVotersMethod(), MANAGE, placement::setVoters);
     rows.unary(AdminGrpc.getListGroupsMethod(), READ, (_, _) -> placement.list());
     rows.unary(
         AdminGrpc.getRecoverGroupMethod(), MANAGE, new GroupRecoveryHandler(context)::recover);

@@ -34,6 +34,7 @@ public final class OneNodeLog implements ReplicatedLog {
       Set.of(new LogMember(PEER, "127.0.0.1", 3, LogMember.Vote.VOTER));
   private final List<CommittedEntries.Entry> entries = new CopyOnWriteArrayList<>();
   private volatile boolean leader = true;
+  private volatile boolean remembersLeader;
   private volatile LogHealth health = new LogHealth.Ok();
   private volatile long index = -1;
 
@@ -44,6 +45,12 @@ public final class OneNodeLog implements ReplicatedLog {
 
   public void leader(boolean now) {
     leader = now;
+  }
+
+  /// Keeps reporting a leader that has gone silent, as a non-voting member does.
+  void loseContact() {
+    leader = false;
+    remembersLeader = true;
   }
 
   void health(LogHealth now) {
@@ -83,7 +90,7 @@ public final class OneNodeLog implements ReplicatedLog {
   public LogStatus status() {
     return new LogStatus(
         leader ? LogRole.LEADER : LogRole.FOLLOWER,
-        leader ? Optional.of(PEER) : Optional.empty(),
+        leader || remembersLeader ? Optional.of(PEER) : Optional.empty(),
         leader ? OptionalLong.of(0) : OptionalLong.empty(),
         1,
         index,

@@ -147,4 +147,11 @@ class StatusTest {
     // The status is also sent periodically when nothing changes.
     watched.next();
   }
+
+  @Test
+  void aSilentLeaderIsNoLeader() {
+    node.log.loseContact();
+    assertEquals("", status().getLeader());
+    assertWarning("swarmdnsd recover");
+  }
 }

@@ -259,7 +259,8 @@ public final class TestNode implements AutoCloseable {
                     hasIssuerKey
                         ? Optional.of(BackupSigners.of(authority).keys())
                         : Optional.empty(),
-                () -> 0),
+                () -> 0,
+                Optional.empty()),
             new ZoneTextLoader(hasher, clock),
             directory,
             () -> new ReachableVaults(vault, () -> Map.of(name, vault), (_, _) -> true),

@@ -8,6 +8,7 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.NodeRequest;
+import io.swarmdns.proto.SetVotersRequest;
 import io.swarmdns.proto.StatusRequest;
 import java.lang.reflect.AnnotatedElement;
 import java.util.List;
@@ -24,7 +25,13 @@ import picocli.CommandLine.Parameters;
 public final class NodeCommand extends CommandGroup {
   @Override
   public List<AnnotatedElement> commands() {
-    return List.of(method("list"), method("show"), Drain.class, method("undrain"), Remove.class);
+    return List.of(
+        method("list"),
+        method("show"),
+        Drain.class,
+        method("undrain"),
+        Remove.class,
+        method("voters"));
   }
 
   @Command(
@@ -72,6 +79,24 @@ public final class NodeCommand extends CommandGroup {
     var request = NodeRequest.newBuilder().setNode(node).build();
     session.cluster().call(admin -> admin.undrainNode(request));
     session.done(node + " is in service again; see swarmctl node show " + node);
+  }
+
+  @Command(
+      name = "voters",
+      description = "Sets the number of voters in every placement group that has enough nodes.",
+      footer = {
+        "",
+        "Three voters tolerate one failure, and five tolerate two. The votes move in the background.",
+        "",
+        "Example:",
+        "  swarmctl node voters 5"
+      })
+  void voters(@Parameters(paramLabel = "COUNT", description = "3 or 5.") int count)
+      throws InterruptedException {
+    var request = SetVotersRequest.newBuilder().setVoters(count).build();
+    var done = session.cluster().call(admin -> admin.setVoters(request));
+    session.done("the wanted number of voters is " + count + "; see swarmctl status");
+    session.warn(done.getAdvice());
   }
 
   @Command(

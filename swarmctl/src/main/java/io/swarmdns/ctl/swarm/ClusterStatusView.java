@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Displays the status of the cluster and its nodes.
 final class ClusterStatusView {
@@ -41,32 +42,46 @@ final class ClusterStatusView {
   }
 
   private static boolean isEditable(SwarmStatus status) {
-    return !status.getLeader().isEmpty() && !isLeaderFull(status);
+    return obstacle(status).isEmpty();
   }
 
-  private static boolean isLeaderFull(SwarmStatus status) {
-    return status.getNodesList().stream()
-        .anyMatch(
-            node -> node.getVote() == NodeStatus.Vote.LEADER && node.getMetadata().getDiskFull());
+  /// Returns the reason why no zone can be changed, as the end of a sentence.
+  private static Optional<String> obstacle(SwarmStatus status) {
+    var through = " through " + Printable.of(status.getAskedNode()) + ", because that node ";
+    if (status.getLeader().isEmpty()) {
+      return Optional.of(through + "knows of no leader");
+    }
+    var name = Printable.of(status.getLeader());
+    var leader =
+        status.getNodesList().stream()
+            .filter(node -> node.getVote() == NodeStatus.Vote.LEADER)
+            .findFirst()
+            .orElse(NodeStatus.getDefaultInstance());
+    if (leader.getMetadata().getDiskFull()) {
+      return Optional.of(", because the disk of the leader " + name + " is full");
+    }
+    if (leader.getLiveness() == NodeStatus.Liveness.SILENT) {
+      return Optional.of(through + "cannot reach the leader " + name);
+    }
+    return status.getStalledGroupsList().contains(0)
+        ? Optional.of(", because the leader " + name + " cannot commit changes")
+        : Optional.empty();
   }
 
   /// Summarizes the cluster's health in one line.
   private static String summary(SwarmStatus status) {
     var facts = new ArrayList<String>();
     facts.add(
-        isLeaderFull(status)
-            ? "no zone can be changed, because the disk of the leader "
-                + Printable.of(status.getLeader())
-                + " is full"
-            : isEditable(status)
-                ? "zones can be changed"
-                : "no zone can be changed through "
-                    + Printable.of(status.getAskedNode())
-                    + ", because that node knows of no leader");
+        obstacle(status).map("no zone can be changed"::concat).orElse("zones can be changed"));
     if (isEditable(status) && status.getGroupsWithoutLeaderCount() > 0) {
       facts.add(
           "except for zones in placement groups without a leader: "
               + Cells.abbreviate(status.getGroupsWithoutLeaderList()));
+    }
+    if (isEditable(status) && status.getStalledGroupsCount() > 0) {
+      facts.add(
+          "except for zones in placement groups that cannot commit: "
+              + Cells.abbreviate(status.getStalledGroupsList()));
     }
     if (status.getExpiredZones() > 0) {
       facts.add(

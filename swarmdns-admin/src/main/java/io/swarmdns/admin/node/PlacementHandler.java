@@ -5,17 +5,21 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.authority.placement.GroupPlacement;
+import io.swarmdns.authority.placement.GroupRoster;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.gossip.identity.BootstrapPlan;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.GroupInfo;
 import io.swarmdns.proto.ListGroupsReply;
 import io.swarmdns.proto.PlacedGroup;
+import io.swarmdns.proto.SetVotersRequest;
 import io.swarmdns.proto.SpreadZonesRequest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Lists the placement groups, and sets the number of groups and of copies per group. The leader
-/// then assigns nodes to the groups according to these settings.
+/// Lists the placement groups, and sets the number of groups, and of copies and voters per group.
+/// The leader then assigns nodes to the groups according to these settings.
 public record PlacementHandler(AdminContext context) {
   private static final int COPIES_MAX = 9;
 
@@ -27,6 +31,29 @@ public record PlacementHandler(AdminContext context) {
         now ->
             SettingsChanges.policy(
                 now, policy -> policy.setPlacedGroups(groups).setCopies(copies)));
+  }
+
+  /// Sets the number of voters, and names the groups that have too few nodes.
+  public Done setVoters(Actor actor, SetVotersRequest request) throws InterruptedException {
+    int voters = request.getVoters();
+    if (!BootstrapPlan.VOTER_COUNTS.contains(voters)) {
+      throw Arguments.invalid("the number of voters must be 3 or 5, not " + voters);
+    }
+    var file = context.nodeInfo().bootstrap().flatMap(BootstrapPlan::votersFile);
+    if (file.isPresent()) {
+      throw Arguments.invalid(
+          "the number of voters comes from "
+              + file.get()
+              + "; change that file, or the Helm value voters");
+    }
+    context.requireLevel(FeatureLevel.PARTIAL_FAILURES);
+    var done =
+        context.changeIfNeeded(
+            actor, now -> SettingsChanges.policy(now, policy -> policy.setWantedVoters(voters)));
+    var small = GroupRoster.tooSmallFor(context.clusterSettings(), voters);
+    return done.toBuilder()
+        .setAdvice(VoterWarnings.ofSmallGroups(small, voters).orElse(""))
+        .build();
   }
 
   private static int bounded(int asked, int max, String what) {

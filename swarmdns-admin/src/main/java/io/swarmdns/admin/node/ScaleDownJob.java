@@ -48,6 +48,7 @@ public final class ScaleDownJob {
       return;
     }
     try {
+      new VotersFileJob(context, plan).poll();
       previouslyGone =
           plan.surplusPeers().stream().filter(this::isGoneMember).map(BootstrapPeer::id).toList();
       for (var node : previouslyGone) {

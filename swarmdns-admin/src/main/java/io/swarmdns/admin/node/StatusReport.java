@@ -38,14 +38,14 @@ record StatusReport(
             .setSwarm(ClusterId.of(context.rootCertificate()))
             .setAskedNode(context.node())
             .setQueries(context.nodeInfo().queries().getAsLong())
-            .setLeader(log.leader().map(PeerIds::node).orElse(""))
+            .setLeader(leader(log).orElse(""))
             .setTerm(log.term())
             .setTimeMillis(context.clock().millis())
             .addAllGroupsWithoutLeader(
                 Stream.concat(
                         held.stream()
                             .map(GroupHandlers::group)
-                            .filter(group -> group.log().leader().isEmpty())
+                            .filter(group -> leader(group.log().status()).isEmpty())
                             .map(GroupContext::number),
                         quorums.stream().filter(GroupQuorum::isLeaderless).map(GroupQuorum::group))
                     .distinct()
@@ -61,8 +61,20 @@ record StatusReport(
                     .mapToLong(handlers -> handlers.group().store().expiredZones().size())
                     .sum());
     settings.nodes().forEach((name, enrolled) -> status.addNodes(node(name, enrolled, log)));
+    status.addAllStalledGroups(
+        status.getNodesList().stream()
+            .filter(node -> node.getLiveness() != NodeStatus.Liveness.SILENT)
+            .flatMap(node -> node.getMetadata().getStalledGroupsList().stream())
+            .distinct()
+            .sorted()
+            .toList());
     context.pheromones().get().forEach(pheromone -> status.addTrails(pheromone(pheromone)));
     return status.addAllWarnings(StatusWarnings.of(context, status.build(), quorums)).build();
+  }
+
+  /// A non-voting member remembers its last leader indefinitely, so only recent contact counts.
+  private static Optional<String> leader(LogStatus log) {
+    return log.leader().filter(_ -> log.hasLeaderContact()).map(PeerIds::node);
   }
 
   /// Counts the zones of all placement groups. A zone that is moving to or from group 0 may be
@@ -123,7 +135,7 @@ record StatusReport(
   /// Returns the node's role in the replicated log. A node that has lost its log and rejoined may
   /// be listed under two peer IDs for a while; only the current ID counts.
   private static NodeStatus.Vote vote(String name, Optional<NodeMetadata> heard, LogStatus log) {
-    if (log.leader().map(PeerIds::node).equals(Optional.of(name))) {
+    if (leader(log).equals(Optional.of(name))) {
       return NodeStatus.Vote.LEADER;
     }
     var peerId = heard.map(NodeMetadata::getLogPeerId).filter(id -> !id.isEmpty());

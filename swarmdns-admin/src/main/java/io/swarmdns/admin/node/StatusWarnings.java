@@ -5,11 +5,13 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.authority.catalog.CatalogWarnings;
 import io.swarmdns.authority.dnssec.SigningReport;
 import io.swarmdns.authority.placement.GroupQuorum;
+import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.cluster.backup.ForkWarning;
 import io.swarmdns.gossip.identity.ClockSkew;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.proto.BackupDrill;
+import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.NodeStatus.Liveness;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Builds the warnings of `swarmctl status`, most urgent first. Each warning states a problem and
 /// how to fix it.
@@ -81,7 +84,7 @@ final class StatusWarnings {
     checkLocalNode();
     checkNodes();
     addGossipedWarnings();
-    checkVoters();
+    checkVoters(quorums);
     ofGeoDatabases(status).ifPresent(warnings::add);
     checkIssuer();
     checkAdministrators();
@@ -302,7 +305,7 @@ final class StatusWarnings {
             + name;
   }
 
-  private void checkVoters() {
+  private void checkVoters(List<GroupQuorum> quorums) {
     var voters = voters();
     // Skip these checks if the log is not running, because the voters are then unknown, or if disk
     // space is low, because no node can then be added.
@@ -326,7 +329,20 @@ final class StatusWarnings {
               + (voters.size() - 1)
               + "; add a primary node or a witness");
     }
-    checkRegions(voters);
+    if (wanted > Settings.EMPTY.wantedVoters() && voters.size() >= wanted) {
+      VoterWarnings.ofSmallGroups(GroupRoster.tooSmallFor(settings, wanted), wanted)
+          .ifPresent(warnings::add);
+    }
+    Stream.concat(
+            voters.stream().map(node -> node.getMetadata().getName()),
+            quorums.stream().flatMap(quorum -> quorum.reportedVoters().stream()))
+        .distinct()
+        .filter(name ->
+            settings.nodes().getOrDefault(name, EnrolledNode.getDefaultInstance()).getNonVoting())
+        .forEach(name ->
+            warnings.add(
+                "node " + name + " is still handing over its votes; wait before you scale down"));
+    checkRegions(voters, quorums);
   }
 
   private void checkBackups() {
@@ -370,7 +386,7 @@ final class StatusWarnings {
             + "). Fix the cause, then run swarmctl backup drill again");
   }
 
-  private void checkRegions(List<NodeStatus> voters) {
+  private void checkRegions(List<NodeStatus> voters, List<GroupQuorum> quorums) {
     var regions =
         voters.stream().map(node -> node.getMetadata().getRegion()).collect(Collectors.toSet());
     if (voters.size() > 1 && regions.size() == 1) {
@@ -379,6 +395,11 @@ final class StatusWarnings {
               + regions.iterator().next()
               + "), so no changes are possible if that region fails; add a"
               + " primary node or a witness in another region");
+      return;
     }
+    var byGroup = new TreeMap<Integer, List<String>>();
+    byGroup.put(0, voters.stream().map(node -> node.getMetadata().getName()).toList());
+    quorums.forEach(quorum -> byGroup.put(quorum.group(), quorum.voters()));
+    warnings.addAll(VoterWarnings.ofRegions(status, byGroup));
   }
 }

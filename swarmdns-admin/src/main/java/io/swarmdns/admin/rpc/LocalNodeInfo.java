@@ -1,5 +1,6 @@
 package io.swarmdns.admin.rpc;
 
+import io.swarmdns.gossip.identity.BootstrapPlan;
 import io.swarmdns.proto.SignerKeys;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -16,4 +17,5 @@ public record LocalNodeInfo(
     Optional<String> webUiUrl,
     LongSupplier queries,
     Supplier<Optional<SignerKeys>> backupSigner,
-    LongSupplier diskReserveBytes) {}
+    LongSupplier diskReserveBytes,
+    Optional<BootstrapPlan> bootstrap) {}

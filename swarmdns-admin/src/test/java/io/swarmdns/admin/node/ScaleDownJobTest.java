@@ -4,10 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.swarmdns.admin.TestNode;
+import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.BootstrapPeer;
 import io.swarmdns.gossip.identity.BootstrapPlan;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.proto.Role;
+import io.swarmdns.proto.SettingKey.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,5 +88,30 @@ class ScaleDownJobTest {
         new LogMember("n1.1", "127.0.0.1", 3, LogMember.Vote.VOTER),
         new LogMember("gone.1", "127.0.0.5", 3, LogMember.Vote.VOTER));
     assertEquals(Set.of(), removedAfter(2, "2"));
+  }
+
+  private List<String> nonVotingWith(String voters) throws IOException {
+    Files.writeString(directory.resolve("size.voters"), voters);
+    new ScaleDownJob(node.context, plan("5")).poll();
+    return node.state.settings().nodes().keySet().stream()
+        .filter(name -> node.enrolled(name).getNonVoting())
+        .sorted()
+        .toList();
+  }
+
+  @Test
+  void theVotersFileSelectsTheFirstPeers() throws Exception {
+    assertEquals(List.of(), nonVotingWith("3"), "older nodes may remain");
+    node.set(
+        SettingsChanges.setting(Kind.FEATURE_LEVEL, Settings.SINGLETON)
+            .setFeatureLevel(FeatureLevel.CURRENT)
+            .build());
+    assertEquals(List.of("crashed", "gone"), nonVotingWith("3"));
+    assertEquals(List.of(), nonVotingWith("5\n"));
+    assertEquals(5, node.state.settings().wantedVoters());
+    assertThrows(IOException.class, plan("4")::voters);
+    assertEquals(List.of(), nonVotingWith("4"));
+    assertEquals(List.of("crashed", "gone"), nonVotingWith("3"));
+    assertEquals(3, node.state.settings().wantedVoters());
   }
 }

@@ -16,7 +16,9 @@ import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.store.Proposal;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -86,7 +88,7 @@ public final class Editor {
   // The following fields are accessed only by tasks of the serial executor.
   private long leadership;
   private long sequence;
-  private int entriesInFlight;
+  private final Map<Batch, CompletableFuture<Long>> entriesInFlight = new LinkedHashMap<>();
 
   /// Whether a settings change is in flight. Edits are validated against the settings, so no edit
   /// is prepared until that change has completed.
@@ -296,13 +298,13 @@ public final class Editor {
   /// leadership check that must precede reporting the pending rejections.
   private void work() {
     proposeAll();
-    rejections.confirm();
+    rejections.confirm(entriesInFlight.values());
   }
 
   private void proposeAll() {
-    while (isLeader && entriesInFlight < IN_FLIGHT_MAX && !settingsInFlight) {
+    while (isLeader && entriesInFlight.size() < IN_FLIGHT_MAX && !settingsInFlight) {
       if (stalled) {
-        if (entriesInFlight > 0) {
+        if (!entriesInFlight.isEmpty()) {
           return;
         }
         begin();
@@ -368,7 +370,7 @@ public final class Editor {
     if (!(task instanceof Task.Edit edit)) {
       return batch.tasks.isEmpty();
     }
-    return (entriesInFlight == 0 && batch.tasks.isEmpty())
+    return (entriesInFlight.isEmpty() && batch.tasks.isEmpty())
         || !preparer.needsEmptyPipeline(edit.request());
   }
 
@@ -388,7 +390,7 @@ public final class Editor {
         }
       }
       case EditPreparer.Repeated(var outcome) -> queue.finish(edit, outcome);
-      case EditPreparer.Invalid(var rejection) -> rejections.add(edit, rejection);
+      case EditPreparer.Invalid(var rejection) -> rejections.addInvalid(edit, rejection);
       case EditPreparer.Deposed _ -> {
         stalled = true;
         queue.finish(edit, notLeader());
@@ -431,23 +433,28 @@ public final class Editor {
       return;
     }
     sequence++;
-    entriesInFlight++;
     settingsInFlight = batch.entry.hasSettings();
-    CompletableFuture<Long> committed;
+    var committed = append(bytes);
+    entriesInFlight.put(batch, committed);
+    var _ =
+        committed.whenComplete((index, failure) ->
+            runSerially(() -> {
+              entriesInFlight.remove(batch);
+              onProposalDone(batch, index, failure);
+            }));
+  }
+
+  private CompletableFuture<Long> append(byte[] entry) {
     try {
-      committed = log.propose(bytes);
+      return log.propose(entry);
     } catch (RuntimeException | Error e) {
       LOG.error("appending to the replicated log failed; pending changes will be retried", e);
       failures.incrementAndGet();
-      committed = CompletableFuture.failedFuture(e);
+      return CompletableFuture.failedFuture(e);
     }
-    var _ =
-        committed.whenComplete(
-            (index, failure) -> runSerially(() -> onProposalDone(batch, index, failure)));
   }
 
   private void onProposalDone(Batch batch, @Nullable Long index, @Nullable Throwable failure) {
-    entriesInFlight--;
     settingsInFlight &= !batch.entry.hasSettings();
     if (failure != null) {
       // Later proposals build on the failed entry, so all of this node's proposals are now invalid.

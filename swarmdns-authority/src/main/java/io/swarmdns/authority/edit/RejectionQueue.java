@@ -4,7 +4,9 @@ import io.swarmdns.authority.edit.EditQueue.Task;
 import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.system.ExceptionText;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /// Delays the response to each rejected request until a majority of the voters confirms that this
 /// node was still the leader when the request was rejected. Otherwise a deposed leader with stale
@@ -15,7 +17,9 @@ final class RejectionQueue {
   private final ReplicatedLog log;
   private final List<Rejection> unconfirmed = new ArrayList<>();
 
-  private record Rejection(Task task, EditOutcome outcome) {}
+  /// @param dependsOnProposals whether the request was validated against zone versions that may be
+  ///   uncommitted
+  private record Rejection(Task task, EditOutcome outcome, boolean dependsOnProposals) {}
 
   RejectionQueue(EditQueue queue, ReplicatedLog log) {
     this.queue = queue;
@@ -23,23 +27,29 @@ final class RejectionQueue {
   }
 
   void add(Task task, EditOutcome outcome) {
-    unconfirmed.add(new Rejection(task, outcome));
+    unconfirmed.add(new Rejection(task, outcome, false));
+  }
+
+  /// Adds a request that has failed validation. Its rejection also waits for the entries in flight,
+  /// because a failed prerequisite would otherwise reveal a change that is never committed.
+  void addInvalid(Task task, EditOutcome outcome) {
+    unconfirmed.add(new Rejection(task, outcome, true));
   }
 
   /// Confirms leadership with one round trip for all waiting rejections, and then reports the
   /// rejections.
-  void confirm() {
+  void confirm(Collection<CompletableFuture<Long>> entriesInFlight) {
     if (unconfirmed.isEmpty()) {
       return;
     }
     var confirmed = log.broadcastCommit();
-    var decided = takeAll();
-    var _ =
-        confirmed.whenComplete((_, failure) -> {
-          for (var each : decided) {
-            queue.finish(each.task(), failure == null ? each.outcome() : notConfirmed(failure));
-          }
-        });
+    var committed = CompletableFuture.allOf(entriesInFlight.toArray(CompletableFuture<?>[]::new));
+    for (var each : takeAll()) {
+      var awaited = each.dependsOnProposals() ? confirmed.thenCompose(_ -> committed) : confirmed;
+      var _ =
+          awaited.whenComplete((_, failure) ->
+              queue.finish(each.task(), failure == null ? each.outcome() : notConfirmed(failure)));
+    }
   }
 
   /// Completes all waiting tasks with the given outcome instead of their rejections.
@@ -57,7 +67,7 @@ final class RejectionQueue {
     return EditOutcome.ofLogFailure(failure) instanceof EditOutcome.NotLeader notLeader
         ? notLeader
         : new EditOutcome.Unknown(
-            "the leader could not confirm its leadership with a majority: "
+            "the leader could not confirm its decision with a majority: "
                 + ExceptionText.of(failure));
   }
 }

@@ -213,14 +213,16 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   /// Returns the commit index after confirming leadership with a majority. This is Raft's read
   /// index (Ongaro 2014, §6.4).
   CompletableFuture<EditOutcome> newest() {
-    if (!editor.isLeader()) {
+    var before = log.status();
+    if (!editor.isLeader() || !before.isLeader()) {
       return CompletableFuture.completedFuture(notLeader());
     }
-    long index = log.status().committedIndex();
+    // If this node was deposed and elected again meanwhile, the index lacks the other leader's
+    // entries.
     return log.broadcastCommit()
         .handle((_, failure) ->
-            failure == null
-                ? new EditOutcome.Committed(index, List.of(), false)
+            failure == null && log.status().term() == before.term()
+                ? new EditOutcome.Committed(before.committedIndex(), List.of(), false)
                 : new EditOutcome.NotLeader(Optional.empty()));
   }
 

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.placement;
 
+import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.proto.PlacedGroup;
@@ -10,6 +11,7 @@ import io.swarmdns.proto.SettingsChange;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Decides which nodes hold each placement group, and how the assignment changes as nodes join and
 /// leave. Only one member of a group changes at a time, and only a few groups change at once.
@@ -27,9 +30,9 @@ import java.util.function.Predicate;
 /// region. Ties go to the node with the lowest weight, which is a hash of group and node
 /// (rendezvous hashing, Thaler and Ravishankar 1998). A new node therefore takes its share of
 /// groups from all other nodes, a removed node's groups are spread over all other nodes, and the
-/// remaining assignments do not change. Every backup node holds every group. If a group has fewer
-/// than three primary nodes, witnesses are added as voters. The first three copies go to nodes that
-/// can vote, so the group survives the loss of all non-voting nodes.
+/// remaining assignments do not change. Every backup node holds every group. Witnesses are added
+/// while a group lacks live voters, or if they provide its third region. The first copies go to
+/// nodes that can vote, so the group survives the loss of all non-voting nodes.
 ///
 /// The decision is a pure function: the same input produces the same change.
 public final class GroupPlacement {
@@ -42,11 +45,17 @@ public final class GroupPlacement {
 
   private static final int VOTERS_MIN = 3;
 
+  /// With fewer regions, one of them has a majority of the voters.
+  private static final int REGIONS_MIN = 3;
+
   private final Settings settings;
+  private final Predicate<String> isDead;
   private final Map<String, NodePlacement> places = new TreeMap<>();
 
-  private GroupPlacement(Settings settings, Collection<NodePlacement> places) {
+  private GroupPlacement(
+      Settings settings, Collection<NodePlacement> places, Predicate<String> isDead) {
     this.settings = settings;
+    this.isDead = isDead;
     places.forEach(place -> this.places.put(place.node(), place));
   }
 
@@ -54,9 +63,10 @@ public final class GroupPlacement {
   /// correct, or if earlier changes must complete first.
   ///
   /// @param places all enrolled nodes
+  /// @param isDead tests whether a node has been down for [VoterPlacement#REPLACE_AFTER_MILLIS]
   public static Optional<SettingsChange.Builder> next(
-      Settings settings, Collection<NodePlacement> places) {
-    var placement = new GroupPlacement(settings, places);
+      Settings settings, Collection<NodePlacement> places, Predicate<String> isDead) {
+    var placement = new GroupPlacement(settings, places, isDead);
     return placement.foundGroups().or(placement::nextMove);
   }
 
@@ -162,24 +172,56 @@ public final class GroupPlacement {
     var primaries = new ArrayList<>(nodesWithRole(Role.PRIMARY, usable));
     while (chosen.size() < settings.copies() && !primaries.isEmpty()) {
       var voting = primaries.stream().filter(this::canVote).toList();
-      boolean needsVoter = chosen.size() < VOTERS_MIN && !voting.isEmpty();
+      boolean needsVoter =
+          chosen.size() < Math.max(VOTERS_MIN, settings.wantedVoters()) && !voting.isEmpty();
       var next = farthest(group, needsVoter ? voting : primaries, chosen);
       chosen.add(next);
       primaries.remove(next);
     }
-    long voters = chosen.stream().filter(this::canVote).count();
-    if (voters == 0) {
+    var voters = chosen.stream().filter(this::canVote).toList();
+    if (voters.isEmpty()) {
       return Set.of();
     }
     var nodes = new LinkedHashSet<String>();
     chosen.forEach(place -> nodes.add(place.node()));
-    if (voters < VOTERS_MIN) {
-      nodesWithRole(Role.WITNESS, usable).stream()
-          .limit(VOTERS_MIN - voters)
-          .forEach(place -> nodes.add(place.node()));
-    }
+    witnesses(voters, nodesWithRole(Role.WITNESS, usable))
+        .forEach(place -> nodes.add(place.node()));
     nodesWithRole(Role.BACKUP, usable).forEach(place -> nodes.add(place.node()));
     return nodes;
+  }
+
+  /// Selects the witnesses of a group. A witness stores all zones of its groups, so it joins only
+  /// where it is needed.
+  private List<NodePlacement> witnesses(
+      List<NodePlacement> primaries, List<NodePlacement> candidates) {
+    if (settings.featureLevel()
+        < FeatureLevel.PARTIAL_FAILURES) { // An older leader would undo other choices.
+      return candidates.stream().limit(Math.max(0, VOTERS_MIN - primaries.size())).toList();
+    }
+    var all = Stream.concat(primaries.stream(), candidates.stream()).toList();
+    int wanted =
+        all.size() >= settings.wantedVoters()
+            ? Math.max(VOTERS_MIN, settings.wantedVoters())
+            : VOTERS_MIN;
+    int wantedRegions = countRegions(all) >= REGIONS_MIN ? REGIONS_MIN : 1;
+    var voters = new ArrayList<>(primaries);
+    var left = new ArrayList<>(candidates);
+    while (!left.isEmpty()
+        && (countLive(voters) < wanted || countRegions(voters) < wantedRegions)) {
+      var next =
+          Collections.min(left, Comparator.comparingLong(place -> countInRegion(place, voters)));
+      left.remove(next);
+      voters.add(next);
+    }
+    return voters.subList(primaries.size(), voters.size());
+  }
+
+  private long countLive(List<NodePlacement> nodes) {
+    return nodes.stream().map(NodePlacement::node).filter(isDead.negate()).count();
+  }
+
+  private static long countRegions(List<NodePlacement> nodes) {
+    return nodes.stream().map(NodePlacement::region).distinct().count();
   }
 
   private boolean canVote(NodePlacement place) {
@@ -245,7 +287,7 @@ public final class GroupPlacement {
   public static SettingsChange.Builder recover(
       Settings settings, int group, String node, int sourceFounding) {
     var change = SettingsChange.newBuilder();
-    new GroupPlacement(settings, List.of())
+    new GroupPlacement(settings, List.of(), _ -> false)
         .replace(
             change,
             group,

@@ -136,7 +136,11 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
     return holders.stream()
         .filter(holder ->
             known.contains(holder)
-                || (!complete && holder.role() != Role.BACKUP && report(holder).isEmpty()))
+                || (!complete
+                    && holder.role() != Role.BACKUP
+                    && report(holder)
+                        .filter(report -> report.getVoters() > 0 || !isFull(holder))
+                        .isEmpty()))
         .map(Holder::name)
         .toList();
   }
@@ -173,10 +177,7 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
               + ") use "
               + port
               + ". "
-              + (hasMajorityWithout("")
-                  ? "Check that they reach each other on that port and have free disk space"
-                  : "Start the silent voters. If they are permanently lost, run: "
-                      + recoveryCommand("")));
+              + leaderAdvice());
     }
     var cutOff = alive(QuorumReport::getLeaderless).stream().map(Holder::name).toList();
     if (hasLeader() && !cutOff.isEmpty()) {
@@ -191,6 +192,21 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
               + port);
     }
     return pendingStep().map(what -> subject + " is waiting for " + what);
+  }
+
+  private static boolean isFull(Holder holder) {
+    return holder.alive() && holder.metadata().filter(NodeMetadata::getDiskFull).isPresent();
+  }
+
+  private String leaderAdvice() {
+    // A node whose log is not running reports no vote, although its copy may be intact.
+    var full = holders.stream().filter(GroupQuorum::isFull).map(Holder::name).toList();
+    if (!full.isEmpty()) {
+      return "Free disk space on " + describe(full);
+    }
+    return hasMajorityWithout("")
+        ? "Check that they reach each other on that port and have free disk space"
+        : "Start the silent voters. If they are permanently lost, run: " + recoveryCommand("");
   }
 
   private Optional<String> pendingStep() {
@@ -233,5 +249,10 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
                     ? node
                     : node + " [silent]")
             .collect(Collectors.joining(", "));
+  }
+
+  /// Returns the live holders that report a vote.
+  public List<String> reportedVoters() {
+    return alive(QuorumReport::getVotes).stream().map(Holder::name).toList();
   }
 }

@@ -6,8 +6,10 @@ import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.proto.Role;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// The nodes that should be members of a placement group's replicated log.
 ///
@@ -18,8 +20,7 @@ import java.util.TreeMap;
 ///   change of the log's configuration
 public record GroupRoster(
     Map<String, EnrolledNode> nodes, int wantedVoters, boolean followsAddresses) {
-  /// The number of voters in a placement group other than group 0. With three voters, committed
-  /// edits survive the loss of one node.
+  /// The number of voters in a placement group that has too few nodes for the configured number.
   private static final int PLACED_VOTERS = 3;
 
   public GroupRoster {
@@ -51,6 +52,21 @@ public record GroupRoster(
     return new GroupRoster(nodes, voters, followsAddresses);
   }
 
+  /// Returns the placement groups, including group 0, that have too few nodes for a number of
+  /// voters. A group counts with the nodes that it will have once all moves have finished.
+  public static List<Integer> tooSmallFor(Settings settings, int voters) {
+    var eligible = settings.nodes().values().stream().filter(GroupRoster::canVote).toList();
+    long witnesses = eligible.stream().filter(node -> node.getRole() == Role.WITNESS).count();
+    var groups = new TreeSet<Integer>();
+    if (eligible.size() < voters) {
+      groups.add(0);
+    }
+    if (Math.min(eligible.size(), settings.copies() + witnesses) < voters) {
+      groups.addAll(settings.groups().keySet());
+    }
+    return List.copyOf(groups);
+  }
+
   /// Returns whether the node may become a voter.
   static boolean canVote(EnrolledNode node) {
     return node.getRole() != Role.BACKUP && !node.getNonVoting();
@@ -61,8 +77,10 @@ public record GroupRoster(
   /// provide that many voters.
   private static int placedVoters(
       Settings settings, PlacedGroup placed, Collection<EnrolledNode> staying) {
-    int wanted = Math.min(PLACED_VOTERS, settings.wantedVoters());
+
     int eligible = (int) staying.stream().filter(GroupRoster::canVote).count();
+    int configured = settings.wantedVoters();
+    int wanted = eligible >= configured ? configured : Math.min(PLACED_VOTERS, configured);
     if (eligible >= wanted) {
       return wanted;
     }

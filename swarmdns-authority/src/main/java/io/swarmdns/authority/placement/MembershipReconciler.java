@@ -5,6 +5,7 @@ import io.swarmdns.gossip.log.LogMember.Vote;
 import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.gossip.log.MemberChange;
 import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.gossip.log.Successors;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.Role;
 import io.swarmdns.system.ExceptionText;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /// [#tick] must be called about once a second, by one thread at a time.
 public final class MembershipReconciler {
   /// A node counts as caught up if it lags by at most this many log entries.
-  static final long LAG_MAX = 1_000;
+  public static final long LAG_MAX = 1_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(MembershipReconciler.class);
 
@@ -154,7 +155,11 @@ public final class MembershipReconciler {
         silent,
         peerId.equals(self) || status.isCaughtUp(peerId, LAG_MAX),
         peerId.equals(self) || isResponsive(peerId, status),
-        enrolment.getDraining());
+        isLeaving(enrolment));
+  }
+
+  private static boolean isLeaving(EnrolledNode enrolment) {
+    return enrolment.getDraining() || enrolment.getNonVoting();
   }
 
   /// Whether the follower has replied to this leader recently. A non-negative match index shows
@@ -262,21 +267,20 @@ public final class MembershipReconciler {
   /// placement group.
   private void transferIfDraining(LogStatus status, List<LogNode> nodes) {
     var enrolment = roster.get().nodes().get(PeerIds.node(self));
-    if (enrolment != null && !enrolment.getDraining()) {
+    if (enrolment != null && !isLeaving(enrolment)) {
       return;
     }
     var able = new HashSet<String>();
     nodes.stream()
         .filter(node -> node.isAlive() && !node.draining())
         .forEach(node -> able.add(node.peerId()));
-    status.members().stream()
-        .filter(member -> member.vote() == Vote.VOTER && !member.peerId().equals(self))
-        .filter(member -> able.contains(member.peerId()))
-        .filter(member -> status.isCaughtUp(member.peerId(), LAG_MAX))
-        .findFirst()
+    Successors.choose(
+            status.members(),
+            status.followers(),
+            peer -> able.contains(peer) && status.isCaughtUp(peer, LAG_MAX))
         .ifPresent(successor -> {
-          LOG.info("this node is draining: transferring leadership to {}", successor.peerId());
-          inFlight = log.transferLeadership(successor.peerId());
+          LOG.info("this node is draining: transferring leadership to {}", successor);
+          inFlight = log.transferLeadership(successor);
         });
   }
 }

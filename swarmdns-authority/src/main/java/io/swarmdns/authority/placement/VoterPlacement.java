@@ -2,6 +2,7 @@ package io.swarmdns.authority.placement;
 
 import io.swarmdns.proto.Role;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -35,9 +36,9 @@ import java.util.stream.Stream;
 ///    more primary node is promoted. A witness is unsuitable, because a witness does not keep
 ///    leadership.
 /// 7. While there are too many voters, one is demoted: leaving nodes first, then nodes that are
-///    down.
-/// 8. Once the regions of all voters are known, a voter in a region with several voters is swapped
-///    with a listener in a region with none.
+///    down, then nodes in the region with the most voters.
+/// 8. Once the regions of all voters are known, a voter is swapped with a listener in a region that
+///    has at least two voters fewer.
 ///
 /// Backup nodes are never promoted. The decision is a pure function: the same input produces the
 /// same step.
@@ -250,6 +251,7 @@ public final class VoterPlacement {
         .max(
             Comparator.comparing(this::isLeaving)
                 .thenComparingLong(this::silentForMillis)
+                .thenComparingInt(this::votersInRegionOf)
                 .thenComparing(Comparator.naturalOrder()))
         .map(MemberStep.Demote::new);
   }
@@ -270,24 +272,21 @@ public final class VoterPlacement {
     return node == null ? 0 : node.silentForMillis();
   }
 
+  private int votersInRegionOf(String peer) {
+    var node = byPeer.get(peer);
+    return node == null ? 0 : Collections.frequency(regionsOf(voters), node.region());
+  }
+
   private Optional<MemberStep> balanceRegions() {
     if (voters.stream().anyMatch(this::isRegionUnknown)) {
       return Optional.empty(); // a region that seems to have no voter might contain this one
     }
-    var crowded = new HashMap<String, Integer>();
-    regionsOf(voters).forEach(region -> crowded.merge(region, 1, Integer::sum));
-    for (String voter : voters) {
-      var node = byPeer.get(voter);
-      if (node == null || voter.equals(leader) || crowded.getOrDefault(node.region(), 0) < 2) {
-        continue;
-      }
-      var elsewhere =
-          candidates().stream().filter(other -> !crowded.containsKey(other.region())).findFirst();
-      if (elsewhere.isPresent()) {
-        return Optional.of(new MemberStep.Swap(voter, elsewhere.get().peerId()));
-      }
-    }
-    return Optional.empty();
+    return bestCandidate(voters)
+        .flatMap(listener ->
+            votersExcept(leader).stream()
+                .max(Comparator.comparingInt(this::votersInRegionOf))
+                .filter(voter -> votersInRegionOf(voter) >= votersInRegionOf(listener.peerId()) + 2)
+                .map(voter -> new MemberStep.Swap(voter, listener.peerId())));
   }
 
   /// Whether the voter's region has not been learned from gossip yet.

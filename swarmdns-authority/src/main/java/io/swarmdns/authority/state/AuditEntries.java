@@ -288,6 +288,9 @@ final class AuditEntries {
     if (before.getHmacMd5Allowed() != now.getHmacMd5Allowed()) {
       return "hmac-md5 TSIG keys are " + (now.getHmacMd5Allowed() ? "allowed" : "denied");
     }
+    if (before.getWantedVoters() != now.getWantedVoters()) {
+      return "the wanted number of voters is " + now.getWantedVoters();
+    }
     if (before.getGuarded() != now.getGuarded()) {
       return now.getGuarded()
           ? "witnesses and backup nodes change nothing beyond themselves"

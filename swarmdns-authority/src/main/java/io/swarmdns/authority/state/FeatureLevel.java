@@ -48,6 +48,10 @@ public final class FeatureLevel {
   /// are restored from zone streams.
   public static final int ONE_HISTORY = 11;
 
+  /// From this level on, placement groups can have five voters, witnesses also join groups that
+  /// have three copies, and leaders report stalled groups.
+  public static final int PARTIAL_FAILURES = 11;
+
   /// The highest feature level that this build supports.
   public static final int CURRENT = 11;
 

@@ -13,6 +13,7 @@ import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.RequestLedger;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.log.LogListener;
+import io.swarmdns.gossip.log.OutcomeUnknownException;
 import io.swarmdns.gossip.log.StubLog;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Operation;
@@ -78,6 +79,7 @@ final class EditorTest {
     private final Deque<Runnable> inFlight = new ArrayDeque<>();
     private long index;
     private boolean broken;
+    private boolean losesEntries;
 
     @Override
     public CompletableFuture<Long> propose(byte[] entry) {
@@ -86,6 +88,10 @@ final class EditorTest {
       }
       var committed = new CompletableFuture<Long>();
       inFlight.add(() -> {
+        if (losesEntries) {
+          committed.completeExceptionally(new OutcomeUnknownException("deposed", null));
+          return;
+        }
         state.apply(1, ++index, entry);
         committed.complete(index);
       });
@@ -184,6 +190,17 @@ final class EditorTest {
     assertEquals(
         Refused.Kind.STALE, refusal(edit(anotherAddress(), ByteString.copyFromUtf8("another"))));
     assertCommitted(edit(anotherAddress(), MOVE));
+  }
+
+  @Test
+  void aRejectionDoesNotRevealAChangeThatIsNeverCommitted() throws ChangesetRefused {
+    var _ = edit(ZoneEdit.newBuilder().setRemove(true), ByteString.EMPTY);
+    var dependent = edit(anotherAddress(), ByteString.EMPTY);
+    assertFalse(dependent.isDone());
+
+    log.losesEntries = true;
+    log.commit();
+    assertInstanceOf(EditOutcome.Unknown.class, dependent.join());
   }
 
   @Test

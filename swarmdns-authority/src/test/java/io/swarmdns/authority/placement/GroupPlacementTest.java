@@ -44,6 +44,7 @@ class GroupPlacementTest {
   private final ZoneStore store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
   private final GroupState state = new GroupState(store, new ProposedVersions(store));
   private final Map<String, NodePlacement> places = new TreeMap<>();
+  private final Set<String> dead = new HashSet<>();
   private long index = 1;
 
   private void change(SettingsChange.Builder change) {
@@ -97,7 +98,7 @@ class GroupPlacementTest {
 
   /// Applies the next placement change, as the leader would. Returns whether there was one.
   private boolean step() {
-    var next = GroupPlacement.next(settings(), places.values());
+    var next = GroupPlacement.next(settings(), places.values(), dead::contains);
     next.ifPresent(this::change);
     return next.isPresent();
   }
@@ -192,6 +193,66 @@ class GroupPlacementTest {
     spread(1, 3);
     converge();
     assertEquals(Set.of("n1", "n2", "w"), nodes(1));
+  }
+
+  private void wantVoters(int voters, int copies) {
+    change(
+        SettingsChange.newBuilder()
+            .addSet(
+                Setting.newBuilder()
+                    .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
+                    .setFeatureLevel(FeatureLevel.CURRENT))
+            .addSet(
+                Setting.newBuilder()
+                    .setKey(Settings.key(Kind.SWARM, Settings.SINGLETON))
+                    .setSwarm(
+                        SwarmPolicy.newBuilder()
+                            .setPlacedGroups(1)
+                            .setCopies(copies)
+                            .setWantedVoters(voters))));
+    converge();
+  }
+
+  @Test
+  void aWitnessProvidesTheThirdRegionOnceAllNodesAreUpgraded() {
+    for (int i = 1; i <= 4; i++) {
+      node("n" + i, Role.PRIMARY, "r" + i % 2);
+    }
+    node("near", Role.WITNESS, "r1");
+    node("third", Role.WITNESS, "r2");
+    spread(1, 3);
+    converge();
+    var expected = nodes(1);
+    assertTrue(expected.add("third"));
+    wantVoters(3, 3);
+    assertEquals(expected, nodes(1));
+  }
+
+  @Test
+  void aSpareWitnessJoinsOnlyWhileAVoterIsDead() {
+    sixPrimariesInThreeRegions();
+    node("w", Role.WITNESS, "r3");
+    wantVoters(3, 3);
+    var holders = nodes(1);
+    assertFalse(holders.contains("w"));
+    dead.add(holders.iterator().next());
+    converge();
+    assertTrue(nodes(1).contains("w") && nodes(1).containsAll(holders));
+    dead.clear();
+    converge();
+    assertEquals(holders, nodes(1));
+  }
+
+  @Test
+  void aGroupHasFiveVotersOnlyIfItHasEnoughNodes() {
+    sixPrimariesInThreeRegions();
+    wantVoters(5, 4);
+    assertEquals(3, GroupRoster.of(settings(), 1).wantedVoters());
+    assertEquals(List.of(1), GroupRoster.tooSmallFor(settings(), 5));
+    node("w", Role.WITNESS, "r3");
+    converge();
+    assertEquals(5, GroupRoster.of(settings(), 1).wantedVoters());
+    assertEquals(List.of(), GroupRoster.tooSmallFor(settings(), 5));
   }
 
   @Test

@@ -114,4 +114,18 @@ class GroupQuorumTest {
         new GroupQuorum(GROUP, moving, holders, "7534"),
         "b [silent] to catch up before c can leave");
   }
+
+  @Test
+  void aCopyOnAFullDiskNeedsNoRecovery() {
+    var stopped = holder("a", true, QuorumReport.newBuilder().setLeaderless(true));
+    var quorum =
+        quorum(
+            new GroupQuorum.Holder(
+                "a",
+                Role.PRIMARY,
+                true,
+                stopped.metadata().map(node -> node.toBuilder().setDiskFull(true).build())));
+    assertWarns(quorum, "voters (a)", "Free disk space on a");
+    assertFalse(quorum.warning().orElseThrow().contains("recover"));
+  }
 }

@@ -319,4 +319,23 @@ class VoterPlacementTest {
         Optional.of(new MemberStep.Demote("b.1")),
         VoterPlacement.next(nodes, List.of("a.1", "b.1", "c.1"), List.of(), "a.1", 1));
   }
+
+  @Test
+  void fiveVotersAreSpreadEvenlyAndShrinkInTheLargestRegion() {
+    var nodes =
+        List.of(
+            primary("a"),
+            primary("b"),
+            primary("c"),
+            alive("s", Role.PRIMARY, "south"),
+            alive("t", Role.PRIMARY, "south"),
+            alive("w", Role.WITNESS, "east"));
+    assertEquals(
+        Optional.of(new Swap("b.1", "t.1")),
+        VoterPlacement.next(
+            nodes, List.of("a.1", "b.1", "c.1", "s.1", "w.1"), List.of("t.1"), "a.1", 5));
+    var balanced = List.of("a.1", "c.1", "s.1", "t.1", "w.1");
+    assertEquals(Optional.empty(), VoterPlacement.next(nodes, balanced, List.of("b.1"), "a.1", 5));
+    assertEquals(Optional.of(new Demote("t.1")), next(nodes, balanced, List.of("b.1")));
+  }
 }

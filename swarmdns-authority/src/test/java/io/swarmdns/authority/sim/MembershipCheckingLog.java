@@ -11,6 +11,7 @@ import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.proto.Role;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -181,16 +182,16 @@ record MembershipCheckingLog(
         && clock.millis() - startMillis >= VoterPlacement.REPLACE_AFTER_MILLIS;
   }
 
-  /// Whether the swap spreads the voters over more regions. A voter does not count for its region
-  /// if its node now has a different peer ID.
+  /// Whether the swap spreads the voters more evenly over the regions. A voter does not count for
+  /// its region if its node now has a different peer ID.
   private boolean improvesSpread(String voter, String listener) {
     var regions =
         voters().stream()
             .filter(peer -> gossip.lastPeerId(PeerIds.node(peer)).filter(peer::equals).isPresent())
             .map(this::region)
             .toList();
-    return regions.stream().filter(region(voter)::equals).count() > 1
-        && !regions.contains(region(listener));
+    return Collections.frequency(regions, region(voter))
+        > Collections.frequency(regions, region(listener)) + 1;
   }
 
   private String region(String peer) {

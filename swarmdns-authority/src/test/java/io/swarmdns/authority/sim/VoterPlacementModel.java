@@ -175,18 +175,16 @@ record VoterPlacementModel(
     return steps;
   }
 
-  /// Returns the swaps that increase the number of regions with a voter.
+  /// Returns the swaps that spread the voters more evenly over the regions.
   private Set<MemberStep> swapsForSpread() {
     Set<MemberStep> steps = new HashSet<>();
     if (!allRegionsKnown()) {
       return steps;
     }
-    int before = regions(voters).size();
+    long before = unevenness(otherVoters(), member(leader).orElseThrow());
     for (String voter : otherVoters()) {
       for (var node : candidates()) {
-        var after = without(voter);
-        after.add(node.peerId());
-        if (regions(after).size() > before) {
+        if (unevenness(without(voter), node) < before) {
           steps.add(new MemberStep.Swap(voter, node.peerId()));
         }
       }

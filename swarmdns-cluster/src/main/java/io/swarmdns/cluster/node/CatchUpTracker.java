@@ -9,15 +9,18 @@ import java.util.function.LongSupplier;
 
 /// Tracks whether this node's copy of a placement group is current. While the log is replayed, the
 /// copy is compared with the state that the node served before. Afterwards, the copy is compared
-/// with the leader's state. Thread-safe.
+/// with the leader's state or, without a leader, with the other holders ([PeerComparison]).
+/// Thread-safe.
 final class CatchUpTracker {
 
   /// This node counts as behind if it still lacks an edit this long after the leader had the edit.
   static final Duration LAG_MAX = Duration.ofSeconds(5);
 
-  /// After this long without contact with a leader, the node assumes that no node with newer data
-  /// is reachable.
+  /// After this long without contact with a leader, the node no longer waits for one.
   static final Duration ISOLATED_AFTER = Duration.ofSeconds(10);
+
+  /// The time without a leader that a normal election causes.
+  static final Duration ELECTION_MAX = Duration.ofSeconds(2);
 
   /// The value of `targetIndex` when the local log does not show how far this node must catch up,
   /// so that the node has to query other nodes.
@@ -78,13 +81,15 @@ final class CatchUpTracker {
   ///   the leader
   /// @param localIndex the index of the last edit that this node has applied
   /// @param leaderIndex the index of the leader's last edit, or -1 if unknown
-  /// @param hasLivePeers whether another node that holds the group is alive
+  /// @param peers the state of the other nodes that answer for the group
   synchronized Freshness update(
-      LogStatus log, boolean caughtUp, long localIndex, long leaderIndex, boolean hasLivePeers) {
+      LogStatus log,
+      boolean caughtUp,
+      long localIndex,
+      long leaderIndex,
+      PeerComparison.Result peers) {
     long now = clock.getAsLong();
-    // If the log has stopped, for example on a full disk, this node misses the edits of the other
-    // nodes.
-    boolean logStopped = hasLivePeers && !isMember(log);
+    boolean missesEdits = missesEdits(log, peers, now);
     // Becoming a member counts as contact: a leader has added this node, and is about to send the
     // missing entries.
     if (log.hasLeaderContact() || (isMember(log) && !isMember)) {
@@ -103,10 +108,12 @@ final class CatchUpTracker {
             yield !done ? Freshness.STARTING : caughtUp ? Freshness.CURRENT : Freshness.BEHIND;
           }
           case BEHIND ->
-              !logStopped && (caughtUp || isolated) ? Freshness.CURRENT : Freshness.BEHIND;
+              !missesEdits && (caughtUp || isolated || isHaltedEverywhere(log, peers))
+                  ? Freshness.CURRENT
+                  : Freshness.BEHIND;
           case CURRENT -> {
             boolean late = isLagging(localIndex, leaderIndex, now) && !isolated;
-            yield logStopped || late ? Freshness.BEHIND : Freshness.CURRENT;
+            yield missesEdits || late ? Freshness.BEHIND : Freshness.CURRENT;
           }
         };
     servedIndex = freshness == Freshness.STARTING ? -1 : Math.max(servedIndex, localIndex);
@@ -116,7 +123,22 @@ final class CatchUpTracker {
     return freshness;
   }
 
-  private static boolean isMember(LogStatus log) {
+  private boolean missesEdits(LogStatus log, PeerComparison.Result peers, long now) {
+    if (!isMember(log)) { // The log has stopped, or waits to be added to the group.
+      return peers != PeerComparison.Result.ALONE && !isHaltedEverywhere(log, peers);
+    }
+    // A current node first waits for an election, after which the new leader sends the edit.
+    return peers == PeerComparison.Result.AHEAD
+        && !log.hasLeaderContact()
+        && (freshness != Freshness.CURRENT || now - leaderNanos > ELECTION_MAX.toNanos());
+  }
+
+  /// Returns whether a full disk has stopped the log, but no other node can get ahead either.
+  static boolean isHaltedEverywhere(LogStatus log, PeerComparison.Result peers) {
+    return log.health() instanceof LogHealth.DiskFull && peers == PeerComparison.Result.HALTED;
+  }
+
+  static boolean isMember(LogStatus log) {
     return log.role() != LogRole.NONE && !log.members().isEmpty();
   }
 

@@ -9,6 +9,7 @@ import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.cluster.status.ClusterSummary;
 import io.swarmdns.cluster.status.HealthSnapshot;
 import io.swarmdns.cluster.status.NodeWarning;
+import io.swarmdns.gossip.log.WriteDelay;
 import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.time.Instant;
@@ -74,6 +75,31 @@ public record ClusterHealth(ClusterContext context, ClockSkewMonitor clocks) {
                 "Changes fail until another voter leads the group. Check this"
                     + " node's log, disk and HSM, then restart the node"))
         .toList();
+  }
+
+  /// Returns a warning for each kind of delay that affects this node's logs.
+  public List<NodeWarning> writeDelays() {
+    return localGroups()
+        .flatMap(group -> group.log().writeDelays().stream())
+        .distinct()
+        .sorted()
+        .map(ClusterHealth::warning)
+        .toList();
+  }
+
+  private static NodeWarning warning(WriteDelay delay) {
+    return switch (delay) {
+      case SLOW_DISK ->
+          new NodeWarning(
+              "slow-disk",
+              "the disk hangs or is very slow",
+              "Check the disk of the data directory; the node still answers queries");
+      case NO_COMMITS ->
+          new NodeWarning(
+              "no-commits",
+              "the leader cannot commit changes",
+              "Check the voters' disks, and that the network between the voters passes large packets");
+    };
   }
 
   /// Returns whether the current version of a local zone was transferred from a primary server.

@@ -412,6 +412,11 @@ public final class ClusterNode implements AutoCloseable {
     return now == null ? List.of() : now.warnings().get();
   }
 
+  /// Returns whether this node is behind, but only in placement groups in which it finds no leader.
+  public boolean lagsWithoutLeader() {
+    return groups.lagsWithoutLeader();
+  }
+
   /// Returns whether this process is stopping because another process runs as the same node.
   public boolean isDuplicate() {
     return duplicates.isDuplicate();

@@ -6,6 +6,7 @@ import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.membership.Membership;
+import java.util.List;
 
 /// Updates the parts of this node's gossip metadata that change while the node runs.
 /// [GossipAnnouncement] provides the initial values.
@@ -25,6 +26,10 @@ record GossipPublisher(
   void publishGroups() {
     var root = rootGroup.group();
     var states = groups.gossipStates();
+    var stalled =
+        root.state().settings().featureLevel() < FeatureLevel.PARTIAL_FAILURES
+            ? List.<Integer>of()
+            : groups.all().stream().filter(LocalGroup::isStalled).map(LocalGroup::number).toList();
     membership.update(metadata ->
         metadata.toBuilder()
             .setLogPeerId(root.peerId())
@@ -33,6 +38,8 @@ record GossipPublisher(
                     && root.state().settings().featureLevel() >= FeatureLevel.ONE_HISTORY)
             .clearGroups()
             .addAllGroups(states)
+            .clearStalledGroups()
+            .addAllStalledGroups(stalled)
             .clearDeviceGroups()
             .addAllDeviceGroups(hsm.usableGroups())
             .setDiskFull(root.status().health() instanceof LogHealth.DiskShortage)

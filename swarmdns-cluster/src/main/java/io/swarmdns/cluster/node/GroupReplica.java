@@ -85,6 +85,7 @@ final class GroupReplica implements AutoCloseable {
   private final ProgressTracker board = new ProgressTracker();
   private final LeaderConflicts leaderConflicts = new LeaderConflicts(System::nanoTime);
   private final CatchUpTracker catchUp = new CatchUpTracker(System::nanoTime);
+  private final IsolatedLeaderMonitor isolation;
   private final ExecutorService editorExecutor;
 
   /// Sends edits to the leader and, on the leader, sends the replies. Messages that are queued
@@ -123,7 +124,8 @@ final class GroupReplica implements AutoCloseable {
       Peers peers,
       LogSupervisor supervisor,
       DiskRollbackDetector rollbackDetector,
-      DivergenceMonitor divergence) {}
+      DivergenceMonitor divergence,
+      PeerComparison peerComparison) {}
 
   /// The resources that all groups of a node share.
   ///
@@ -160,6 +162,15 @@ final class GroupReplica implements AutoCloseable {
             new ZoneTextLoader(store.hasher(), shared.clock()),
             state::deletedSerial,
             store::serialAfter);
+    isolation =
+        new IsolatedLeaderMonitor(
+            System::nanoTime,
+            () ->
+                shared
+                    .workers()
+                    .execute(() ->
+                        LeadershipTransfer.attempt(
+                            log(), peerId(), _ -> true, MembershipReconciler.LAG_MAX)));
     editorExecutor = singleThreadExecutor("swarm-editor-");
     senderExecutor = singleThreadExecutor("swarm-sender-");
     board.subscribe(shared.onProgress());
@@ -332,7 +343,13 @@ final class GroupReplica implements AutoCloseable {
               supervisor.discardAndResync(why);
             });
     snapshotConflicts.start(point -> exportAfter(point, lostChanges));
-    started = new Started(peers, supervisor, comparison, divergence);
+    started =
+        new Started(
+            peers,
+            supervisor,
+            comparison,
+            divergence,
+            new PeerComparison(comparison::checkReplica, shared.workers(), System::nanoTime));
     reconciler = now.opened.opener.isStandalone() ? null : reconciler(peers);
     supervisor.start();
     now.log.subscribe(
@@ -340,9 +357,11 @@ final class GroupReplica implements AutoCloseable {
             now.log, this::peerId, peers::hasFreeSpace, shared.timer(), shared.workers()));
   }
 
-  /// Describes this replica to a diverged node. Call this after [#start].
+  /// Describes this replica to a node that has diverged or has no leader. Call this after [#start].
   CheckReplicaReply check() {
-    return Objects.requireNonNull(started).divergence.describe();
+    return Objects.requireNonNull(started).divergence.describe().toBuilder()
+        .setLastIndex(state.position().index())
+        .build();
   }
 
   /// Writes a report of the committed changes that are beyond a branch point.
@@ -409,6 +428,17 @@ final class GroupReplica implements AutoCloseable {
       members.tick();
       now.rollbackDetector.tick();
       now.divergence.tick();
+      var status = status();
+      var voters =
+          status.members().stream()
+              .filter(member -> member.vote().isVoting())
+              .map(member -> PeerIds.node(member.peerId()))
+              .toList();
+      isolation.update(
+          status.isLeader(), voters.size(), voters.stream().filter(now.peers::isAlive).count());
+      if (!status.hasLeaderContact()) {
+        now.peerComparison.poll(now.peers.otherHolders(number));
+      }
       if (isReplayed() && settings.get().featureLevel() < FeatureLevel.RECOVERY) {
         now.supervisor.rejoinIfMoved();
       }
@@ -458,13 +488,23 @@ final class GroupReplica implements AutoCloseable {
     long leaderIndex = status.leader().map(PeerIds::node).map(board::index).orElse(-1L);
     long localIndex = state.position().index();
     boolean caughtUp = now != null && hasCaughtUp() && hasAppliedSeenEdits();
-    var others = started;
-    boolean hasLivePeers = others != null && others.peers.alive(number).size() > 1;
-    var freshness = catchUp.update(status, caughtUp, localIndex, leaderIndex, hasLivePeers);
+    var freshness = catchUp.update(status, caughtUp, localIndex, leaderIndex, comparePeers());
     if (open.resyncMarker.isSet() != catchUp.isResyncing()) {
       shared.workers().execute(() -> open.resyncMarker.update(catchUp));
     }
     return freshness;
+  }
+
+  private PeerComparison.Result comparePeers() {
+    var now = started;
+    return now == null
+        ? PeerComparison.Result.ALONE
+        : now.peerComparison.compare(now.peers.otherHolders(number), state.position().index());
+  }
+
+  /// See [CatchUpTracker#isHaltedEverywhere].
+  boolean isHaltedEverywhere() {
+    return CatchUpTracker.isHaltedEverywhere(status(), comparePeers());
   }
 
   /// Transfers leadership to another voter. Call this while the other nodes are still reachable.

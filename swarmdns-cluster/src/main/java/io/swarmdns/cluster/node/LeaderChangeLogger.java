@@ -81,9 +81,9 @@ final class LeaderChangeLogger {
     }
     List<String> silent = voters.stream().filter(isAlive.negate()).sorted().toList();
     return silent.isEmpty()
-        ? "most of the voters "
+        ? "the voters "
             + new TreeSet<>(voters)
-            + " are down, or this node is partitioned from them"
+            + " respond to gossip, so check their disks and the links between their log ports"
         : silent.size() + " of " + voters.size() + " voters are unreachable: " + silent;
   }
 }

@@ -1,13 +1,10 @@
 package io.swarmdns.cluster.node;
 
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.gossip.log.LogMember.Vote;
-import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.gossip.log.Successors;
 import io.swarmdns.system.ExceptionText;
 import java.time.Duration;
-import java.util.Comparator;
-import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -39,18 +36,19 @@ public final class LeadershipTransfer {
       return;
     }
     var successor =
-        status.members().stream()
-            .filter(member -> member.vote() == Vote.VOTER && !member.peerId().equals(self))
-            .filter(member -> eligible.test(PeerIds.node(member.peerId())))
-            .filter(member -> status.isCaughtUp(member.peerId(), lagMax))
-            .min(Comparator.comparingLong(member -> silentSeconds(status, member.peerId())));
+        Successors.choose(
+            status.members(),
+            status.followers(),
+            peer ->
+                !peer.equals(self)
+                    && eligible.test(PeerIds.node(peer))
+                    && status.isCaughtUp(peer, lagMax));
     if (successor.isEmpty()) {
       return;
     }
     try {
-      log.transferLeadership(successor.get().peerId())
-          .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-      LOG.info("transferred leadership to {}", PeerIds.node(successor.get().peerId()));
+      log.transferLeadership(successor.get()).get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      LOG.info("transferred leadership to {}", PeerIds.node(successor.get()));
     } catch (ExecutionException e) {
       LOG.warn("leadership transfer failed: {}", ExceptionText.of(e));
     } catch (TimeoutException e) {
@@ -58,12 +56,5 @@ public final class LeadershipTransfer {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  /// In an idle log, a failed voter still counts as caught up. Its silence distinguishes it from
-  /// the running voters, which respond to a heartbeat at least once a second.
-  private static long silentSeconds(LogStatus status, String peerId) {
-    var follower = Objects.requireNonNull(status.followers().get(peerId));
-    return TimeUnit.MILLISECONDS.toSeconds(follower.lastContactMillis());
   }
 }

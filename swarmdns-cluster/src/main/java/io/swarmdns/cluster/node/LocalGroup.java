@@ -15,6 +15,7 @@ import io.swarmdns.cluster.audit.AuditRecorder;
 import io.swarmdns.gossip.identity.Admission;
 import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.identity.ClusterTrust;
+import io.swarmdns.gossip.log.WriteDelay;
 import io.swarmdns.gossip.log.ratis.LogSeeder;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.GroupPart;
@@ -207,7 +208,8 @@ final class LocalGroup implements AutoCloseable {
     }
     if (freshness != Freshness.CURRENT) {
       ready = false;
-    } else if (started != null && group.hasCaughtUp()) {
+    } else if (started != null
+        && (group.hasCaughtUp() || (hasSynced && group.isHaltedEverywhere()))) {
       ready = true;
       hasSynced = true;
     }
@@ -362,6 +364,15 @@ final class LocalGroup implements AutoCloseable {
                 .setReady(ready)
                 .setQuorum(quorum.report())
                 .build());
+  }
+
+  /// Returns whether this node leads the group, but cannot commit changes.
+  boolean isStalled() {
+    return groupContext()
+        .filter(held ->
+            held.log().writeDelays().contains(WriteDelay.NO_COMMITS)
+                || (held.editorStalled().getAsBoolean() && held.log().status().isLeader()))
+        .isPresent();
   }
 
   /// Returns this node's replica of the group.

@@ -208,6 +208,14 @@ final class LocalGroups implements LocalCopies, AutoCloseable {
     return worst;
   }
 
+  boolean lagsWithoutLeader() {
+    return freshness() == Freshness.BEHIND
+        && groups.values().stream()
+            .filter(group -> group.freshness() != Freshness.CURRENT)
+            .map(group -> group.group().status())
+            .allMatch(log -> CatchUpTracker.isMember(log) && !log.hasLeaderContact());
+  }
+
   /// Returns whether the groups on disk are open, and the cluster's settings have been replayed.
   boolean isLoaded() {
     return opening.get() == 0 && rootGroup.group().isReplayed();

@@ -7,6 +7,7 @@ import io.swarmdns.authority.placement.GossipNode;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.placement.NodePlacement;
+import io.swarmdns.authority.placement.VoterPlacement;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.PeerChannels;
@@ -137,6 +138,12 @@ public final class Peers {
         metadata.getZoneLabel(),
         isAlive(node) && metadata.getPhase() == Phase.READY && !enrolled.getDraining(),
         clock.millis() - aliveMillis > NodePlacement.GONE_AFTER_MILLIS);
+  }
+
+  /// Returns whether a node has been down for so long that its votes move to other nodes.
+  boolean isDeadVoter(String node) {
+    return clock.millis() - status(node).map(PeerStatus::lastAliveMillis).orElse(startedMillis)
+        >= VoterPlacement.REPLACE_AFTER_MILLIS;
   }
 
   /// Returns whether a node is alive according to gossip.
@@ -318,7 +325,19 @@ public final class Peers {
     for (var member : membership.members()) {
       relays.put(member.name(), relayPeer(member.address(), member.metadata()));
     }
-    return relays.values().stream().filter(peer -> !peer.groups().isEmpty()).toList();
+    return relays.values().stream()
+        .filter(peer -> !peer.groups().isEmpty() || lagsToo(peer.name()))
+        .toList();
+  }
+
+  /// Two nodes that are behind can each have the newer copy of some group.
+  private boolean lagsToo(String node) {
+    return membership.self().getPhase() == Phase.INITIALIZE
+        && status(node)
+            .filter(PeerStatus::alive)
+            .map(PeerStatus::metadata)
+            .filter(peer -> peer.getPhase() == Phase.INITIALIZE && peer.getRole() != Role.WITNESS)
+            .isPresent();
   }
 
   private boolean isRecentlySeen(PeerStatus heard) {
@@ -357,6 +376,17 @@ public final class Peers {
             alive.add(toNode(member.metadata(), group, member.aliveSince().toEpochMilli())));
     alive.removeIf(node -> node.peerId().isEmpty());
     return alive;
+  }
+
+  /// Returns the names of the other live nodes that have a copy of a placement group and answer
+  /// queries.
+  List<String> otherHolders(int group) {
+    return membership.members().stream()
+        .map(Member::metadata)
+        .filter(
+            node -> node.getRole() != Role.WITNESS && !GossipGroups.peerId(node, group).isEmpty())
+        .map(NodeMetadata::getName)
+        .toList();
   }
 
   private static GossipNode toNode(NodeMetadata metadata, int group, long aliveSinceMillis) {

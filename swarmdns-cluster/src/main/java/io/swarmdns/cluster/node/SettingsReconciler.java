@@ -164,7 +164,8 @@ final class SettingsReconciler {
     if (settings.placedGroups() == 0 && settings.groups().isEmpty()) {
       return Optional.empty();
     }
-    return GroupPlacement.next(settings, context.peers().placementNodes())
+    return GroupPlacement.next(
+            settings, context.peers().placementNodes(), context.peers()::isDeadVoter)
         .map(next -> change().mergeFrom(next.buildPartial()).build());
   }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.cluster.node.PeerComparison.Result;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogMember.Vote;
@@ -62,13 +63,14 @@ class CatchUpTrackerTest {
   }
 
   private Freshness updateWithoutLeader(long applied) {
-    return catchUp.update(log(applied, applied, OptionalLong.empty()), false, applied, -1, false);
+    return catchUp.update(
+        log(applied, applied, OptionalLong.empty()), false, applied, -1, Result.ALONE);
   }
 
   private Freshness updateWithLeader(long applied, long atLeader) {
     boolean caughtUp = applied >= atLeader;
     return catchUp.update(
-        log(atLeader, applied, OptionalLong.of(0)), caughtUp, applied, atLeader, true);
+        log(atLeader, applied, OptionalLong.of(0)), caughtUp, applied, atLeader, Result.ACTIVE);
   }
 
   @Test
@@ -100,11 +102,11 @@ class CatchUpTrackerTest {
   void aNodeWithoutItsLogHasNoTargetIndex() {
     var waiting = log(LogRole.LISTENER, Set.of(), -1, -1, OptionalLong.empty());
     catchUp.onLogOpened(waiting, false);
-    assertEquals(Freshness.STARTING, catchUp.update(waiting, false, 40, -1, false));
+    assertEquals(Freshness.STARTING, catchUp.update(waiting, false, 40, -1, Result.ALONE));
     advance(CatchUpTracker.ISOLATED_AFTER);
-    assertEquals(Freshness.STARTING, catchUp.update(waiting, false, 40, -1, false));
+    assertEquals(Freshness.STARTING, catchUp.update(waiting, false, 40, -1, Result.ALONE));
     advance(Duration.ofMillis(1));
-    assertEquals(Freshness.BEHIND, catchUp.update(waiting, false, 40, -1, false));
+    assertEquals(Freshness.BEHIND, catchUp.update(waiting, false, 40, -1, Result.ALONE));
     assertEquals(Freshness.CURRENT, updateWithLeader(120, 120));
   }
 
@@ -114,10 +116,10 @@ class CatchUpTrackerTest {
     var waiting = log(LogRole.NONE, Set.of(), -1, -1, OptionalLong.empty());
     catchUp.onLogOpened(waiting, false);
     advance(CatchUpTracker.ISOLATED_AFTER.plusMillis(1));
-    assertEquals(Freshness.BEHIND, catchUp.update(waiting, false, 40, -1, true));
-    assertEquals(Freshness.BEHIND, catchUp.update(waiting, false, 40, -1, true));
+    assertEquals(Freshness.BEHIND, catchUp.update(waiting, false, 40, -1, Result.ACTIVE));
+    assertEquals(Freshness.BEHIND, catchUp.update(waiting, false, 40, -1, Result.ACTIVE));
     var added = log(LogRole.LISTENER, MEMBERS, -1, -1, OptionalLong.empty());
-    assertEquals(Freshness.BEHIND, catchUp.update(added, false, 40, -1, true));
+    assertEquals(Freshness.BEHIND, catchUp.update(added, false, 40, -1, Result.ACTIVE));
     assertEquals(Freshness.BEHIND, updateWithLeader(40, 120));
     assertEquals(Freshness.CURRENT, updateWithLeader(120, 120));
   }
@@ -169,13 +171,13 @@ class CatchUpTrackerTest {
     var stopped = log(LogRole.NONE, MEMBERS, 100, 100, OptionalLong.empty());
     catchUp.onLogOpened(log(100, 100, OptionalLong.empty()), false);
     assertEquals(Freshness.CURRENT, updateWithLeader(100, 100));
-    assertEquals(Freshness.BEHIND, catchUp.update(stopped, true, 100, -1, true));
+    assertEquals(Freshness.BEHIND, catchUp.update(stopped, true, 100, -1, Result.ACTIVE));
     advance(CatchUpTracker.ISOLATED_AFTER.multipliedBy(2));
-    assertEquals(Freshness.BEHIND, catchUp.update(stopped, true, 100, -1, true));
+    assertEquals(Freshness.BEHIND, catchUp.update(stopped, true, 100, -1, Result.ACTIVE));
     assertEquals(Freshness.BEHIND, updateWithLeader(100, 130));
     assertEquals(Freshness.CURRENT, updateWithLeader(130, 130));
     advance(CatchUpTracker.ISOLATED_AFTER.multipliedBy(2));
-    assertEquals(Freshness.CURRENT, catchUp.update(stopped, true, 130, -1, false));
+    assertEquals(Freshness.CURRENT, catchUp.update(stopped, true, 130, -1, Result.ALONE));
   }
 
   @Test
@@ -183,7 +185,7 @@ class CatchUpTrackerTest {
     catchUp.onLogOpened(log(100, 100, OptionalLong.empty()), true);
     assertEquals(Freshness.CURRENT, updateWithLeader(100, 100));
     var stopped = log(LogRole.NONE, MEMBERS, 100, 100, OptionalLong.empty());
-    assertEquals(Freshness.BEHIND, catchUp.update(stopped, true, 100, -1, true));
+    assertEquals(Freshness.BEHIND, catchUp.update(stopped, true, 100, -1, Result.ACTIVE));
     assertFalse(catchUp.isResyncing());
   }
 
@@ -201,5 +203,30 @@ class CatchUpTrackerTest {
     assertEquals(Freshness.STARTING, updateWithLeader(100, 200));
     assertEquals(Freshness.CURRENT, updateWithLeader(200, 200));
     assertFalse(catchUp.isResyncing());
+  }
+
+  @Test
+  void aNodeWithoutALeaderIsBehindWhileAPeerIsAhead() {
+    var cutOff = log(100, 100, OptionalLong.empty());
+    assertEquals(Freshness.CURRENT, updateWithLeader(100, 100));
+    assertEquals(
+        Freshness.CURRENT,
+        catchUp.update(cutOff, true, 100, -1, Result.AHEAD),
+        "during an election");
+    advance(CatchUpTracker.ISOLATED_AFTER.multipliedBy(2));
+    assertEquals(Freshness.CURRENT, catchUp.update(cutOff, true, 100, -1, Result.ACTIVE));
+    assertEquals(Freshness.BEHIND, catchUp.update(cutOff, true, 100, -1, Result.AHEAD));
+    assertEquals(Freshness.BEHIND, catchUp.update(cutOff, true, 100, -1, Result.AHEAD));
+    assertEquals(Freshness.CURRENT, updateWithLeader(101, 101));
+  }
+
+  @Test
+  void aNodeWithAFullDiskIsCurrentWhileNoPeerCanGetAhead() {
+    var full =
+        log(LogRole.NONE, MEMBERS, 100, 100, OptionalLong.empty(), new LogHealth.DiskFull(0, 1));
+    assertEquals(Freshness.CURRENT, updateWithLeader(100, 100));
+    assertEquals(Freshness.BEHIND, catchUp.update(full, false, 100, -1, Result.ACTIVE));
+    assertEquals(Freshness.CURRENT, catchUp.update(full, false, 100, -1, Result.HALTED));
+    assertEquals(Freshness.BEHIND, catchUp.update(full, false, 100, -1, Result.AHEAD));
   }
 }

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /// The bootstrap configuration: the nodes that form a cluster automatically, and their shared
 /// secret.
@@ -25,6 +26,9 @@ public record BootstrapPlan(
     Path secretFile,
     boolean mayFound,
     Optional<Path> sizeFile) {
+  /// The numbers of voters that an operator can choose.
+  public static final Set<Integer> VOTER_COUNTS = Set.of(3, 5);
+
   /// The number of voters in a new cluster.
   private static final int VOTERS = 3;
 
@@ -41,7 +45,7 @@ public record BootstrapPlan(
   }
 
   /// Returns whether an orchestrator may delete the named node at any time. Such a node must not
-  /// vote.
+  /// vote, unless [#voters] includes it.
   public boolean isRemovable(String node) {
     return sizeFile.isPresent() && peer(node).filter(peer -> !founders.contains(peer)).isPresent();
   }
@@ -54,17 +58,43 @@ public record BootstrapPlan(
       return List.of();
     }
     int min = founders.stream().mapToInt(peers::indexOf).max().orElseThrow() + 1;
-    String text;
-    try (var in = Files.newInputStream(sizeFile.get())) {
-      text = new String(in.readNBytes(SIZE_FILE_BYTES_MAX), StandardCharsets.UTF_8).strip();
-    }
-    int size = text.matches("[0-9]{1,3}") ? Integer.parseInt(text) : 0;
+    int size = readNumber(sizeFile.get());
     if (size < min || size > peers.size()) {
       throw new IOException(
           "%s must contain only a number from %d to %d, in ASCII"
               .formatted(sizeFile.get(), min, peers.size()));
     }
     return peers.subList(size, peers.size());
+  }
+
+  /// Returns the file in which an orchestrator states the number of voters, if that file exists.
+  public Optional<Path> votersFile() {
+    return sizeFile.map(file -> Path.of(file + ".voters")).filter(Files::exists);
+  }
+
+  /// Reads the [#votersFile], and returns the peers that it makes voters. Returns no peers if there
+  /// is no such file.
+  ///
+  /// @throws IOException if the file is unreadable, or the orchestrator runs too few peers
+  public List<BootstrapPeer> voters() throws IOException {
+    var file = votersFile();
+    if (file.isEmpty()) {
+      return List.of();
+    }
+    int count = readNumber(file.get());
+    if (!VOTER_COUNTS.contains(count) || count > peers.size() - surplusPeers().size()) {
+      throw new IOException(
+          file.get() + " must contain only 3 or 5, in ASCII, and at most the number of nodes");
+    }
+    return peers.subList(0, count);
+  }
+
+  /// Returns 0 if the file contains anything but a number.
+  private static int readNumber(Path file) throws IOException {
+    try (var in = Files.newInputStream(file)) {
+      var text = new String(in.readNBytes(SIZE_FILE_BYTES_MAX), StandardCharsets.UTF_8).strip();
+      return text.matches("[0-9]{1,3}") ? Integer.parseInt(text) : 0;
+    }
   }
 
   /// Returns the entry with the given [BootstrapPeer#id].

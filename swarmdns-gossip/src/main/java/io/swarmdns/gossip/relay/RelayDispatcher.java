@@ -429,8 +429,11 @@ final class RelayDispatcher {
       query.markBehind(from.slot());
       misdirected(query, now);
     } else if (notHere || message.getBehind()) {
-      // The peer lacks the zone or is behind, and there is no local copy to compare its answer
-      // with.
+      // Without a local copy to compare with, the answer is usable only if the peer lags in other
+      // groups.
+      if (!notHere && from.lagsOnlyOutside(query.group()) && !query.hasSeenLaterThan(edit)) {
+        query.keepFallback(reply);
+      }
       misdirected(query, now);
     } else if (newer != PheromoneRouter.NO_PEER) {
       query.keepFallback(reply);

@@ -75,6 +75,12 @@ final class RelayPeerState {
     return peer.groups().isEmpty() ? edits.keySet() : peer.groups();
   }
 
+  /// Returns whether gossip reports that the peer is not ready as a whole, but is current in this
+  /// group.
+  boolean lagsOnlyOutside(int group) {
+    return !peer.groups().contains(0) && peer.groups().contains(group);
+  }
+
   /// Returns whether the peer may have a copy of the group, even an outdated one.
   boolean mayHold(int group) {
     return edits.containsKey(group) || groups().contains(group) || groups().isEmpty();

@@ -243,6 +243,16 @@ class MonotonicAnswersTest {
   }
 
   @Test
+  void withoutALocalCopyAPeerThatLagsInAnotherGroupAnswers() {
+    link(Map.of("a", behind(96)));
+    fixture.dispatcher.peers(
+        List.of(new RelayPeer("a", DispatcherFixture.peer("a").address(), 4, Set.of(GROUP))));
+    var outcomes = fixture.relay();
+    letPeersAnswer();
+    assertEquals(List.of("answered"), outcomes.all());
+  }
+
+  @Test
   void withoutALocalCopyTheAnswerOfAPeerThatIsBehindIsNotUsed() {
     link(Map.of("a", behind(96)));
     var outcomes = fixture.relay();

@@ -76,8 +76,9 @@ public record BootstrapSection(Optional<BootstrapPlan> plan) {
           """
           File with the number of nodes that an orchestrator such as Kubernetes runs, counted from
           the start of peers. Later peers are removed from the cluster once they are gone. Only the
-          founders vote, and a removed node rejoins when it starts. Changes to the file take effect
-          immediately. Empty: nodes are removed only by swarmctl node remove.\
+          founders vote, unless a file with the added suffix .voters contains 5. A removed node
+          rejoins when it starts. Changes to the files take effect immediately. Empty: nodes are
+          removed only by swarmctl node remove.\
           """);
 
   private static String checked(String entry) {

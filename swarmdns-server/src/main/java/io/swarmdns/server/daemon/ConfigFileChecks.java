@@ -95,7 +95,13 @@ public final class ConfigFileChecks {
               "swarm.bootstrap.secret-file",
               bootstrap,
               new BootstrapSecret(plan.secretFile())::check);
-          check("swarm.bootstrap.size-file", bootstrap, plan::surplusPeers);
+          check(
+              "swarm.bootstrap.size-file",
+              bootstrap,
+              () -> {
+                var _ = plan.surplusPeers();
+                var _ = plan.voters();
+              });
         });
     var unsaved =
         configuration.backup().include().stream()

@@ -12,6 +12,7 @@ import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.server.geo.GeoDatabase;
 import io.swarmdns.server.observe.PlaceholderMonitor;
 import io.swarmdns.server.observe.SignatureMonitor;
+import io.swarmdns.server.warning.CpuStarvation;
 import io.swarmdns.server.warning.NodeWarnings;
 import io.swarmdns.server.warning.RecoveryWarnings;
 import io.swarmdns.server.warning.TrafficWarnings;
@@ -43,6 +44,7 @@ final class HealthMonitor implements AutoCloseable {
   private final SignatureMonitor signatures;
   private final PlaceholderMonitor placeholders;
   private final GeoDatabase geo;
+  private final CpuStarvation starvation = new CpuStarvation(System::nanoTime);
 
   // The following fields are used only by check(), which never runs concurrently.
   private final WarningTracker tracker = new WarningTracker();
@@ -68,6 +70,7 @@ final class HealthMonitor implements AutoCloseable {
   }
 
   void start() {
+    timer.repeat(CpuStarvation.INTERVAL, CpuStarvation.INTERVAL, starvation::sample);
     timer.repeatOn(Thread::startVirtualThread, CHECK_INTERVAL, CHECK_INTERVAL, this::check);
   }
 
@@ -90,7 +93,9 @@ final class HealthMonitor implements AutoCloseable {
     view()
         .flatMap(cluster -> NodeWarnings.ofLog(cluster.context().log().status().health()))
         .ifPresent(all::add);
+    view().map(ClusterHealth::writeDelays).ifPresent(all::addAll);
     view().map(ClusterHealth::stalledEditors).ifPresent(all::addAll);
+    starvation.warning().ifPresent(all::add);
     mode.cluster()
         .flatMap(ClusterNode::recentDuplicate)
         .map(RecoveryWarnings::ofDuplicate)

@@ -253,7 +253,14 @@ public final class Node implements AutoCloseable {
       var shown = metrics.get();
       statusServer =
           StatusServer.start(
-              address, shown, queries.topQueries(), () -> loadStatus.status(state, readiness()));
+              address,
+              shown,
+              queries.topQueries(),
+              () ->
+                  loadStatus.status(
+                      state,
+                      readiness(),
+                      mode.cluster().filter(ClusterNode::lagsWithoutLeader).isPresent()));
       LOG.info(
           "serving metrics and health checks at http://{}",
           SocketAddressText.of(statusServer.address()));

@@ -61,6 +61,7 @@ record NodeContext(
             options().webUrl(),
             queries::count,
             () -> BackupSigners.of(member.trust().identity()).map(PointSigner::keys),
-            this::diskReserveBytes));
+            this::diskReserveBytes,
+            configuration.bootstrap().plan()));
   }
 }

@@ -48,13 +48,16 @@ final class NodeStateTracker {
 
   /// Returns whether the node should receive queries. Unlike READY, this remains true while the
   /// node is behind the leader, because the node then relays queries.
-  synchronized boolean isServing(Freshness freshness) {
+  ///
+  /// @param lagsWithoutLeader whether the node is behind only in placement groups in which it finds
+  ///   no leader
+  synchronized boolean isServing(Freshness freshness, boolean lagsWithoutLeader) {
     if (!isListening || state() != NodeState.INITIALIZE) {
       return isListening && state() == NodeState.READY;
     }
     // Zones count as current in this state only if no node with newer data is reachable.
     hasServed |=
-        freshness == Freshness.CURRENT
+        (freshness == Freshness.CURRENT || lagsWithoutLeader)
             && nanoTime.getAsLong() - enteredNanos >= LEADER_WAIT.toNanos();
     return hasServed && freshness != Freshness.STARTING;
   }

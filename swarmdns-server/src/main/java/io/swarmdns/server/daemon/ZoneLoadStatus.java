@@ -38,12 +38,13 @@ final class ZoneLoadStatus {
   }
 
   /// Private zones are counted but not listed, because `/ready` has no authentication.
-  NodeStatus status(NodeStateTracker tracker, Optional<ClusterReadiness> cluster) {
+  NodeStatus status(
+      NodeStateTracker tracker, Optional<ClusterReadiness> cluster, boolean lagsWithoutLeader) {
     var listed =
         failed.stream().filter(each -> !served.isPrivate(ZoneId.parse(each.zone()))).toList();
     return new NodeStatus(
         tracker.state(),
-        tracker.isServing(served.freshness()),
+        tracker.isServing(served.freshness(), lagsWithoutLeader),
         store.current().size(),
         failedCount,
         listed,

@@ -22,24 +22,24 @@ class NodeStateTrackerTest {
   void aNodeDoesNotServeBeforeAllItsPortsAreOpen() {
     var starting = new NodeStateTracker(() -> nanos);
     starting.enter(NodeState.READY);
-    assertFalse(starting.isServing(Freshness.CURRENT));
+    assertFalse(starting.isServing(Freshness.CURRENT, false));
   }
 
   @Test
   void aNodeKeepsServingWhileItIsBehindButNotAfterLosingItsLog() {
     tracker.enter(NodeState.READY);
     tracker.enter(NodeState.INITIALIZE);
-    assertTrue(tracker.isServing(Freshness.BEHIND));
-    assertFalse(tracker.isServing(Freshness.STARTING));
+    assertTrue(tracker.isServing(Freshness.BEHIND, false));
+    assertFalse(tracker.isServing(Freshness.STARTING, false));
   }
 
   @Test
   void aRestartedNodeServesBeforeItHasCaughtUpOnlyIfItFindsNoLeader() {
     tracker.enter(NodeState.INITIALIZE);
-    assertFalse(tracker.isServing(Freshness.CURRENT));
+    assertFalse(tracker.isServing(Freshness.CURRENT, false));
     nanos += NodeStateTracker.LEADER_WAIT.toNanos();
-    assertFalse(tracker.isServing(Freshness.BEHIND));
-    assertTrue(tracker.isServing(Freshness.CURRENT));
+    assertFalse(tracker.isServing(Freshness.BEHIND, false));
+    assertTrue(tracker.isServing(Freshness.CURRENT, false));
   }
 
   @Test
@@ -47,6 +47,14 @@ class NodeStateTrackerTest {
     assertFalse(tracker.beginShutdown(), "no load balancer uses a node that was never ready");
     tracker.enter(NodeState.READY);
     assertEquals(NodeState.DRAINING, tracker.state());
-    assertFalse(tracker.isServing(Freshness.CURRENT));
+    assertFalse(tracker.isServing(Freshness.CURRENT, false));
+  }
+
+  @Test
+  void aRestartedNodeThatCannotCatchUpServesByRelaying() {
+    tracker.enter(NodeState.INITIALIZE);
+    assertFalse(tracker.isServing(Freshness.BEHIND, true));
+    nanos += NodeStateTracker.LEADER_WAIT.toNanos();
+    assertTrue(tracker.isServing(Freshness.BEHIND, true));
   }
 }

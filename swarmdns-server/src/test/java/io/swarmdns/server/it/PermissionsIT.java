@@ -162,6 +162,7 @@ class PermissionsIT {
         "Administer",
         Set.of(
             "RemoveNode",
+            "SetVoters",
             "SpreadZones",
             "RecoverGroup",
             "CreateToken",

@@ -21,6 +21,9 @@ record ChangeObstacle(String problem, String advice, List<Integer> groups) {
 
   private static final String NO_CHANGES = "Zones cannot be changed";
   private static final String NOT_HERE = "This node accepts no changes";
+  private static final String SOME_ZONES = "Some zones cannot be changed";
+  private static final String STALLED =
+      "The leader cannot commit changes. Check the voters' disks and the network between them.";
 
   static Optional<ChangeObstacle> find(ClusterContext cluster, SwarmStatus status) {
     if (cluster.state().upgradeNeeded()) {
@@ -55,9 +58,15 @@ record ChangeObstacle(String problem, String advice, List<Integer> groups) {
     if (leader.get().getMetadata().getDiskFull()) {
       return forAllZones(NO_CHANGES, "The leader's disk is full. " + diskAdvice(status));
     }
+    var stalled = status.getStalledGroupsList();
+    if (stalled.contains(0)) {
+      return forAllZones(NO_CHANGES, STALLED);
+    }
     var groups = status.getGroupsWithoutLeaderList();
     if (groups.isEmpty()) {
-      return Optional.empty();
+      return stalled.isEmpty()
+          ? Optional.empty()
+          : Optional.of(new ChangeObstacle(SOME_ZONES, STALLED, stalled));
     }
     var advice =
         "There is no leader in placement group%s %s. %s"
@@ -65,7 +74,7 @@ record ChangeObstacle(String problem, String advice, List<Integer> groups) {
                 groups.size() == 1 ? "" : "s",
                 groups.stream().map(String::valueOf).collect(Collectors.joining(", ")),
                 quorumAdvice(status));
-    return Optional.of(new ChangeObstacle("Some zones cannot be changed", advice, groups));
+    return Optional.of(new ChangeObstacle(SOME_ZONES, advice, groups));
   }
 
   ChangeObstacle withAdvice(String other) {

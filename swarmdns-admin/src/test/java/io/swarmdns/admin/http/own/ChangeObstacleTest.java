@@ -75,4 +75,12 @@ class ChangeObstacleTest {
 
     assertTrue(obstacle.advice().endsWith("Free disk space, or open the page on another node."));
   }
+
+  @Test
+  void aLeaderThatCannotCommitIsAnObstacle() {
+    status.addStalledGroups(4);
+    assertEquals(List.of(4), find().orElseThrow().groups());
+    status.addStalledGroups(0);
+    assertEquals("Zones cannot be changed", find().orElseThrow().problem());
+  }
 }

@@ -1,0 +1,25 @@
+#!/bin/sh
+# Lets BIRD announce the anycast routes while the local node passes /serving. See docs/anycast.md.
+set -u
+
+: "${SERVING_URL:=http://127.0.0.1:9153/serving}"
+: "${BIRD_SOCKET:=/run/bird/bird.ctl}"
+readonly FAILURES_MAX=2
+
+# Sends the command every time, because BIRD may have restarted. Prints changes and errors.
+switch_routes() {
+  birdc -s "$BIRD_SOCKET" "$1 \"swarmdns*\"" 2>&1 | grep -v -e '^BIRD .* ready' -e ': already '
+}
+
+trap 'switch_routes disable; exit 0' INT TERM
+failures=0
+while true; do
+  if curl --fail --silent --noproxy '*' --max-time 2 --output /dev/null "$SERVING_URL"; then
+    failures=0
+    switch_routes enable
+  else
+    failures=$((failures + 1))
+    [ "$failures" -lt $FAILURES_MAX ] || switch_routes disable
+  fi
+  sleep 1
+done

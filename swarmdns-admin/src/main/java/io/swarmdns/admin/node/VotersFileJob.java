@@ -1,0 +1,54 @@
+package io.swarmdns.admin.node;
+
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.gossip.identity.BootstrapPeer;
+import io.swarmdns.gossip.identity.BootstrapPlan;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Applies the number of voters that an orchestrator states in the [BootstrapPlan#votersFile].
+record VotersFileJob(AdminContext context, BootstrapPlan plan) {
+  private static final Logger LOG = LoggerFactory.getLogger(VotersFileJob.class);
+
+  /// Must be called periodically on the leader.
+  void poll() throws IOException, InterruptedException {
+    var voters = plan.voters().stream().map(BootstrapPeer::id).toList();
+    if (change(context.clusterSettings(), voters).isPresent()
+        && context.settings().tryChange("node " + context.node(), now -> change(now, voters))
+            instanceof SettingsWriter.Outcome.Failed(var _, var reason)) {
+      LOG.warn("cannot change the number of voters, retrying: {}", reason);
+    }
+  }
+
+  private Optional<SettingsChange.Builder> change(Settings now, List<String> voters) {
+    if (voters.isEmpty()
+        || now.featureLevel() < FeatureLevel.PARTIAL_FAILURES
+        || now.awaitedFounders() > 0) {
+      return Optional.empty();
+    }
+    var change =
+        SettingsChanges.policy(now, policy -> policy.setWantedVoters(voters.size()))
+            .filter(_ -> now.wantedVoters() != voters.size())
+            .orElseGet(SettingsChange::newBuilder);
+    for (var name : now.nodes().keySet()) {
+      var member = now.get(Kind.NODE, name).orElseThrow();
+      boolean isNonVoting = !voters.contains(name);
+      if (plan.isRemovable(name) && member.getNode().getNonVoting() != isNonVoting) {
+        change
+            .addExpected(member)
+            .addSet(
+                member.toBuilder().setNode(member.getNode().toBuilder().setNonVoting(isNonVoting)));
+      }
+    }
+    return Optional.of(change).filter(each -> each.getSetCount() > 0);
+  }
+}
