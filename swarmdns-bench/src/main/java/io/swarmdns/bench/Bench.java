@@ -71,6 +71,7 @@ import picocli.CommandLine.Spec;
       HostileClusterSoak.class,
       FaultsSoak.class,
       UpgradeSoak.class,
+      AnycastSoak.class,
       BackupSoak.class,
       DisasterRecoverySoak.class,
       SteadySoak.class,

@@ -2,9 +2,11 @@ package io.swarmdns.bench;
 
 import io.swarmdns.bench.cluster.NetworkNamespaces;
 import io.swarmdns.bench.cluster.NodeLauncher;
+import io.swarmdns.bench.cluster.PowerCut;
 import io.swarmdns.bench.cluster.SmallDisk;
 import io.swarmdns.bench.faults.FaultRun;
 import io.swarmdns.bench.faults.NodeFault;
+import io.swarmdns.bench.faults.SoakSetup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,13 +21,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/// Injects random faults, one at a time, into a cluster of real processes.
+/// Injects random faults into a cluster of real processes.
 @Command(
     name = "faults",
     hidden = true,
-    description =
-        "Injects random faults into one node at a time while"
-            + " all nodes handle changes and queries.")
+    description = "Injects random faults while all nodes handle changes and queries.")
 final class FaultsSoak extends ClusterBenchCommand {
   /// The nodes share one machine, so each gets a small heap and only the fast C1 JIT compiler.
   private static final String JAVA_OPTIONS = "-Xmx256m -XX:TieredStopAtLevel=1";
@@ -45,9 +45,14 @@ final class FaultsSoak extends ClusterBenchCommand {
   @Option(
       names = "--groups",
       description =
-          "number of three-node placement groups; default:"
+          "number of placement groups; default:"
               + " ${DEFAULT-VALUE}, so that every node holds every zone")
   int groups = 1;
+
+  @Option(
+      names = "--voters",
+      description = "number of voters, and of copies per group: 3 or 5; default: ${DEFAULT-VALUE}")
+  int voters = 3;
 
   @Option(names = "--faults", description = "number of faults to inject; default: ${DEFAULT-VALUE}")
   int count = 50;
@@ -91,7 +96,11 @@ final class FaultsSoak extends ClusterBenchCommand {
               + NODES_MIN
               + ", and --groups and --faults must be at least 1");
     }
-    if (isSkipped(NetworkNamespaces.missingPrerequisite())) {
+    if (!Set.of(3, 5).contains(voters) || voters > nodes) {
+      throw new ParameterException(
+          spec.commandLine(), "--voters must be 3 or 5, and at most --nodes");
+    }
+    if (isSkipped(NetworkNamespaces.missingPrerequisite().or(PowerCut::missingPrerequisite))) {
       return 0;
     }
     System.out.printf(
@@ -100,10 +109,17 @@ final class FaultsSoak extends ClusterBenchCommand {
         count, nodes, groups, seed);
     try (var _ = GracefulShutdown.install();
         var network = NetworkNamespaces.create(nodes)) {
-      var run =
-          new FaultRun(
-              lightweight(program()), network, ports(), resetDirectory(bench, "faults"), groups);
-      var result = run.run(List.copyOf(kinds), count, seed);
+      var setup =
+          new SoakSetup(
+              lightweight(program()),
+              bench.home().install().resolve("bin/swarmctl"),
+              bench.home().powerCut().resolveSibling(""),
+              network,
+              ports(),
+              resetDirectory(bench, "faults"),
+              groups,
+              voters);
+      var result = new FaultRun(setup, seed).run(List.copyOf(kinds), count);
       System.out.println(result);
       if (sum != null) {
         Files.createDirectories(sum.toAbsolutePath().resolveSibling(""));

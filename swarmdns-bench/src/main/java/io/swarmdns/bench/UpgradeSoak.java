@@ -2,7 +2,9 @@ package io.swarmdns.bench;
 
 import io.swarmdns.bench.cluster.NetworkNamespaces;
 import io.swarmdns.bench.cluster.NodeLauncher;
+import io.swarmdns.bench.cluster.PowerCut;
 import io.swarmdns.bench.faults.FeatureUpgrade;
+import io.swarmdns.bench.faults.SoakSetup;
 import io.swarmdns.bench.faults.UpgradeRun;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -28,21 +30,25 @@ final class UpgradeSoak extends ClusterBenchCommand {
 
   @Override
   public Integer call() throws Exception {
-    if (isSkipped(NetworkNamespaces.missingPrerequisite())) {
+    if (isSkipped(NetworkNamespaces.missingPrerequisite().or(PowerCut::missingPrerequisite))) {
       return 0;
     }
     var old = NodeLauncher.installed(bench.unpack(from, "upgrade-from"));
     try (var _ = GracefulShutdown.install();
         var network = NetworkNamespaces.create(NODES)) {
-      var run =
-          new UpgradeRun(
+      var setup =
+          new SoakSetup(
               FaultsSoak.lightweight(old),
-              FaultsSoak.lightweight(program()),
+              bench.home().install().resolve("bin/swarmctl"),
+              bench.home().powerCut().resolveSibling(""),
               network,
               ports(),
-              FaultsSoak.resetDirectory(bench, "upgrade"));
-      new FeatureUpgrade(run, bench.home().install().resolve("bin/swarmctl")).run();
-      return run.run() ? 0 : 1;
+              FaultsSoak.resetDirectory(bench, "upgrade"),
+              1,
+              NODES);
+      var after = FaultsSoak.lightweight(program());
+      new FeatureUpgrade(setup, after).run();
+      return new UpgradeRun(setup, after).run() ? 0 : 1;
     }
   }
 }

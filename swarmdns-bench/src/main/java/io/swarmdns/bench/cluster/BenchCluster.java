@@ -50,7 +50,7 @@ public final class BenchCluster implements AutoCloseable {
   }
 
   /// Creates a cluster with a separate launcher for each node.
-  static BenchCluster create(
+  public static BenchCluster create(
       List<BenchNodeConfig> homes, Function<BenchNodeConfig, NodeLauncher> programs)
       throws IOException, InterruptedException {
     var cluster = new BenchCluster();
@@ -222,13 +222,13 @@ public final class BenchCluster implements AutoCloseable {
             .filter(node ->
                 node.getVote() == NodeStatus.Vote.VOTER || node.getVote() == NodeStatus.Vote.LEADER)
             .count();
-    return ready == nodes.size() && voters == votersOf(nodes.size());
+    return ready == nodes.size() && voters == votersOf(nodes.size(), status.getWantedVoters());
   }
 
   /// Returns the expected number of voters in a cluster of `count` nodes: the largest odd number
-  /// that does not exceed `count`, but at most three.
-  private static int votersOf(int count) {
-    return Math.min(3, count % 2 == 0 ? count - 1 : count);
+  /// that does not exceed `count`, but at most `wanted`.
+  private static int votersOf(int count, int wanted) {
+    return Math.min(wanted, count % 2 == 0 ? count - 1 : count);
   }
 
   private static boolean isReady(NodeStatus node) {

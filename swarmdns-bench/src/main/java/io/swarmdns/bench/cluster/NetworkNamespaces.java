@@ -132,9 +132,10 @@ public final class NetworkNamespaces implements AutoCloseable {
     return NETWORKS + network + "." + node;
   }
 
-  /// Returns the prefix that makes a command run in a node's namespace.
+  /// Returns the prefix that makes a command run in a node's namespace. `ip netns exec` would also
+  /// copy the mounts, and so keep the other nodes' file systems in use.
   public List<String> execPrefix(int node) {
-    return List.of("ip", "netns", "exec", namespace(node));
+    return List.of("nsenter", "--net=/run/netns/" + namespace(node));
   }
 
   /// Runs a command in a node's namespace.
@@ -178,7 +179,34 @@ public final class NetworkNamespaces implements AutoCloseable {
     runIn(node, "nft", rules.append('}').toString());
   }
 
-  /// Removes all drop rules from a node's namespace.
+  /// Drops the packets from other nodes that match an nftables expression. Unlike [#partition],
+  /// this keeps the node's other rules.
+  ///
+  /// @param name identifies the rule for [#removeRule]
+  public void addRule(int node, String name, String match)
+      throws IOException, InterruptedException {
+    runIn(
+        node,
+        "nft",
+        "table ip %s { chain in { type filter hook input priority 0; ip saddr != { %s, %s } %s drop; }; }"
+            .formatted(name, address(HOST), address(node), match));
+  }
+
+  /// Reverts [#addRule].
+  public void removeRule(int node, String name) throws IOException, InterruptedException {
+    runIn(node, "nft", "delete table ip " + name);
+  }
+
+  /// Returns a node's TCP connections, each as `LOCAL-PORT . PEER-PORT` for a set of nftables.
+  public List<String> connections(int node) throws IOException, InterruptedException {
+    return run("ss", "--net", namespace(node), "-Htn", "state", "established")
+        .lines()
+        .map(line -> line.replaceFirst(".*:(\\d+) .*:(\\d+) *", "$1 . $2"))
+        .distinct()
+        .toList();
+  }
+
+  /// Removes the rules of [#partition] and [#dropPackets] from a node's namespace.
   public void heal(int node) throws IOException, InterruptedException {
     runIn(node, "nft", "table ip swarm {}; delete table ip swarm");
   }

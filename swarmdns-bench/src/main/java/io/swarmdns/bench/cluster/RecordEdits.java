@@ -110,6 +110,15 @@ public final class RecordEdits {
     return request(changeset, Wait.COMMITTED);
   }
 
+  /// Returns a request that replaces the record of [#texts], if that record has the expected text.
+  public static EditRequest compareAndSet(String origin, String expected, String next) {
+    var condition =
+        Precondition.newBuilder().setOrigin(origin).setRrsetEquals(text("text", "TXT", expected));
+    return request(
+        texts(origin, List.of(next)).getChangeset().toBuilder().addPreconditions(condition),
+        Wait.COMMITTED);
+  }
+
   /// Returns the relative owner name of the record that a step of an edit chain adds.
   public static String owner(String chain, int number) {
     return chain + "-" + number;

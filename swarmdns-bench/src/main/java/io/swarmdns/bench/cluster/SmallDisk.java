@@ -21,7 +21,7 @@ public final class SmallDisk implements AutoCloseable {
   /// Unmounts all file systems below the directory. An earlier test run that was killed might have
   /// left some mounted.
   public static void unmountBelow(Path directory) throws IOException, InterruptedException {
-    for (String line : Files.readAllLines(Path.of("/proc/mounts"))) {
+    for (String line : Files.readAllLines(Path.of("/proc/mounts")).reversed()) {
       String mount = line.split(" ", 3)[1];
       if (Path.of(mount).startsWith(directory.toAbsolutePath())) {
         run("umount", "--lazy", mount);
@@ -48,13 +48,18 @@ public final class SmallDisk implements AutoCloseable {
 
   /// Fills the file system completely.
   public void fill() throws IOException {
+    fill(filler());
+  }
+
+  /// Writes a file until its file system is full.
+  public static void fill(Path filler) throws IOException {
     byte[] block = new byte[BLOCK_BYTES];
-    try (OutputStream out = Files.newOutputStream(filler())) {
+    try (OutputStream out = Files.newOutputStream(filler)) {
       while (true) {
         out.write(block);
       }
     } catch (IOException e) {
-      if (!Files.exists(filler())) {
+      if (!Files.exists(filler)) {
         throw e;
       }
       // The write failed because the file system is full, as intended.

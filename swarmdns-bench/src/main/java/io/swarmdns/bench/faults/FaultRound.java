@@ -9,27 +9,32 @@ import io.swarmdns.bench.cluster.EditChainWriter;
 import io.swarmdns.bench.cluster.RecordEdits;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.SplittableRandom;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.LongStream;
+import java.util.stream.Collectors;
 
-/// Injects one fault while edits are submitted to every node. Then checks that each acknowledged
-/// edit was applied exactly once, and that all queries were answered correctly.
+/// Injects the faults of one [FaultPlan] while edits are submitted to every node. Then checks that
+/// each acknowledged edit was applied exactly once, and that all queries were answered correctly.
 final class FaultRound {
   /// The minimum number of writers. A cluster with more nodes than this gets one writer per node.
   /// Additional writers would use so much CPU time that nodes on a shared machine could not start.
   private static final int WRITERS = 6;
 
-  private static final int PACE_MILLIS = 100;
-  private static final int BEFORE_MILLIS_MIN = 500;
-  private static final int BEFORE_MILLIS_MAX = 2_000;
+  private static final int PACE_MILLIS = 200;
+
+  /// Within this time, changes must resume and the status must be right.
+  static final Duration RESUME_MAX = Duration.ofSeconds(15);
 
   /// How long edits continue after the cluster is healthy again.
   private static final long AFTER_MILLIS = 1_000;
@@ -40,16 +45,23 @@ final class FaultRound {
 
   private final SoakCluster cluster;
   private final int number;
+  private final List<ActiveFault> faults = new ArrayList<>();
+  private final List<EditChainWriter> writers = new ArrayList<>();
+  private final StringJoiner description = new StringJoiner(", ");
   private final List<String> problems = new ArrayList<>();
+
+  /// The start of each fault, followed by the times of the repair and of the round's end.
+  private final List<Long> eventNanos = new ArrayList<>();
 
   /// The results of one fault.
   ///
   /// @param description a human-readable description of the fault and the affected node
   /// @param gapMillis the longest time that any one placement group went without acknowledging an
-  ///   edit
+  ///   edit, although it had a healthy majority
   /// @param problems human-readable descriptions of the failed checks; empty if there were none
   record Outcome(
       String description,
+      int operations,
       int edits,
       int lostEdits,
       int doubledEdits,
@@ -72,52 +84,114 @@ final class FaultRound {
     this.number = number;
   }
 
-  /// Injects a fault into one node of a healthy cluster, and waits until the cluster is healthy
-  /// again.
+  /// Injects faults into a healthy cluster, and waits until the cluster is healthy again.
   ///
   /// @param number a number that is unique to this round, used in its zone names
   /// @throws IOException if the cluster does not become healthy again, or the nodes' zones differ
-  static Outcome run(
-      SoakCluster cluster,
-      SoakNode victim,
-      NodeDisruption incident,
-      SplittableRandom random,
-      int number)
+  static Outcome run(SoakCluster cluster, FaultPlan plan, int number)
       throws IOException, InterruptedException {
-    return new FaultRound(cluster, number).run(victim, incident, random);
-  }
-
-  private Outcome run(SoakNode victim, NodeDisruption incident, SplittableRandom random)
-      throws IOException, InterruptedException {
-    var processes = cluster.processes();
-    var groups = createZones();
-    var writers = startWriters(List.copyOf(groups.keySet()));
-    TimeUnit.MILLISECONDS.sleep(random.nextInt(BEFORE_MILLIS_MIN, BEFORE_MILLIS_MAX));
-    boolean wasLeader = processes.leader().filter(victim.process()::equals).isPresent();
-    long injected = System.nanoTime();
-    String what = victim.process().name() + (wasLeader ? " (leader) " : " ");
+    var round = new FaultRound(cluster, number);
     try {
-      what += incident.inject(victim, random);
-      cluster.awaitHealthy();
-      TimeUnit.MILLISECONDS.sleep(AFTER_MILLIS);
-      end(writers);
+      return round.run(plan);
     } catch (IOException e) {
-      for (EditChainWriter writer : writers) {
+      for (var writer : round.writers) {
         writer.abandon();
       }
-      throw new IOException(what + ": " + ExceptionText.of(e), e);
+      throw new IOException(round.description + ": " + ExceptionText.of(e), e);
     }
-    double gap = gapMillis(writers, groups, injected, System.nanoTime());
-    String times = victim.takeStartReport() + awaitEqual(writers);
-    return check(what + times, writers, gap);
   }
 
-  /// Creates one zone per writer.
+  private Outcome run(FaultPlan plan) throws IOException, InterruptedException {
+    var groups = createZones();
+    var registerZone = groups.pollFirstEntry();
+    var voters = cluster.voters();
+    var register = new RegisterWorkload(cluster, registerZone.getKey());
+    try (register) {
+      disrupt(plan, groups, register);
+      cluster.awaitHealthy();
+      TimeUnit.MILLISECONDS.sleep(AFTER_MILLIS);
+      eventNanos.add(System.nanoTime());
+      end();
+    }
+    var pauses = new PauseCheck(faults, eventNanos);
+    long gapNanos = 0;
+    for (var group : Set.copyOf(groups.values())) {
+      gapNanos =
+          Math.max(
+              gapNanos,
+              pauses.longestNanos(
+                  voters.getOrDefault(group, cluster.nodes()),
+                  _ ->
+                      writers.stream()
+                          .filter(writer -> group.equals(groups.get(writer.origin())))
+                          .flatMapToLong(writer -> Arrays.stream(writer.acknowledged()))));
+    }
+    if (register.operations() > 0) {
+      gapNanos =
+          Math.max(
+              gapNanos,
+              pauses.longestNanos(
+                  voters.getOrDefault(registerZone.getValue(), cluster.nodes()),
+                  register::acknowledgedAt));
+    }
+    if (gapNanos > RESUME_MAX.toNanos()) {
+      problems.add("changes did not resume in time, although a healthy majority existed");
+    }
+    var times =
+        cluster.nodes().stream().map(SoakNode::takeStartReport).collect(Collectors.joining())
+            + awaitEqual();
+    problems.addAll(register.check(faults));
+    return check(description + times, register.operations(), gapNanos / 1e6);
+  }
+
+  /// Starts the clients and the faults, and repairs the faults at the end.
+  private void disrupt(FaultPlan plan, Map<String, Integer> groups, RegisterWorkload register)
+      throws IOException, InterruptedException {
+    var leader = cluster.processes().leader();
+    try {
+      for (var step : plan.steps()) {
+        if (!plan.isQuiet()) {
+          startClients(groups.keySet(), register);
+        }
+        Thread.sleep(step.delay());
+        long startNanos = System.nanoTime();
+        var fault = step.injector().inject();
+        faults.add(fault);
+        eventNanos.add(writers.isEmpty() ? System.nanoTime() : startNanos);
+        description.add(
+            step.node()
+                + (leader.equals(Optional.of(step.node().process())) ? " (leader) " : " ")
+                + fault.description());
+        startClients(groups.keySet(), register);
+      }
+      description.add(
+          "for "
+              + plan.duration().toSeconds()
+              + " s"
+              + (plan.isQuiet() ? " after a quiet period" : ""));
+      Thread.sleep(plan.duration());
+      if (plan.duration().compareTo(RESUME_MAX) >= 0) {
+        var zones = new TreeMap<>(Map.of(0, SoakCluster.ROOT_ZONE));
+        groups.forEach((origin, group) -> zones.putIfAbsent(group, origin));
+        problems.addAll(new StatusCheck(cluster.setup().swarmctl(), zones).run(cluster.nodes()));
+      }
+    } finally {
+      for (var fault : faults) {
+        fault.repair().run();
+      }
+    }
+    for (var node : cluster.nodes()) {
+      node.awaitStarted();
+    }
+    eventNanos.add(System.nanoTime());
+  }
+
+  /// Creates one zone per writer, and one for the [RegisterWorkload].
   ///
   /// @return each zone's placement group, by origin
-  private Map<String, Integer> createZones() throws IOException, InterruptedException {
-    var groups = new HashMap<String, Integer>();
-    for (int i = 0; i < Math.max(WRITERS, cluster.nodes().size()); i++) {
+  private SortedMap<String, Integer> createZones() throws IOException, InterruptedException {
+    var groups = new TreeMap<String, Integer>();
+    for (int i = 0; i <= Math.max(WRITERS, cluster.nodes().size()); i++) {
       String origin = "w" + i + ".r" + number + ".test.";
       cluster.processes().edit(RecordEdits.create(origin));
       // The other nodes learn of the zone and its placement group shortly after the commit. Wait
@@ -145,27 +219,28 @@ final class FaultRound {
     }
   }
 
-  /// Starts one writer per zone. Each writer tries the nodes in a different order, so that every
-  /// node is the first choice of at least one writer.
-  private List<EditChainWriter> startWriters(List<String> origins) {
-    var writers = new ArrayList<EditChainWriter>();
+  /// Starts the clients, unless they are running. Each writer tries the nodes in a different order,
+  /// so that every node is the first choice of at least one writer.
+  private void startClients(Set<String> origins, RegisterWorkload register) {
+    if (!writers.isEmpty()) {
+      return;
+    }
+    register.start();
     var admins = new ArrayList<>(cluster.processes().admins());
     for (String origin : origins) {
       Collections.rotate(admins, 1);
       writers.add(EditChainWriter.start(origin, admins, PACE_MILLIS));
     }
-    return writers;
   }
 
-  private void end(List<EditChainWriter> writers) throws InterruptedException {
+  private void end() throws InterruptedException {
     for (EditChainWriter writer : writers) {
       writer.end();
       writer.failure().ifPresent(e -> problems.add(writer.origin() + ": " + ExceptionText.of(e)));
     }
   }
 
-  private String awaitEqual(List<EditChainWriter> writers)
-      throws IOException, InterruptedException {
+  private String awaitEqual() throws IOException, InterruptedException {
     long startNanos = System.nanoTime();
     for (EditChainWriter writer : writers) {
       cluster.processes().awaitEqual(writer.origin());
@@ -181,7 +256,7 @@ final class FaultRound {
     return String.format("; the nodes converged %.1f s after the last change", seconds);
   }
 
-  private Outcome check(String what, List<EditChainWriter> writers, double gapMillis)
+  private Outcome check(String what, int operations, double gapMillis)
       throws IOException, InterruptedException {
     int edits = 0;
     int lost = 0;
@@ -205,34 +280,6 @@ final class FaultRound {
       problems.addAll(node.checker().takeExamples());
       queries = queries.plus(node.checker().takeFindings());
     }
-    return new Outcome(what, edits, lost, doubled, gapMillis, queries, problems);
-  }
-
-  /// Returns the longest time that any one placement group went without acknowledging an edit,
-  /// ignoring intervals that ended before the fault. Groups are evaluated separately, because each
-  /// has its own leader.
-  private static double gapMillis(
-      List<EditChainWriter> writers,
-      Map<String, Integer> groups,
-      long injectedNanos,
-      long endNanos) {
-    long longest = 0;
-    for (Integer group : groups.values().stream().distinct().toList()) {
-      long[] times =
-          LongStream.concat(
-                  writers.stream()
-                      .filter(writer -> group.equals(groups.get(writer.origin())))
-                      .flatMapToLong(writer -> Arrays.stream(writer.acknowledged())),
-                  LongStream.of(endNanos))
-              .map(nanos -> nanos - injectedNanos)
-              .sorted()
-              .toArray();
-      for (int i = 1; i < times.length; i++) {
-        if (times[i] >= 0) {
-          longest = Math.max(longest, times[i] - times[i - 1]);
-        }
-      }
-    }
-    return longest / 1e6;
+    return new Outcome(what, operations, edits, lost, doubled, gapMillis, queries, problems);
   }
 }

@@ -1,11 +1,9 @@
 package io.swarmdns.bench.faults;
 
-import io.swarmdns.bench.cluster.BenchNodeConfig;
-import io.swarmdns.bench.cluster.NetworkNamespaces;
-import io.swarmdns.bench.cluster.NodeLauncher;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayDeque;
@@ -14,36 +12,39 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 
-/// Injects a series of single-node faults, one at a time. If the cluster does not recover from a
-/// fault, the nodes' files are saved for diagnosis and the run continues with a new cluster.
-///
-/// @param program the launcher for the nodes
-/// @param directory the parent of the nodes' directories; diagnostics are saved in its `kept`
-///   subdirectory
-/// @param groups the number of placement groups
-public record FaultRun(
-    NodeLauncher program,
-    NetworkNamespaces network,
-    BenchNodeConfig.Ports ports,
-    Path directory,
-    int groups) {
+/// Injects a series of faults, one or two at a time. If the cluster does not recover, the nodes'
+/// files are saved in the subdirectory `kept`, and the run continues with a new cluster. Not
+/// thread-safe.
+public final class FaultRun {
   private static final int BROKEN_MAX = 10;
+  private static final int DEFAULT_VOTERS = 3;
 
-  /// Injects `count` faults and prints the result of each.
-  ///
+  private final SoakSetup setup;
+  private final long seed;
+  private final SplittableRandom random;
+  private final FaultTotals result = new FaultTotals();
+  private int rounds;
+
   /// @param seed the random seed that selects each fault's kind, target node and parameters
-  public FaultTotals run(List<NodeFault> kinds, int count, long seed)
+  public FaultRun(SoakSetup setup, long seed) {
+    this.setup = setup;
+    this.seed = seed;
+    random = new SplittableRandom(seed);
+  }
+
+  /// Injects `count` faults and prints the result of each round.
+  public FaultTotals run(List<NodeFault> kinds, int count)
       throws IOException, InterruptedException {
-    var random = new SplittableRandom(seed);
-    var result = new FaultTotals();
     int broken = 0;
     var faults = new ArrayDeque<>(shuffled(kinds, count, seed));
     while (!faults.isEmpty() && broken <= BROKEN_MAX) {
-      try (var cluster = SoakCluster.create(program, network, ports, directory, groups)) {
-        if (!injectAll(cluster, faults, random, result)) {
+      try (var cluster = SoakCluster.create(setup)) {
+        cluster.prepareFaults();
+        if (!injectAll(cluster, faults)) {
           broken++;
-          Path kept = directory.resolve("kept").resolve("fault-" + result.faults());
+          Path kept = setup.directory().resolve("kept").resolve("fault-" + result.faults());
           cluster.saveDiagnostics(kept);
           System.out.println("  the nodes' data and logs were saved in " + kept);
         }
@@ -65,38 +66,77 @@ public record FaultRun(
   }
 
   /// @return whether the cluster recovered from every fault
-  private static boolean injectAll(
-      SoakCluster cluster,
-      ArrayDeque<NodeFault> faults,
-      SplittableRandom random,
-      FaultTotals result)
-      throws IOException, InterruptedException {
-    while (!faults.isEmpty()) {
-      var fault = faults.removeFirst();
-      var started = LocalTime.now(ZoneId.systemDefault());
-      int number = result.faults() + 1;
-      try {
-        var victim = cluster.nodes().get(random.nextInt(cluster.nodes().size()));
-        var outcome = FaultRound.run(cluster, victim, fault, random.split(), number);
-        result.add(fault, outcome);
-        System.out.printf(
-            "%tT  %d %s: changes paused for %.1f s; %s; %s%n",
-            started,
-            number,
-            fault.label(),
-            outcome.gapMillis() / 1e3,
-            outcome.description(),
-            outcome.queries());
-        outcome.problems().forEach(problem -> System.out.println("  WRONG: " + problem));
-      } catch (IOException e) {
-        result.addBroken(fault);
-        System.out.printf(
-            "%tT  %d %s: WRONG: the cluster did not recover: %s%n",
-            started, number, fault.label(), ExceptionText.of(e));
-        return false;
+  private boolean injectAll(SoakCluster cluster, ArrayDeque<NodeFault> faults)
+      throws InterruptedException {
+    boolean hasRecovered = setVoters(cluster, setup.voters());
+    while (hasRecovered && !faults.isEmpty()) {
+      var kinds = new ArrayList<>(List.of(faults.removeFirst()));
+      if (random.nextBoolean() && !faults.isEmpty() && !faults.getFirst().destroysData()) {
+        kinds.add(faults.removeFirst());
       }
+      hasRecovered = runRound(cluster, kinds, plan(cluster, kinds, random.split()));
     }
-    return true;
+    return hasRecovered && setVoters(cluster, DEFAULT_VOTERS);
+  }
+
+  private boolean setVoters(SoakCluster cluster, int voters) throws InterruptedException {
+    return setup.voters() == DEFAULT_VOTERS
+        || runRound(
+            cluster,
+            List.of(),
+            FaultPlan.ofAction(
+                cluster.nodes().getFirst(),
+                "set " + voters + " voters",
+                () -> cluster.setVoters(voters)));
+  }
+
+  /// Assigns each fault to a different node, and prefers the leader of group 0.
+  private static FaultPlan plan(
+      SoakCluster cluster, List<NodeFault> kinds, SplittableRandom random) {
+    var victims = new ArrayList<>(cluster.nodes());
+    Collections.shuffle(victims, random);
+    int position = random.nextInt(kinds.size());
+    if (random.nextBoolean()) {
+      cluster
+          .processes()
+          .leader()
+          .ifPresent(leader ->
+              Collections.swap(victims, position, victims.indexOf(cluster.node(leader.name()))));
+    }
+    boolean isQuiet = random.nextInt(3) == 0;
+    var steps = new ArrayList<FaultPlan.Step>();
+    for (var kind : kinds) {
+      var victim = victims.get(steps.size());
+      var delay =
+          Duration.ofMillis(random.nextInt(2_000)).plusSeconds(isQuiet && steps.isEmpty() ? 5 : 0);
+      steps.add(new FaultPlan.Step(victim, delay, () -> kind.inject(cluster, victim, random)));
+    }
+    var duration =
+        random.nextInt(3) == 0 ? Duration.ofMillis(random.nextInt(8_000)) : FaultRound.RESUME_MAX;
+    return new FaultPlan(steps, duration, isQuiet);
+  }
+
+  private boolean runRound(SoakCluster cluster, List<NodeFault> kinds, FaultPlan plan)
+      throws InterruptedException {
+    var title =
+        "%tT  %d %s"
+            .formatted(
+                LocalTime.now(ZoneId.systemDefault()),
+                result.faults() + kinds.size(),
+                kinds.stream().map(NodeFault::label).collect(Collectors.joining(" and ")));
+    try {
+      var outcome = FaultRound.run(cluster, plan, ++rounds);
+      result.add(kinds, outcome);
+      System.out.printf(
+          "%s: changes paused for %.1f s; %s; %s%n",
+          title, outcome.gapMillis() / 1e3, outcome.description(), outcome.queries());
+      outcome.problems().forEach(problem -> System.out.println("  WRONG: " + problem));
+      return true;
+    } catch (IOException e) {
+      result.addBroken(kinds);
+      System.out.printf("%s: WRONG: the cluster did not recover: %s%n", title, ExceptionText.of(e));
+      return false;
+    }
   }
 
   /// Adds up the `RESULT` lines of several runs.

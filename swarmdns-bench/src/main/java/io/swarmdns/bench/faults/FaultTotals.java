@@ -1,6 +1,7 @@
 package io.swarmdns.bench.faults;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -19,10 +20,10 @@ public final class FaultTotals {
     }
   }
 
-  /// Adds the results of one fault.
-  void add(NodeFault fault, FaultRound.Outcome outcome) {
-    add("faults", 1);
-    add(fault.label(), 1);
+  /// Adds the results of one round.
+  void add(List<NodeFault> faults, FaultRound.Outcome outcome) {
+    count(faults);
+    add("operations", outcome.operations());
     add("edits", outcome.edits());
     add("lost_edits", outcome.lostEdits());
     add("doubled_edits", outcome.doubledEdits());
@@ -35,10 +36,15 @@ public final class FaultTotals {
     add(GAP, Math.round(outcome.gapMillis()));
   }
 
-  /// Adds a fault from which the cluster did not recover.
-  void addBroken(NodeFault fault) {
-    add("faults", 1);
-    add(fault.label(), 1);
+  private void count(List<NodeFault> faults) {
+    add("faults", faults.size());
+    add("overlapping", faults.size() > 1 ? faults.size() : 0);
+    faults.forEach(fault -> add(fault.label(), 1));
+  }
+
+  /// Adds faults from which the cluster did not recover.
+  void addBroken(List<NodeFault> faults) {
+    count(faults);
     add("wrong_faults", 1);
     add("broken_swarms", 1);
   }

@@ -12,7 +12,6 @@ import io.swarmdns.testkit.wire.UdpClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,9 +28,9 @@ import org.xbill.DNS.Type;
 /// Tests traffic steering, private zones and views during and after an upgrade. Each of two nodes
 /// holds some of the zones, so the nodes relay queries and changes to each other.
 ///
-/// @param upgrade provides the builds and the network
-/// @param swarmctl the command-line client of the new build
-public record FeatureUpgrade(UpgradeRun upgrade, Path swarmctl) {
+/// @param setup provides the network, the old build and the new `swarmctl`
+/// @param after the launcher of the new build
+public record FeatureUpgrade(SoakSetup setup, NodeLauncher after) {
   private static final int GROUPS = 4;
   private static final int ZONES = 4;
   private static final int PAYLOAD_BYTES = 1232;
@@ -40,15 +39,15 @@ public record FeatureUpgrade(UpgradeRun upgrade, Path swarmctl) {
   /// @throws IOException if a check fails
   public void run() throws IOException, InterruptedException, StatusException {
     var homes = List.of(home(1), home(2));
-    try (var cluster = upgrade.network().createCluster(upgrade.before(), homes)) {
-      var zones = PlacedZones.create(cluster, GROUPS, 1, ZONES, upgrade.directory());
+    try (var cluster = setup.network().createCluster(setup.program(), homes)) {
+      var zones = PlacedZones.create(cluster, GROUPS, 1, ZONES, setup.directory());
       var first = cluster.node(0);
       if (zones.at(first, true).isEmpty() || zones.at(first, false).isEmpty()) {
         throw new IOException("one node holds all zones, so no query is relayed");
       }
       // Views and steering need the same feature level.
       boolean hadFeatures = error(first, "view create earlier --from 198.51.100.0/24").isEmpty();
-      install(cluster, 0, upgrade.after());
+      install(cluster, 0, after);
       awaitAnswers(cluster, zones, "www", "192.0.2.2");
       if (hadFeatures) {
         System.out.println("the earlier build has views and steering, so refusals are not tested");
@@ -56,7 +55,7 @@ public record FeatureUpgrade(UpgradeRun upgrade, Path swarmctl) {
         requireRefusals(cluster, zones);
         requireRefusalsOfViews(cluster, zones);
       }
-      install(cluster, 1, upgrade.after());
+      install(cluster, 1, after);
       Await.until(
           "the pool is created",
           BenchCluster.TIMEOUT,
@@ -74,16 +73,16 @@ public record FeatureUpgrade(UpgradeRun upgrade, Path swarmctl) {
   }
 
   private BenchNodeConfig home(int number) {
-    var directory = upgrade.directory().resolve("steering" + number);
+    var directory = setup.directory().resolve("steering" + number);
     return BenchNodeConfig.of(
-        "n" + number, upgrade.network().address(number), upgrade.ports(), directory);
+        "n" + number, setup.network().address(number), setup.ports(), directory);
   }
 
   private void install(BenchCluster cluster, int index, NodeLauncher program)
       throws IOException, InterruptedException {
     var node = cluster.node(index);
     var _ = node.stop();
-    node.install(program.wrappedIn(upgrade.network().execPrefix(index + 1)));
+    node.install(program.wrappedIn(setup.network().execPrefix(index + 1)));
     node.start();
     cluster.awaitHealthy();
   }
@@ -106,7 +105,7 @@ public record FeatureUpgrade(UpgradeRun upgrade, Path swarmctl) {
       throws IOException, InterruptedException {
     var file =
         Files.writeString(
-            upgrade.directory().resolve("private.zone"),
+            setup.directory().resolve("private.zone"),
             "@ 60 SOA ns.test. a.test. 1 60 60 60 60\n@ 60 NS ns.test.\n");
     for (var node : cluster.nodes()) {
       requireRefusal(node, "view create office --from 10.0.0.0/8");
@@ -170,7 +169,7 @@ public record FeatureUpgrade(UpgradeRun upgrade, Path swarmctl) {
   private String swarmctl(BenchNode node, String arguments)
       throws IOException, InterruptedException {
     var command = new ArrayList<>(List.of("env", "SWARMCTL_SOCKET=" + node.home().adminSocket()));
-    command.add(swarmctl.toString());
+    command.add(setup.swarmctl().toString());
     command.addAll(List.of(arguments.split(" ", 6))); // the sixth word is the record's data
     return ExternalCommand.run(command.toArray(String[]::new));
   }

@@ -4,56 +4,48 @@ import io.grpc.StatusException;
 import io.swarmdns.bench.cluster.Await;
 import io.swarmdns.bench.cluster.BenchCluster;
 import io.swarmdns.bench.cluster.BenchNodeConfig;
-import io.swarmdns.bench.cluster.NetworkNamespaces;
-import io.swarmdns.bench.cluster.NodeLauncher;
 import io.swarmdns.bench.cluster.PlacedZones;
 import io.swarmdns.bench.cluster.RecordEdits;
-import io.swarmdns.bench.cluster.SmallDisk;
+import io.swarmdns.proto.Grant;
+import io.swarmdns.proto.NodeStatus;
+import io.swarmdns.proto.SetVotersRequest;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
 
 /// A cluster in which each node has its own file system and network namespace, and is queried
 /// continuously. Not thread-safe.
 final class SoakCluster implements AutoCloseable {
-  private static final int DISK_MEBIBYTES = 256;
+  /// A zone in group 0. Its records make the snapshot several chunks long.
+  static final String ROOT_ZONE = "root.test.";
 
-  /// The number of primary nodes per placement group. With three, a group survives the failure of
-  /// any one node.
-  private static final int COPIES = 3;
+  private static final int ROOT_ZONE_RECORDS = 20_000;
 
-  private final NetworkNamespaces network;
-  private final Path directory;
-  private final int groups;
+  private final SoakSetup setup;
   private final ExpectedNames names = new ExpectedNames();
-  private final List<SmallDisk> disks = new ArrayList<>();
+  private final List<SoakDisk> disks = new ArrayList<>();
   private final List<SoakNode> nodes = new ArrayList<>();
   private List<String> expiredZones = List.of();
   private BenchCluster processes = new BenchCluster();
 
-  private SoakCluster(NetworkNamespaces network, Path directory, int groups) {
-    this.network = network;
-    this.directory = directory;
-    this.groups = groups;
+  private String apiKey = "";
+
+  private SoakCluster(SoakSetup setup) {
+    this.setup = setup;
   }
 
   /// Creates a cluster with one node per namespace of the network.
-  ///
-  /// @param directory the parent of the nodes' directories
-  /// @param groups the number of placement groups; with 1, every node holds every zone
-  static SoakCluster create(
-      NodeLauncher program,
-      NetworkNamespaces network,
-      BenchNodeConfig.Ports ports,
-      Path directory,
-      int groups)
-      throws IOException, InterruptedException {
-    var cluster = new SoakCluster(network, directory, groups);
+  static SoakCluster create(SoakSetup setup) throws IOException, InterruptedException {
+    var cluster = new SoakCluster(setup);
     try {
-      cluster.begin(program, ports, network.count());
+      cluster.begin();
       return cluster;
     } catch (IOException | InterruptedException | RuntimeException e) {
       cluster.close();
@@ -61,29 +53,109 @@ final class SoakCluster implements AutoCloseable {
     }
   }
 
-  private void begin(NodeLauncher program, BenchNodeConfig.Ports ports, int count)
-      throws IOException, InterruptedException {
+  private void begin() throws IOException, InterruptedException {
     var homes = new ArrayList<BenchNodeConfig>();
-    for (int i = 1; i <= count; i++) {
-      var disk = SmallDisk.mount(directory.resolve("disk" + i), DISK_MEBIBYTES);
+    for (int i = 1; i <= setup.network().count(); i++) {
+      var disk = new SoakDisk(setup, i);
       disks.add(disk);
       homes.add(
-          BenchNodeConfig.of("n" + i, network.address(i), ports, directory.resolve("n" + i))
+          BenchNodeConfig.of(
+                  "n" + i,
+                  setup.network().address(i),
+                  setup.ports(),
+                  setup.directory().resolve("n" + i))
               .withData(disk.data()));
     }
-    processes = network.createCluster(program, homes);
-    if (groups > 1) {
+    processes =
+        BenchCluster.create(
+            homes, home -> setup.launcher(setup.program(), homes.indexOf(home) + 1));
+    for (int i = 0; i < homes.size(); i++) {
+      nodes.add(new SoakNode(processes.node(i), disks.get(i), setup, i + 1, names));
+    }
+  }
+
+  /// Prepares the cluster for the [NodeFault]s and the [RegisterClient]s.
+  void prepareFaults() throws IOException, InterruptedException {
+    var admin = processes.node(0).admin();
+    admin.grant(Grant.Verb.UPDATE, setup.clients());
+    admin.callWhenSupported(_ -> apiKey = admin.createApiKey());
+    var zone =
+        new StringBuilder("@ 60 SOA ns.test. a.test. 1 3600 600 86400 60\n@ 60 NS ns.test.\n");
+    for (int i = 0; i < ROOT_ZONE_RECORDS; i++) {
+      zone.append("%s 60 TXT %s\n".formatted(UUID.randomUUID(), UUID.randomUUID()));
+    }
+    try {
+      admin.importZone(ROOT_ZONE, Files.writeString(setup.directory().resolve("root.zone"), zone));
+    } catch (StatusException e) {
+      throw new IOException("importing the zone " + ROOT_ZONE + " failed", e);
+    }
+    for (var node : nodes) {
+      node.stop(); // writes a snapshot
+    }
+    for (var node : nodes) {
+      node.start();
+    }
+    processes.awaitHealthy();
+    if (setup.groups() > 1) {
       spread();
     }
-    for (int i = 0; i < count; i++) {
-      nodes.add(new SoakNode(processes.node(i), disks.get(i), network, i + 1, names));
+    awaitHealthy();
+    nodes.forEach(SoakNode::takeStartReport);
+  }
+
+  /// Sets the number of voters, and waits until every group has that many.
+  void setVoters(int count) throws IOException, InterruptedException {
+    processes
+        .node(0)
+        .admin()
+        .callWhenSupported(
+            admin -> admin.setVoters(SetVotersRequest.newBuilder().setVoters(count).build()));
+    Await.until(
+        "every group has " + count + " voters",
+        BenchCluster.TIMEOUT,
+        () -> voters().values().stream().allMatch(voters -> voters.size() == count));
+  }
+
+  /// Returns the voters of each placement group, as the first node sees them.
+  Map<Integer, List<SoakNode>> voters() throws IOException {
+    var status =
+        BenchCluster.status(processes.node(0))
+            .orElseThrow(() -> new IOException("n1 reports no status"));
+    var voters = new TreeMap<Integer, List<SoakNode>>();
+    for (var member : status.getNodesList()) {
+      var node = node(member.getMetadata().getName());
+      if (member.getVote() == NodeStatus.Vote.VOTER || member.getVote() == NodeStatus.Vote.LEADER) {
+        voters.computeIfAbsent(0, _ -> new ArrayList<>()).add(node);
+      }
+      for (var group : member.getMetadata().getGroupsList()) {
+        if (group.getQuorum().getVotes()) {
+          voters.computeIfAbsent(group.getGroup(), _ -> new ArrayList<>()).add(node);
+        }
+      }
     }
+    return voters;
+  }
+
+  SoakNode node(String name) {
+    return nodes.stream()
+        .filter(node -> node.process().name().equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  SoakSetup setup() {
+    return setup;
+  }
+
+  /// Returns the key for the HTTP API, which exists after [#prepareFaults].
+  Optional<String> apiKey() {
+    return Optional.of(apiKey).filter(key -> !key.isEmpty());
   }
 
   private void spread() throws IOException, InterruptedException {
     var admin = processes.node(0).admin();
     try {
-      admin.spread(groups, COPIES);
+      admin.spread(setup.groups(), setup.voters());
     } catch (StatusException e) {
       throw new IOException("creating the placement groups failed", e);
     }
@@ -92,9 +164,9 @@ final class SoakCluster implements AutoCloseable {
   }
 
   private boolean isPlaced() {
-    return groups == 1
+    return setup.groups() == 1
         || processes.nodes().stream()
-            .allMatch(node -> PlacedZones.arePlaced(node.admin(), groups, COPIES));
+            .allMatch(node -> PlacedZones.arePlaced(node.admin(), setup.groups(), setup.voters()));
   }
 
   BenchCluster processes() {
@@ -121,8 +193,11 @@ final class SoakCluster implements AutoCloseable {
           for (SoakNode node : nodes) {
             node.supervise();
           }
-          return processes.isHealthy() && isPlaced();
+          return processes.isHealthy()
+              && isPlaced()
+              && nodes.stream().allMatch(SoakNode::isRunning);
         });
+    nodes.forEach(SoakNode::requireAnswers);
   }
 
   /// Deletes the zones that [ExpectedNames] dropped during the previous call, and lets it drop the
@@ -163,7 +238,7 @@ final class SoakCluster implements AutoCloseable {
   public void close() {
     nodes.forEach(SoakNode::close);
     processes.close();
-    for (SmallDisk disk : disks) {
+    for (SoakDisk disk : disks) {
       try {
         disk.close();
       } catch (IOException e) {

@@ -1,9 +1,9 @@
 package io.swarmdns.bench.faults;
 
+import io.swarmdns.bench.cluster.Await;
+import io.swarmdns.bench.cluster.BenchCluster;
 import io.swarmdns.bench.cluster.BenchNode;
-import io.swarmdns.bench.cluster.NetworkNamespaces;
 import io.swarmdns.bench.cluster.NodeLauncher;
-import io.swarmdns.bench.cluster.SmallDisk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,28 +19,26 @@ final class SoakNode implements AutoCloseable {
   private static final int CRASHES_MAX = 5;
 
   private final BenchNode process;
-  private final SmallDisk disk;
-  private final NetworkNamespaces network;
+  private final SoakDisk disk;
+  private final SoakSetup setup;
   private final int number;
   private final ExpectedAvailability availability = new ExpectedAvailability();
   private final QueryChecker checker;
   private final List<String> problems = new ArrayList<>();
+  private NodeLauncher build;
   private boolean starting;
+  private boolean isFrozen;
   private long startedNanos;
   private String start = "";
   private int crashes;
 
   /// @param process a node that is running and READY
   /// @param number the node's number in the network, starting at 1
-  SoakNode(
-      BenchNode process,
-      SmallDisk disk,
-      NetworkNamespaces network,
-      int number,
-      ExpectedNames names) {
+  SoakNode(BenchNode process, SoakDisk disk, SoakSetup setup, int number, ExpectedNames names) {
     this.process = process;
     this.disk = disk;
-    this.network = network;
+    this.setup = setup;
+    build = setup.program();
     this.number = number;
     checker = QueryChecker.start(process.name(), process.home().dns(), availability, names);
     availability.resume();
@@ -50,7 +48,16 @@ final class SoakNode implements AutoCloseable {
     return process;
   }
 
-  SmallDisk disk() {
+  int number() {
+    return number;
+  }
+
+  /// Returns whether the node has become READY, and has not been stopped or suspended since.
+  boolean isRunning() {
+    return process.isRunning() && !starting && !isFrozen;
+  }
+
+  SoakDisk disk() {
     return disk;
   }
 
@@ -60,7 +67,7 @@ final class SoakNode implements AutoCloseable {
 
   /// Sets the build that the node runs from its next start.
   void install(NodeLauncher program) {
-    process.install(program.wrappedIn(network.execPrefix(number)));
+    build = program;
   }
 
   void kill() throws InterruptedException {
@@ -76,6 +83,12 @@ final class SoakNode implements AutoCloseable {
   }
 
   void start() throws IOException {
+    startWith(List.of());
+  }
+
+  /// Starts the node through a wrapper command, such as `prlimit`.
+  void startWith(List<String> wrapper) throws IOException {
+    process.install(setup.launcher(build.wrappedIn(wrapper), number));
     availability.suspend();
     starting = true;
     startedNanos = System.nanoTime();
@@ -83,23 +96,32 @@ final class SoakNode implements AutoCloseable {
     process.start();
   }
 
+  /// Waits until a starting node has opened its ports, or has exited.
+  void awaitStarted() throws IOException, InterruptedException {
+    Await.until(
+        this + " has started",
+        BenchCluster.TIMEOUT,
+        () -> !process.isRunning() || BenchCluster.status(process).isPresent());
+  }
+
   void freeze() throws IOException, InterruptedException {
     availability.suspend();
     process.signal("STOP");
+    isFrozen = true;
   }
 
   void thaw() throws IOException, InterruptedException {
     process.signal("CONT");
+    isFrozen = false;
     availability.resume();
   }
 
-  void partition(NetworkNamespaces.Direction direction) throws IOException, InterruptedException {
+  /// Tolerates unanswered queries until [#requireAnswers] is called.
+  void excuseUntilHealthy() {
     availability.suspend();
-    network.partition(number, direction);
   }
 
-  void heal() throws IOException, InterruptedException {
-    network.heal(number);
+  void requireAnswers() {
     availability.resume();
   }
 
@@ -149,6 +171,11 @@ final class SoakNode implements AutoCloseable {
     var taken = List.copyOf(problems);
     problems.clear();
     return taken;
+  }
+
+  @Override
+  public String toString() {
+    return process.name();
   }
 
   /// Stops querying the node.

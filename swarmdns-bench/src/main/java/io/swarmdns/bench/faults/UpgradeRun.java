@@ -2,29 +2,19 @@ package io.swarmdns.bench.faults;
 
 import io.swarmdns.bench.cluster.Await;
 import io.swarmdns.bench.cluster.BenchCluster;
-import io.swarmdns.bench.cluster.BenchNodeConfig;
-import io.swarmdns.bench.cluster.NetworkNamespaces;
 import io.swarmdns.bench.cluster.NodeLauncher;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.SplittableRandom;
 
 /// Upgrades a cluster one node at a time while edits and queries continue. Checks that an upgraded
 /// node can be downgraded again as long as another node still runs the old build. Also checks that,
 /// once the cluster has raised its feature level, a downgraded node reports that its version is too
 /// old.
 ///
-/// @param before the launcher of the old build, with which the cluster is created
+/// @param setup describes the cluster, which is created with the old build
 /// @param after the launcher of the new build
-/// @param directory the parent of the nodes' directories
-public record UpgradeRun(
-    NodeLauncher before,
-    NodeLauncher after,
-    NetworkNamespaces network,
-    BenchNodeConfig.Ports ports,
-    Path directory) {
+public record UpgradeRun(SoakSetup setup, NodeLauncher after) {
   /// Part of the message that the leader logs when it raises the feature level.
   private static final String RAISED = "every node knows feature level";
 
@@ -44,22 +34,29 @@ public record UpgradeRun(
 
   /// @return true if no edit was lost or applied twice, and all query checks passed
   public boolean run() throws IOException, InterruptedException {
-    try (var cluster = SoakCluster.create(before, network, ports, directory, 1)) {
+    try (var cluster = SoakCluster.create(setup)) {
       boolean right = true;
       int number = 0;
       for (Step step : STEPS) {
-        NodeDisruption change =
-            (node, _) -> {
-              change(node, step.upgrade() ? after : before);
-              return step.upgrade() ? "was upgraded" : "was downgraded";
-            };
-        right &= run(cluster, step.node(), step.upgrade() ? "upgrade" : "back", change, ++number);
+        var node = cluster.nodes().get(step.node());
+        var plan =
+            FaultPlan.ofAction(
+                node,
+                step.upgrade() ? "was upgraded" : "was downgraded",
+                () -> change(node, step.upgrade() ? after : setup.program()));
+        right &= run(cluster, step.upgrade() ? "upgrade" : "back", plan, ++number);
       }
       Await.until(
           "the leader raises the feature level",
           BenchCluster.TIMEOUT,
           () -> isFeatureLevelRaised(cluster));
-      right &= run(cluster, 0, "too-late", (node, _) -> tryDowngrade(node), ++number);
+      var first = cluster.nodes().getFirst();
+      var plan =
+          FaultPlan.ofAction(
+              first,
+              "was downgraded, reported that its version is too old, and was upgraded again",
+              () -> tryDowngrade(first));
+      right &= run(cluster, "too-late", plan, ++number);
       return right;
     }
   }
@@ -73,8 +70,8 @@ public record UpgradeRun(
 
   /// Downgrades a node to the old build, waits for the node's warning that its version is too old,
   /// and then upgrades the node again. The failed downgrade must not lose data.
-  private String tryDowngrade(SoakNode node) throws IOException, InterruptedException {
-    change(node, before);
+  private void tryDowngrade(SoakNode node) throws IOException, InterruptedException {
+    change(node, setup.program());
     Await.until(
         "the downgraded node warns that its version is too old",
         BenchCluster.TIMEOUT,
@@ -88,7 +85,6 @@ public record UpgradeRun(
     var _ = node.checker().takeExamples();
     node.install(after);
     node.start();
-    return "was downgraded, reported that its version is too old, and was upgraded again";
   }
 
   private static boolean isFeatureLevelRaised(SoakCluster cluster) throws IOException {
@@ -100,11 +96,10 @@ public record UpgradeRun(
     return false;
   }
 
-  private static boolean run(
-      SoakCluster cluster, int index, String name, NodeDisruption change, int number)
+  private static boolean run(SoakCluster cluster, String name, FaultPlan plan, int number)
       throws IOException, InterruptedException {
-    var node = cluster.nodes().get(index);
-    var outcome = FaultRound.run(cluster, node, change, new SplittableRandom(), number);
+
+    var outcome = FaultRound.run(cluster, plan, number);
     var queries = outcome.queries();
     System.out.println(outcome.description());
     outcome.problems().forEach(problem -> System.out.println("  " + problem));

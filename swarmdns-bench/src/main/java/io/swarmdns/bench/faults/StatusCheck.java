@@ -1,0 +1,87 @@
+package io.swarmdns.bench.faults;
+
+import io.swarmdns.bench.cluster.AttemptResult;
+import io.swarmdns.bench.cluster.BenchNode;
+import io.swarmdns.bench.cluster.EditAttempt;
+import io.swarmdns.bench.cluster.RecordEdits;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
+
+/// Compares what `swarmctl status` says about changes through a node with the result of actual
+/// changes.
+///
+/// @param zones one zone of each placement group, by group
+record StatusCheck(Path swarmctl, Map<Integer, String> zones) {
+  private static final Pattern EXCEPTED =
+      Pattern.compile("except for zones in placement groups[^:]*: ([0-9, ]+)");
+  private static final long EDIT_TIMEOUT_MILLIS = 5_000;
+
+  /// Checks the running nodes concurrently, and describes the wrong statements.
+  List<String> run(List<SoakNode> nodes) throws IOException, InterruptedException {
+    try (var threads = Executors.newCachedThreadPool()) {
+      var checks =
+          nodes.stream()
+              .filter(SoakNode::isRunning)
+              .map(node -> threads.submit(() -> check(node.process())))
+              .toList();
+      var problems = new ArrayList<String>();
+      for (var check : checks) {
+        check.get().ifPresent(problems::add);
+      }
+      return problems;
+    } catch (ExecutionException e) {
+      throw new IOException("cannot check the status", e);
+    }
+  }
+
+  /// A difference counts only if it repeats, because an election may fall between the status and
+  /// the change.
+  private Optional<String> check(BenchNode node) throws IOException, InterruptedException {
+    return compare(node).isEmpty() ? Optional.empty() : compare(node);
+  }
+
+  private Optional<String> compare(BenchNode node) throws IOException, InterruptedException {
+    var command = new ProcessBuilder(swarmctl.toString(), "status").redirectErrorStream(true);
+    command.environment().put("SWARMCTL_SOCKET", node.home().adminSocket().toString());
+    String status;
+    try (var output = command.start().inputReader()) {
+      status = output.readAllAsString();
+    }
+    boolean isEditable = status.contains("zones can be changed");
+    if (!isEditable && !status.contains("no zone can be changed")) {
+      return Optional.of("swarmctl status failed at " + node.name() + ": " + status);
+    }
+    var excepted =
+        EXCEPTED
+            .matcher(status)
+            .results()
+            .flatMap(match -> Arrays.stream(match.group(1).split("[, ]+")))
+            .map(Integer::valueOf)
+            .toList();
+    for (var zone : zones.entrySet()) {
+      int group = zone.getKey();
+      if (isEditable || group == 0) {
+        var edit =
+            RecordEdits.texts(
+                zone.getValue(), List.of(UUID.randomUUID() + " " + RegisterClient.text(0)));
+        var result = EditAttempt.send(node.admin(), edit, EDIT_TIMEOUT_MILLIS);
+        boolean isDone = result instanceof AttemptResult.Done;
+        if (isDone != (isEditable && !excepted.contains(group))) {
+          return Optional.of(
+              "the status at %s is wrong about group %d, in which a change ended with %s:%n%s"
+                  .formatted(node.name(), group, result, status));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+}
