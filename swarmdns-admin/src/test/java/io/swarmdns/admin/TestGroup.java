@@ -77,7 +77,8 @@ final class TestGroup implements AutoCloseable {
             new LiveWaits(board, () -> Map.copyOf(liveNodes)),
             board,
             new EditPreview(parser, state, store),
-            () -> false);
+            () -> false,
+            Optional::empty);
   }
 
   /// Without a leader, each reading skips a second, because no election will end the client's wait.

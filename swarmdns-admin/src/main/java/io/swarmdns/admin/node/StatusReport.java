@@ -31,6 +31,7 @@ record StatusReport(
   SwarmStatus build() {
     var log = context.log().status();
     var settings = context.clusterSettings();
+    var leader = context.rootGroup().reachableLeader().orElse("");
     var held = groupHandlers.all();
     var quorums = GroupQuorum.all(settings, nodes::holder);
     var status =
@@ -38,14 +39,14 @@ record StatusReport(
             .setSwarm(ClusterId.of(context.rootCertificate()))
             .setAskedNode(context.node())
             .setQueries(context.nodeInfo().queries().getAsLong())
-            .setLeader(leader(log).orElse(""))
+            .setLeader(leader)
             .setTerm(log.term())
             .setTimeMillis(context.clock().millis())
             .addAllGroupsWithoutLeader(
                 Stream.concat(
                         held.stream()
                             .map(GroupHandlers::group)
-                            .filter(group -> leader(group.log().status()).isEmpty())
+                            .filter(group -> group.reachableLeader().isEmpty())
                             .map(GroupContext::number),
                         quorums.stream().filter(GroupQuorum::isLeaderless).map(GroupQuorum::group))
                     .distinct()
@@ -60,7 +61,9 @@ record StatusReport(
                 held.stream()
                     .mapToLong(handlers -> handlers.group().store().expiredZones().size())
                     .sum());
-    settings.nodes().forEach((name, enrolled) -> status.addNodes(node(name, enrolled, log)));
+    settings
+        .nodes()
+        .forEach((name, enrolled) -> status.addNodes(node(name, enrolled, log, leader)));
     status.addAllStalledGroups(
         status.getNodesList().stream()
             .filter(node -> node.getLiveness() != NodeStatus.Liveness.SILENT)
@@ -70,11 +73,6 @@ record StatusReport(
             .toList());
     context.pheromones().get().forEach(pheromone -> status.addTrails(pheromone(pheromone)));
     return status.addAllWarnings(StatusWarnings.of(context, status.build(), quorums)).build();
-  }
-
-  /// A non-voting member remembers its last leader indefinitely, so only recent contact counts.
-  private static Optional<String> leader(LogStatus log) {
-    return log.leader().filter(_ -> log.hasLeaderContact()).map(PeerIds::node);
   }
 
   /// Counts the zones of all placement groups. A zone that is moving to or from group 0 may be
@@ -111,7 +109,7 @@ record StatusReport(
         .build();
   }
 
-  private NodeStatus node(String name, EnrolledNode enrolled, LogStatus log) {
+  private NodeStatus node(String name, EnrolledNode enrolled, LogStatus log, String leader) {
     var heard = nodes.of(name);
     var metadata = heard.map(GossipNodeState::metadata);
     long lastHeard =
@@ -126,7 +124,7 @@ record StatusReport(
         .setDraining(enrolled.getDraining())
         .setLiveness(isAlive ? NodeStatus.Liveness.ALIVE_NODE : NodeStatus.Liveness.SILENT)
         .setLastHeardMillisAgo(Math.max(0, context.clock().millis() - lastHeard))
-        .setVote(vote(name, metadata, log))
+        .setVote(name.equals(leader) ? NodeStatus.Vote.LEADER : vote(name, metadata, log))
         .setAppliedIndex(Math.max(0, context.progress().index(name)))
         .setDigestDiffers(context.progress().hasDiverged(name))
         .build();
@@ -135,9 +133,7 @@ record StatusReport(
   /// Returns the node's role in the replicated log. A node that has lost its log and rejoined may
   /// be listed under two peer IDs for a while; only the current ID counts.
   private static NodeStatus.Vote vote(String name, Optional<NodeMetadata> heard, LogStatus log) {
-    if (leader(log).equals(Optional.of(name))) {
-      return NodeStatus.Vote.LEADER;
-    }
+
     var peerId = heard.map(NodeMetadata::getLogPeerId).filter(id -> !id.isEmpty());
     return log.members().stream()
         .filter(member ->

@@ -6,6 +6,7 @@ import io.swarmdns.authority.edit.EditPreview;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.live.ProgressTracker;
+import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.log.ReplicatedLog;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /// The components of one placement group on a node that holds the group, for use by the admin
 /// service and the APIs.
@@ -24,6 +26,8 @@ import java.util.function.BooleanSupplier;
 /// @param waits waits until the group's nodes serve an edit
 /// @param preview computes the result of an edit without applying it
 /// @param editorStalled whether this node's editor has work but makes no progress
+/// @param reportedLeader the node that has stated over the peer port that it leads, while the log
+///   has no contact with a leader
 public record GroupContext(
     int number,
     ZoneStore store,
@@ -33,9 +37,21 @@ public record GroupContext(
     LiveWaits waits,
     ProgressTracker progress,
     EditPreview preview,
-    BooleanSupplier editorStalled) {
+    BooleanSupplier editorStalled,
+    Supplier<Optional<String>> reportedLeader) {
 
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(4);
+
+  /// Returns the name of the leader that changes through this node would reach. A non-voting
+  /// member, or one whose disk hangs, remembers its last leader indefinitely and keeps sending
+  /// changes there.
+  public Optional<String> reachableLeader() {
+    var status = log.status();
+    return status
+        .leader()
+        .map(PeerIds::node)
+        .flatMap(last -> status.hasLeaderContact() ? Optional.of(last) : reportedLeader.get());
+  }
 
   /// Waits until this node has applied every edit that was acknowledged to any client before this
   /// call.

@@ -89,6 +89,7 @@ final class SingleNodeGroup {
         new LiveWaits(board, Map::of),
         board,
         new EditPreview(parser, state, store),
-        () -> false);
+        () -> false,
+        Optional::empty);
   }
 }

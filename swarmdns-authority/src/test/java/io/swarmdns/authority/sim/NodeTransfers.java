@@ -90,7 +90,8 @@ final class NodeTransfers {
             waits,
             board,
             new EditPreview(parser, state, store),
-            () -> false);
+            () -> false,
+            Optional::empty);
     var sockets = new SimSockets(process, threads, outside::at);
     var client = new DnsClient(TransferLimits.DEFAULT, sockets, clock, random);
     var scheduler = new JobScheduler(() -> process.nowMicros() / MICROS_A_MILLI, timer, threads);

@@ -193,7 +193,14 @@ final class FaultRound {
     var groups = new TreeMap<String, Integer>();
     for (int i = 0; i <= Math.max(WRITERS, cluster.nodes().size()); i++) {
       String origin = "w" + i + ".r" + number + ".test.";
-      cluster.processes().edit(RecordEdits.create(origin));
+      var request = RecordEdits.create(origin).toBuilder();
+      if (cluster.setup().groups() > 1) {
+        request
+            .getChangesetBuilder()
+            .getZonesBuilder(0)
+            .setGroup((number + i) % (cluster.setup().groups() + 1));
+      }
+      cluster.processes().edit(request.build());
       // The other nodes learn of the zone and its placement group shortly after the commit. Wait
       // until every node reports the zone before sending queries for it.
       for (var node : cluster.processes().nodes()) {

@@ -29,8 +29,15 @@ final class SoakDisk implements AutoCloseable {
     mount();
   }
 
+  /// Uses a new loop device, because another mount namespace may still hold the file system that
+  /// has lost power.
   private void mount() throws IOException, InterruptedException {
-    run("mount", "-o", "loop", image.toString(), mount.toString());
+    var device = run("losetup", "--find", "--show", image.toString()).strip();
+    try {
+      run("mount", device, mount.toString());
+    } finally {
+      run("losetup", "--detach", device); // takes effect after the unmount
+    }
   }
 
   Path data() {

@@ -295,7 +295,16 @@ final class GroupReplica implements AutoCloseable {
   GroupContext context(LiveWaits waits) {
     var preview = new EditPreview(parser, state, store);
     return new GroupContext(
-        number, store, state, log(), leader(), waits, board, preview, joined().monitor::isStalled);
+        number,
+        store,
+        state,
+        log(),
+        leader(),
+        waits,
+        board,
+        preview,
+        joined().monitor::isStalled,
+        () -> Optional.ofNullable(started).flatMap(now -> now.peerComparison.leader()));
   }
 
   /// Returns this node's peer ID in the log.
@@ -436,7 +445,8 @@ final class GroupReplica implements AutoCloseable {
               .toList();
       isolation.update(
           status.isLeader(), voters.size(), voters.stream().filter(now.peers::isAlive).count());
-      if (!status.hasLeaderContact()) {
+      if (status.leaderContactMillis().orElse(Long.MAX_VALUE)
+          > CatchUpTracker.ELECTION_MAX.toMillis()) {
         now.peerComparison.poll(now.peers.otherHolders(number));
       }
       if (isReplayed() && settings.get().featureLevel() < FeatureLevel.RECOVERY) {

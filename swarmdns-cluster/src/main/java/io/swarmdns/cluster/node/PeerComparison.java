@@ -4,6 +4,7 @@ import io.swarmdns.proto.CheckReplicaReply;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -82,7 +83,7 @@ final class PeerComparison {
     var result = Result.HALTED;
     for (var node : holders) {
       var reply = replies.get(node);
-      if (reply == null || nanoTime.getAsLong() - reply.nanos > REPLY_LIFETIME.toNanos()) {
+      if (reply == null || !isRecent(reply)) {
         result = Result.ACTIVE;
       } else if (reply.message.getLastIndex() > localIndex) {
         return Result.AHEAD;
@@ -91,5 +92,18 @@ final class PeerComparison {
       }
     }
     return result;
+  }
+
+  /// Returns a holder that has recently reported that it leads.
+  Optional<String> leader() {
+    return replies.entrySet().stream()
+        .filter(
+            reply -> isRecent(reply.getValue()) && reply.getValue().message.getVotersCount() > 0)
+        .map(Map.Entry::getKey)
+        .findAny();
+  }
+
+  private boolean isRecent(Reply reply) {
+    return nanoTime.getAsLong() - reply.nanos <= REPLY_LIFETIME.toNanos();
   }
 }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class PeerComparisonTest {
@@ -45,5 +46,15 @@ final class PeerComparisonTest {
     assertEquals(Result.ACTIVE, poll());
     replies.put("n3", CheckReplicaReply.newBuilder().setLastIndex(6));
     assertEquals(Result.HALTED, poll());
+  }
+
+  @Test
+  void aLeaderIsKnownUntilItsReplyExpires() {
+    replies.put("n2", CheckReplicaReply.newBuilder().setLastIndex(7));
+    replies.put("n3", CheckReplicaReply.newBuilder().setLastIndex(7).addVoters("n3.1"));
+    poll();
+    assertEquals(Optional.of("n3"), comparison.leader());
+    nanos += PeerComparison.REPLY_LIFETIME.toNanos() + 1;
+    assertEquals(Optional.empty(), comparison.leader());
   }
 }

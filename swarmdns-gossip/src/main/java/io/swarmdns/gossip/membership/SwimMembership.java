@@ -274,12 +274,7 @@ public final class SwimMembership implements Membership {
         table.all().stream()
             .map(member -> new MemberAddress(Optional.of(member.name()), member.address()))
             .toList();
-    try {
-      file.write(identity.boot(), members);
-    } catch (IOException e) {
-      LOG.warn(
-          "cannot save the member addresses to {}: {}", settings.memberFile(), ExceptionText.of(e));
-    }
+    file.writeInBackground(identity.boot(), members);
   }
 
   /// Removes revoked members and closes the connections to them. Call this method whenever the
@@ -355,5 +350,6 @@ public final class SwimMembership implements Membership {
     }
     service.detach();
     listeners.close();
+    file.close();
   }
 }

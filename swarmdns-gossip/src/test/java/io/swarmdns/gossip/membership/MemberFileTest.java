@@ -51,4 +51,15 @@ class MemberFileTest {
     Files.writeString(path, "x".repeat(200_000));
     assertEquals(new MemberFile.Content(0, List.of()), file.read());
   }
+
+  @Test
+  void theLastBackgroundWriteIsSavedOnClose() {
+    var file = new MemberFile(directory.resolve("members.txt"));
+    try (file) {
+      for (int boot = 1; boot <= 100; boot++) {
+        file.writeInBackground(boot, List.of());
+      }
+    }
+    assertEquals(100, file.read().boot());
+  }
 }

@@ -71,6 +71,7 @@ final class HealthMonitor implements AutoCloseable {
 
   void start() {
     timer.repeat(CpuStarvation.INTERVAL, CpuStarvation.INTERVAL, starvation::sample);
+    timer.repeat(CarrierWatchdog.INTERVAL, CarrierWatchdog.INTERVAL, CarrierWatchdog::check);
     timer.repeatOn(Thread::startVirtualThread, CHECK_INTERVAL, CHECK_INTERVAL, this::check);
   }
 
