@@ -24,7 +24,7 @@ class BenchOptionsTest {
     assertEquals(Set.of(RelayBench.Part.PEER_FAULTS), parse(new RelayBench(), "--only", "trouble"));
     assertEquals(
         Set.of(PartitionsSoak.Case.PARTITIONS), parse(new PartitionsSoak(), "--cases", "cuts"));
-    assertEquals(Set.of(NodeFault.PARTITION), parse(new FaultsSoak(), "--kinds", "cut"));
+    assertEquals(Set.of(NodeFault.CUT), parse(new FaultsSoak(), "--kinds", "cut"));
     assertEquals(AlertScenarioRunner.Until.REPAIRED, parse(new OnCallSoak(), "--until", "mended"));
   }
 

@@ -67,7 +67,7 @@ public final class GroupPlacement {
   public static Optional<SettingsChange.Builder> next(
       Settings settings, Collection<NodePlacement> places, Predicate<String> isDead) {
     var placement = new GroupPlacement(settings, places, isDead);
-    return placement.foundGroups().or(placement::nextMove);
+    return placement.foundGroups().or(placement::nextMove).or(placement::replaceDeadVoter);
   }
 
   /// Assigns nodes to the configured placement groups that do not exist yet. The first assigned
@@ -90,6 +90,34 @@ public final class GroupPlacement {
       }
     }
     return change.getSetCount() == 0 ? Optional.empty() : Optional.of(change);
+  }
+
+  /// Adds the witness that a group with a dead voter needs, even if the group's next move has to
+  /// wait.
+  private Optional<SettingsChange.Builder> replaceDeadVoter() {
+    for (var entry : settings.groups().entrySet()) {
+      var group = entry.getValue();
+      var holders = group.getNodesList();
+      Predicate<NodePlacement> holds = place -> holders.contains(place.node()) && !place.gone();
+      var primaries = nodesWithRole(Role.PRIMARY, holds.and(this::canVote));
+      if (group.getFounded()
+          && !group.hasRecovery()
+          && countLive(primaries) > 0
+          && holders.stream().anyMatch(isDead)) {
+        var witness =
+            witnesses(primaries, nodesWithRole(Role.WITNESS, holds.or(NodePlacement::available)))
+                .stream()
+                .map(NodePlacement::node)
+                .filter(node -> !holders.contains(node) && !group.getLeavingList().contains(node))
+                .findFirst();
+        if (witness.isPresent()) {
+          var change = SettingsChange.newBuilder();
+          replace(change, entry.getKey(), group.toBuilder().addNodes(witness.get()));
+          return Optional.of(change);
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   private boolean isGone(String node) {

@@ -155,11 +155,7 @@ public final class MembershipReconciler {
         silent,
         peerId.equals(self) || status.isCaughtUp(peerId, LAG_MAX),
         peerId.equals(self) || isResponsive(peerId, status),
-        isLeaving(enrolment));
-  }
-
-  private static boolean isLeaving(EnrolledNode enrolment) {
-    return enrolment.getDraining() || enrolment.getNonVoting();
+        enrolment.getDraining());
   }
 
   /// Whether the follower has replied to this leader recently. A non-negative match index shows
@@ -263,16 +259,16 @@ public final class MembershipReconciler {
         : Vote.VOTER;
   }
 
-  /// Transfers leadership to another voter if this node is draining or is no longer assigned to the
-  /// placement group.
+  /// Transfers leadership to another voter if this node is draining, may no longer vote, or is no
+  /// longer assigned to the placement group.
   private void transferIfDraining(LogStatus status, List<LogNode> nodes) {
     var enrolment = roster.get().nodes().get(PeerIds.node(self));
-    if (enrolment != null && !isLeaving(enrolment)) {
+    if (enrolment != null && !enrolment.getDraining() && !enrolment.getNonVoting()) {
       return;
     }
     var able = new HashSet<String>();
     nodes.stream()
-        .filter(node -> node.isAlive() && !node.draining())
+        .filter(node -> node.isAlive() && !node.draining() && node.role() != Role.BACKUP)
         .forEach(node -> able.add(node.peerId()));
     Successors.choose(
             status.members(),

@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 ///    replacement, the voter is removed under two conditions. First, the node must have been
 ///    removed by an operator, be draining, or already vote under its new ID. Second, a majority of
 ///    the other voters must be alive and responsive.
-/// 3. A voter that is draining, or has been down for [#REPLACE_AFTER_MILLIS], is replaced.
+/// 3. A voter that is draining, may no longer vote, or has been down for [#REPLACE_AFTER_MILLIS],
+///    is replaced.
 /// 4. A draining voter without a replacement is demoted if stopping that node would leave no
 ///    majority. The demotion cannot wait until the node has stopped, because committing the
 ///    demotion needs the node's vote.
@@ -181,7 +182,7 @@ public final class VoterPlacement {
       if (node == null || voter.equals(leader)) {
         continue;
       }
-      if (node.draining() || node.silentForMillis() >= REPLACE_AFTER_MILLIS) {
+      if (isLeaving(voter) || node.silentForMillis() >= REPLACE_AFTER_MILLIS) {
         var successor = bestCandidate(votersExcept(voter));
         if (successor.isPresent()) {
           return Optional.of(exchange(voter, successor.get(), MemberStep.Swap::new));
@@ -222,10 +223,11 @@ public final class VoterPlacement {
     return node != null && node.isAlive() && node.role() == Role.PRIMARY && !node.draining();
   }
 
-  /// Whether the member is leaving the log's membership, because its node is draining or its peer
-  /// ID is obsolete.
+  /// Whether the member must give up its vote, because its node is draining or may no longer vote,
+  /// or because its peer ID is obsolete.
   private boolean isLeaving(String peer) {
-    return byPeer.containsKey(peer) ? isDraining(peer) : isGone(peer);
+    var node = byPeer.get(peer);
+    return node == null ? isGone(peer) : node.draining() || node.role() == Role.BACKUP;
   }
 
   private boolean isDraining(String peer) {

@@ -463,4 +463,16 @@ class GroupPlacementTest {
       assertEquals(4, group.getNodesCount());
     }
   }
+
+  @Test
+  void aWitnessJoinsAlthoughTheRegionOfTheDeadVoterIsUnknown() {
+    sixPrimariesInThreeRegions();
+    node("w", Role.WITNESS, "r3");
+    wantVoters(3, 3);
+    var lost = nodes(1).iterator().next();
+    dead.add(lost);
+    places.put(lost, new NodePlacement(lost, Role.PRIMARY, "", "", false, false));
+    converge();
+    assertTrue(nodes(1).containsAll(List.of("w", lost)));
+  }
 }

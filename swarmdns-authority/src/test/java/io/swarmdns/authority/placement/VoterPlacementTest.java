@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -337,5 +338,29 @@ class VoterPlacementTest {
     var balanced = List.of("a.1", "c.1", "s.1", "t.1", "w.1");
     assertEquals(Optional.empty(), VoterPlacement.next(nodes, balanced, List.of("b.1"), "a.1", 5));
     assertEquals(Optional.of(new Demote("t.1")), next(nodes, balanced, List.of("b.1")));
+  }
+
+  @Test
+  void aNodeThatMayNoLongerVoteKeepsItsVoteUntilItHasAReplacement() {
+    var nodes =
+        Stream.of("a", "b", "y", "z")
+            .map(name ->
+                new LogNode(
+                    name,
+                    name + ".1",
+                    name.matches("[yz]") ? Role.BACKUP : Role.PRIMARY,
+                    "r",
+                    9_000,
+                    0,
+                    true,
+                    true,
+                    false))
+            .toList();
+    var voters = List.of("a.1", "y.1", "z.1");
+    var withoutB = nodes.stream().filter(node -> !node.node().equals("b")).toList();
+    assertEquals(Optional.empty(), VoterPlacement.next(withoutB, voters, List.of(), "a.1", 3));
+    assertEquals(
+        Optional.of(new MemberStep.Swap("y.1", "b.1")),
+        VoterPlacement.next(nodes, voters, List.of("b.1"), "a.1", 3));
   }
 }

@@ -50,7 +50,9 @@ record StatusCheck(Path swarmctl, Map<Integer, String> zones) {
   }
 
   private Optional<String> compare(BenchNode node) throws IOException, InterruptedException {
-    var command = new ProcessBuilder(swarmctl.toString(), "status").redirectErrorStream(true);
+    var command =
+        new ProcessBuilder("timeout", "20", swarmctl.toString(), "status")
+            .redirectErrorStream(true);
     command.environment().put("SWARMCTL_SOCKET", node.home().adminSocket().toString());
     String status;
     try (var output = command.start().inputReader()) {

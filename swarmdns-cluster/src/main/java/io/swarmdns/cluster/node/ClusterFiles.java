@@ -83,7 +83,7 @@ public record ClusterFiles(Path dataDirectory) {
   }
 
   /// Moves the log and identity of a removed node to the subdirectory `removed`, so that the node
-  /// can join again. The files of an earlier removal are deleted if the node was never a voter and
+  /// can join again. The files of an earlier removal are deleted if the node is not a founder and
   /// no recovery has happened since, so that repeated scaling cannot fill the disk.
   ///
   /// @return the directory with the moved files

@@ -446,7 +446,8 @@ final class GroupReplica implements AutoCloseable {
       isolation.update(
           status.isLeader(), voters.size(), voters.stream().filter(now.peers::isAlive).count());
       if (status.leaderContactMillis().orElse(Long.MAX_VALUE)
-          > CatchUpTracker.ELECTION_MAX.toMillis()) {
+              > CatchUpTracker.ELECTION_MAX.toMillis()
+          || lacksProgressReports(now, status)) {
         now.peerComparison.poll(now.peers.otherHolders(number));
       }
       if (isReplayed() && settings.get().featureLevel() < FeatureLevel.RECOVERY) {
@@ -498,11 +499,26 @@ final class GroupReplica implements AutoCloseable {
     long leaderIndex = status.leader().map(PeerIds::node).map(board::index).orElse(-1L);
     long localIndex = state.position().index();
     boolean caughtUp = now != null && hasCaughtUp() && hasAppliedSeenEdits();
+    var running = started;
+    if (running != null && lacksProgressReports(running, status)) {
+      leaderIndex = Math.max(leaderIndex, running.peerComparison.lastIndex());
+      caughtUp &= localIndex >= leaderIndex;
+    }
     var freshness = catchUp.update(status, caughtUp, localIndex, leaderIndex, comparePeers());
     if (open.resyncMarker.isSet() != catchUp.isResyncing()) {
       shared.workers().execute(() -> open.resyncMarker.update(catchUp));
     }
     return freshness;
+  }
+
+  /// Heartbeats can arrive although the leader's peer port, which reports its progress, is
+  /// unreachable.
+  private static boolean lacksProgressReports(Started now, LogStatus status) {
+    return status
+        .leader()
+        .map(PeerIds::node)
+        .filter(leader -> !now.peers.isAlive(leader))
+        .isPresent();
   }
 
   private PeerComparison.Result comparePeers() {

@@ -5,21 +5,22 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Transfers the leadership if the log works, but gossip reaches no other voter. The peer port is
-/// then probably blocked, so the other nodes cannot forward changes to this leader. Used by one
-/// thread.
+/// Transfers the leadership if the log works, but gossip reaches no majority of the voters. The
+/// peer port is then probably blocked, so the other nodes cannot forward changes to this leader.
+/// Used by one thread.
 final class IsolatedLeaderMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(IsolatedLeaderMonitor.class);
 
   /// After a partition, gossip needs this long to find the other nodes again.
   static final Duration ISOLATION_MAX = Duration.ofSeconds(5);
 
-  /// Limits the transfers if all nodes have the same problem.
-  static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
+  /// Ends the transfers if all nodes have the same problem.
+  private static final int ATTEMPTS_MAX = 2;
 
   private final LongSupplier nanoTime;
   private final Runnable transfer;
   private long dueNanos;
+  private int attempts;
 
   IsolatedLeaderMonitor(LongSupplier nanoTime, Runnable transfer) {
     this.nanoTime = nanoTime;
@@ -31,12 +32,17 @@ final class IsolatedLeaderMonitor {
   /// @param aliveVoters the number of voters that gossip reports as alive, including this node
   void update(boolean isLeader, long voters, long aliveVoters) {
     long now = nanoTime.getAsLong();
-    if (voters <= 2 || aliveVoters > 1 || (!isLeader && dueNanos - now < ISOLATION_MAX.toNanos())) {
+    boolean isIsolated = voters > 2 && aliveVoters <= voters / 2;
+    if (!isIsolated) {
+      attempts = 0;
+    }
+    if (!isIsolated || !isLeader) {
       dueNanos = now + ISOLATION_MAX.toNanos();
-    } else if (now - dueNanos >= 0) {
-      dueNanos = now + RETRY_INTERVAL.toNanos();
+    } else if (now - dueNanos >= 0 && attempts < ATTEMPTS_MAX) {
+      attempts++;
+      dueNanos = now + ISOLATION_MAX.toNanos();
       LOG.warn(
-          "giving up the leadership: gossip reaches no other voter; check the firewall for the peer port");
+          "giving up the leadership: gossip reaches no majority of the voters; check the firewall for the peer port");
       transfer.run();
     }
   }

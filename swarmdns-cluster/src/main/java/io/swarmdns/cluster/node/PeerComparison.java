@@ -103,6 +103,15 @@ final class PeerComparison {
         .findAny();
   }
 
+  /// Returns the highest index that a holder has recently reported, or -1.
+  long lastIndex() {
+    return replies.values().stream()
+        .filter(this::isRecent)
+        .mapToLong(reply -> reply.message.getLastIndex())
+        .max()
+        .orElse(-1);
+  }
+
   private boolean isRecent(Reply reply) {
     return nanoTime.getAsLong() - reply.nanos <= REPLY_LIFETIME.toNanos();
   }

@@ -32,6 +32,6 @@ class IsolatedLeaderMonitorTest {
   void theLeadershipDoesNotCircleIfAllNodesAreIsolated() {
     assertEquals(1, transfersAfter(5, true, 3, 1));
     assertEquals(1, transfersAfter(10, false, 3, 1));
-    assertEquals(1, transfersAfter(45, true, 3, 1));
+    assertEquals(2, transfersAfter(1_000, true, 3, 1));
   }
 }

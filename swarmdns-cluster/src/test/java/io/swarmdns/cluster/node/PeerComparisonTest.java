@@ -54,6 +54,7 @@ final class PeerComparisonTest {
     replies.put("n3", CheckReplicaReply.newBuilder().setLastIndex(7).addVoters("n3.1"));
     poll();
     assertEquals(Optional.of("n3"), comparison.leader());
+    assertEquals(7, comparison.lastIndex());
     nanos += PeerComparison.REPLY_LIFETIME.toNanos() + 1;
     assertEquals(Optional.empty(), comparison.leader());
   }

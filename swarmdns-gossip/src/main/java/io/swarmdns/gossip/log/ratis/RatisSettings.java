@@ -28,7 +28,7 @@ final class RatisSettings {
   /// The size of a snapshot chunk. Chunks are small so that a member with a small heap can receive
   /// a large snapshot: eight chunks are in flight at once, each in several copies, and G1 allocates
   /// whole regions for arrays of 512 KiB or more.
-  private static final int SNAPSHOT_CHUNK_BYTES = 256 << 10;
+  static final int SNAPSHOT_CHUNK_BYTES = 256 << 10;
 
   /// The segment size. Each group keeps its open segment and two closed segments on the heap.
   private static final int SEGMENT_BYTES = 4 << 20;

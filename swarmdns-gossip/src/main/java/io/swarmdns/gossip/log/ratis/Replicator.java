@@ -203,11 +203,15 @@ final class Replicator extends LogAppenderBase {
     if (snapshot != null) {
       long silentNanos =
           TimeUnit.MILLISECONDS.toNanos(getFollower().getLastRpcTime().elapsedTimeMs());
-      return silentNanos > SnapshotSender.CHUNKS_IN_FLIGHT_MAX * timeoutNanos;
+      return silentNanos > timeoutNanos(RatisSettings.SNAPSHOT_CHUNK_BYTES);
     }
     var heartbeats = streams.get(Purpose.HEARTBEATS);
     return (pending != null && now - responseDueNanos > 0)
         || (heartbeats != null && heartbeats.silentNanos(now) > timeoutNanos);
+  }
+
+  private long timeoutNanos(int requestBytes) {
+    return timeoutNanos * (1 + requestBytes / LARGE_BYTES);
   }
 
   private void wakeAt(long nanos) {
@@ -306,7 +310,7 @@ final class Replicator extends LogAppenderBase {
     var request = newRequest(entries, previous);
     pending = request;
     lastCallId = request.getServerRequest().getCallId();
-    responseDueNanos = now + timeoutNanos * (1 + request.getSerializedSize() / LARGE_BYTES);
+    responseDueNanos = now + timeoutNanos(request.getSerializedSize());
     if (request.getSerializedSize() >= LARGE_BYTES) {
       var _ = stream(Purpose.HEARTBEATS); // Connect before the next heartbeat is due.
     }

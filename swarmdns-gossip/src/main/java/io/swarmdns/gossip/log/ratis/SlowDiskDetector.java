@@ -18,6 +18,10 @@ final class SlowDiskDetector {
 
   private static final int SLOW_FACTOR = 4;
 
+  /// A sync is also slow if it lasts this much longer than on the followers, whose time may include
+  /// an outage.
+  private static final long LAG_MAX_NANOS = Duration.ofSeconds(6).toNanos();
+
   /// The leader steps down when consecutive slow syncs have taken this long.
   private static final long STEP_DOWN_NANOS = Duration.ofSeconds(3).toNanos();
 
@@ -77,7 +81,8 @@ final class SlowDiskDetector {
   }
 
   private boolean isSlow() {
-    return leaderNanos >= Math.max(SLOW_NANOS, SLOW_FACTOR * followersNanos);
+    return leaderNanos
+        >= Math.clamp(SLOW_FACTOR * followersNanos, SLOW_NANOS, followersNanos + LAG_MAX_NANOS);
   }
 
   /// Returns whether [#sample] has recently required this node to step down.

@@ -59,4 +59,10 @@ final class SlowDiskDetectorTest {
     millis += 60_000;
     assertFalse(detector.sample(1, 1, 0, _ -> true));
   }
+
+  @Test
+  void aHungLeaderStepsDownSoonAfterAFollowerReturns() {
+    assertTrue(append(600_000, 60_000));
+    assertTrue(millis < 67_000, millis + " ms");
+  }
 }
