@@ -119,12 +119,12 @@ class CommandOutputTest {
   @Test
   void statusDoesNotPromiseChangesThatTheLeaderCannotCommit() {
     cluster.status = status().toBuilder().addStalledGroups(2).build();
-    assertTrue(cli.run("status").out().contains("placement groups that cannot commit: 2;"));
+    assertTrue(cli.run("status").out().contains("placement groups that are stalled: 2;"));
     cluster.status = status().toBuilder().addStalledGroups(0).build();
     assertTrue(
         cli.run("status")
             .out()
-            .startsWith("no zone can be changed, because the leader ns1 cannot commit"));
+            .startsWith("no zone can be changed, because the leader ns1 cannot receive"));
     assertTrue(cli.run("status", "-o", "json").out().contains("\"editable\":false"));
   }
 

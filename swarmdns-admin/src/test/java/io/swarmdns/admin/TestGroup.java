@@ -78,7 +78,8 @@ final class TestGroup implements AutoCloseable {
             board,
             new EditPreview(parser, state, store),
             () -> false,
-            Optional::empty);
+            Optional::empty,
+            () -> false);
   }
 
   /// Without a leader, each reading skips a second, because no election will end the client's wait.

@@ -64,7 +64,7 @@ final class ClusterStatusView {
       return Optional.of(through + "cannot reach the leader " + name);
     }
     return status.getStalledGroupsList().contains(0)
-        ? Optional.of(", because the leader " + name + " cannot commit changes")
+        ? Optional.of(", because the leader " + name + " cannot receive or commit changes")
         : Optional.empty();
   }
 
@@ -80,7 +80,7 @@ final class ClusterStatusView {
     }
     if (isEditable(status) && status.getStalledGroupsCount() > 0) {
       facts.add(
-          "except for zones in placement groups that cannot commit: "
+          "except for zones in placement groups that are stalled: "
               + Cells.abbreviate(status.getStalledGroupsList()));
     }
     if (status.getExpiredZones() > 0) {

@@ -64,10 +64,17 @@ record StatusReport(
     settings
         .nodes()
         .forEach((name, enrolled) -> status.addNodes(node(name, enrolled, log, leader)));
+    var unreachable =
+        held.stream()
+            .map(GroupHandlers::group)
+            .filter(group -> group.cannotForward().getAsBoolean())
+            .map(GroupContext::number);
     status.addAllStalledGroups(
-        status.getNodesList().stream()
-            .filter(node -> node.getLiveness() != NodeStatus.Liveness.SILENT)
-            .flatMap(node -> node.getMetadata().getStalledGroupsList().stream())
+        Stream.concat(
+                unreachable,
+                status.getNodesList().stream()
+                    .filter(node -> node.getLiveness() != NodeStatus.Liveness.SILENT)
+                    .flatMap(node -> node.getMetadata().getStalledGroupsList().stream()))
             .distinct()
             .sorted()
             .toList());

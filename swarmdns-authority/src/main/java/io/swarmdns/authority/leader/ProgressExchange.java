@@ -74,6 +74,7 @@ public final class ProgressExchange implements AutoCloseable {
   private boolean wasLeader;
 
   private volatile long committedAtLeader = -1;
+  private volatile boolean isConnected;
 
   /// Creates an exchange with its own sending thread.
   ///
@@ -145,6 +146,11 @@ public final class ProgressExchange implements AutoCloseable {
   /// one.
   public long committedAtLeader() {
     return committedAtLeader;
+  }
+
+  /// Returns whether the leader has responded on the current stream.
+  public boolean isConnected() {
+    return isConnected;
   }
 
   private AppliedReport report(GroupState.Position position) {
@@ -323,6 +329,7 @@ public final class ProgressExchange implements AutoCloseable {
   }
 
   private void disconnect() {
+    isConnected = false;
     if (toLeader != null) {
       toLeader.cancel("the leader has changed", null);
       toLeader = null;
@@ -345,6 +352,7 @@ public final class ProgressExchange implements AutoCloseable {
     @Override
     public void onNext(SwarmProgress progress) {
       committedAtLeader = progress.getCommittedIndex();
+      isConnected = true;
       if (leaderThrottles != progress.getUnhurried()) {
         leaderThrottles = progress.getUnhurried();
         execute(ProgressExchange.this::sendRound);

@@ -28,6 +28,7 @@ import java.util.function.Supplier;
 /// @param editorStalled whether this node's editor has work but makes no progress
 /// @param reportedLeader the node that has stated over the peer port that it leads, while the log
 ///   has no contact with a leader
+/// @param cannotForward whether the leader's heartbeats arrive, but its peer port is unreachable
 public record GroupContext(
     int number,
     ZoneStore store,
@@ -38,7 +39,8 @@ public record GroupContext(
     ProgressTracker progress,
     EditPreview preview,
     BooleanSupplier editorStalled,
-    Supplier<Optional<String>> reportedLeader) {
+    Supplier<Optional<String>> reportedLeader,
+    BooleanSupplier cannotForward) {
 
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(4);
 

@@ -90,6 +90,7 @@ final class SingleNodeGroup {
         board,
         new EditPreview(parser, state, store),
         () -> false,
-        Optional::empty);
+        Optional::empty,
+        () -> false);
   }
 }

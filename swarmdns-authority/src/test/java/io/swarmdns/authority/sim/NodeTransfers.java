@@ -91,7 +91,8 @@ final class NodeTransfers {
             board,
             new EditPreview(parser, state, store),
             () -> false,
-            Optional::empty);
+            Optional::empty,
+            () -> false);
     var sockets = new SimSockets(process, threads, outside::at);
     var client = new DnsClient(TransferLimits.DEFAULT, sockets, clock, random);
     var scheduler = new JobScheduler(() -> process.nowMicros() / MICROS_A_MILLI, timer, threads);

@@ -103,7 +103,7 @@ record VoterPlacementModel(
       boolean leaves =
           member(voter)
               .filter(node ->
-                  node.draining() || node.silentForMillis() >= VoterPlacement.REPLACE_AFTER_MILLIS)
+                  isLeaving(voter) || node.silentForMillis() >= VoterPlacement.REPLACE_AFTER_MILLIS)
               .isPresent();
       if (leaves) {
         successors(voter)
@@ -342,7 +342,9 @@ record VoterPlacementModel(
   }
 
   private boolean isLeaving(String peer) {
-    return member(peer).map(LogNode::draining).orElseGet(() -> isGone(peer));
+    return member(peer)
+        .map(node -> node.draining() || node.role() == Role.BACKUP)
+        .orElseGet(() -> isGone(peer));
   }
 
   private long silentMillis(String peer) {

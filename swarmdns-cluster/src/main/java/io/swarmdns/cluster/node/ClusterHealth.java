@@ -87,6 +87,18 @@ public record ClusterHealth(ClusterContext context, ClockSkewMonitor clocks) {
         .toList();
   }
 
+  /// Returns a warning while this node cannot forward changes to a leader that is running.
+  public Optional<NodeWarning> brokenLeaderLink() {
+    return localGroups()
+        .filter(group -> group.cannotForward().getAsBoolean())
+        .findFirst()
+        .map(group ->
+            new NodeWarning(
+                "leader-link",
+                "changes cannot be forwarded to the leader of placement group " + group.number(),
+                "Check that this node reaches the leader's peer port, also with large packets"));
+  }
+
   private static NodeWarning warning(WriteDelay delay) {
     return switch (delay) {
       case SLOW_DISK ->

@@ -86,6 +86,7 @@ final class GroupReplica implements AutoCloseable {
   private final LeaderConflicts leaderConflicts = new LeaderConflicts(System::nanoTime);
   private final CatchUpTracker catchUp = new CatchUpTracker(System::nanoTime);
   private final IsolatedLeaderMonitor isolation;
+  private final LeaderLink leaderLink = new LeaderLink(System::nanoTime);
   private final ExecutorService editorExecutor;
 
   /// Sends edits to the leader and, on the leader, sends the replies. Messages that are queued
@@ -304,7 +305,8 @@ final class GroupReplica implements AutoCloseable {
         board,
         preview,
         joined().monitor::isStalled,
-        () -> Optional.ofNullable(started).flatMap(now -> now.peerComparison.leader()));
+        () -> Optional.ofNullable(started).flatMap(now -> now.peerComparison.leader()),
+        leaderLink::isBroken);
   }
 
   /// Returns this node's peer ID in the log.
@@ -443,11 +445,13 @@ final class GroupReplica implements AutoCloseable {
               .filter(member -> member.vote().isVoting())
               .map(member -> PeerIds.node(member.peerId()))
               .toList();
+      leaderLink.update(
+          status.hasLeaderContact() && !status.isLeader(), joined().progress.isConnected());
       isolation.update(
           status.isLeader(), voters.size(), voters.stream().filter(now.peers::isAlive).count());
       if (status.leaderContactMillis().orElse(Long.MAX_VALUE)
               > CatchUpTracker.ELECTION_MAX.toMillis()
-          || lacksProgressReports(now, status)) {
+          || leaderLink.isBroken()) {
         now.peerComparison.poll(now.peers.otherHolders(number));
       }
       if (isReplayed() && settings.get().featureLevel() < FeatureLevel.RECOVERY) {
@@ -500,7 +504,7 @@ final class GroupReplica implements AutoCloseable {
     long localIndex = state.position().index();
     boolean caughtUp = now != null && hasCaughtUp() && hasAppliedSeenEdits();
     var running = started;
-    if (running != null && lacksProgressReports(running, status)) {
+    if (running != null && leaderLink.isBroken()) {
       leaderIndex = Math.max(leaderIndex, running.peerComparison.lastIndex());
       caughtUp &= localIndex >= leaderIndex;
     }
@@ -509,16 +513,6 @@ final class GroupReplica implements AutoCloseable {
       shared.workers().execute(() -> open.resyncMarker.update(catchUp));
     }
     return freshness;
-  }
-
-  /// Heartbeats can arrive although the leader's peer port, which reports its progress, is
-  /// unreachable.
-  private static boolean lacksProgressReports(Started now, LogStatus status) {
-    return status
-        .leader()
-        .map(PeerIds::node)
-        .filter(leader -> !now.peers.isAlive(leader))
-        .isPresent();
   }
 
   private PeerComparison.Result comparePeers() {

@@ -64,7 +64,8 @@ final class RestoreProbe {
   /// Returns whether a drill on a node with this copy of group 0 succeeds.
   @SuppressWarnings("NullAway") // a drill that does not wait uses only the group's state
   static boolean drill(Vault vault, Epoch epoch, JournalledGroup live) throws InterruptedException {
-    var group = new GroupContext(0, null, live.state(), null, null, null, null, null, null, null);
+    var group =
+        new GroupContext(0, null, live.state(), null, null, null, null, null, null, null, null);
     var key = OpenedKey.newBuilder().setEpoch(epoch.id()).setKey(epoch.key()).build();
     var drill =
         new BackupDrill(number -> Optional.of(group).filter(_ -> number == 0), vault, Duration.ZERO)

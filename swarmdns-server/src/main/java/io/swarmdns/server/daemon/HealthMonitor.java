@@ -96,6 +96,7 @@ final class HealthMonitor implements AutoCloseable {
         .ifPresent(all::add);
     view().map(ClusterHealth::writeDelays).ifPresent(all::addAll);
     view().map(ClusterHealth::stalledEditors).ifPresent(all::addAll);
+    view().flatMap(ClusterHealth::brokenLeaderLink).ifPresent(all::add);
     starvation.warning().ifPresent(all::add);
     mode.cluster()
         .flatMap(ClusterNode::recentDuplicate)

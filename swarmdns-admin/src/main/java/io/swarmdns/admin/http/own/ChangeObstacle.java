@@ -23,7 +23,7 @@ record ChangeObstacle(String problem, String advice, List<Integer> groups) {
   private static final String NOT_HERE = "This node accepts no changes";
   private static final String SOME_ZONES = "Some zones cannot be changed";
   private static final String STALLED =
-      "The leader cannot commit changes. Check the voters' disks and the network between them.";
+      "The leader cannot receive or commit changes. Check the voters' disks and the network between them.";
 
   static Optional<ChangeObstacle> find(ClusterContext cluster, SwarmStatus status) {
     if (cluster.state().upgradeNeeded()) {
