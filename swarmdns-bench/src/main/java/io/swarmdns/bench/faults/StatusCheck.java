@@ -23,7 +23,11 @@ import java.util.regex.Pattern;
 record StatusCheck(Path swarmctl, Map<Integer, String> zones) {
   private static final Pattern EXCEPTED =
       Pattern.compile("except for zones in placement groups[^:]*: ([0-9, ]+)");
-  private static final long EDIT_TIMEOUT_MILLIS = 5_000;
+
+  /// With slow disks, a change can take between these two times. Either statement is then right.
+  private static final long PROMPT_MILLIS = 2_500;
+
+  private static final long FAILED_MILLIS = 11_000;
 
   /// Checks the running nodes concurrently, and describes the wrong statements.
   List<String> run(List<SoakNode> nodes) throws IOException, InterruptedException {
@@ -75,9 +79,10 @@ record StatusCheck(Path swarmctl, Map<Integer, String> zones) {
         var edit =
             RecordEdits.texts(
                 zone.getValue(), List.of(UUID.randomUUID() + " " + RegisterClient.text(0)));
-        var result = EditAttempt.send(node.admin(), edit, EDIT_TIMEOUT_MILLIS);
-        boolean isDone = result instanceof AttemptResult.Done;
-        if (isDone != (isEditable && !excepted.contains(group))) {
+        boolean isPromised = isEditable && !excepted.contains(group);
+        var result =
+            EditAttempt.send(node.admin(), edit, isPromised ? FAILED_MILLIS : PROMPT_MILLIS);
+        if (isPromised != (result instanceof AttemptResult.Done)) {
           return Optional.of(
               "the status at %s is wrong about group %d, in which a change ended with %s:%n%s"
                   .formatted(node.name(), group, result, status));
