@@ -24,6 +24,7 @@ public final class ScaleDownJob {
 
   private final AdminContext context;
   private final BootstrapPlan plan;
+  private final VotersFileJob votersFile;
 
   /// The members that were gone at the previous poll. Two polls must agree, because a new leader
   /// may not have received gossip from all members yet.
@@ -32,6 +33,7 @@ public final class ScaleDownJob {
   public ScaleDownJob(AdminContext context, BootstrapPlan plan) {
     this.context = context;
     this.plan = plan;
+    votersFile = new VotersFileJob(context, plan);
   }
 
   /// Starts polling, if a size file is configured. The job acts only on the leader.
@@ -48,7 +50,7 @@ public final class ScaleDownJob {
       return;
     }
     try {
-      new VotersFileJob(context, plan).poll();
+      votersFile.poll();
       previouslyGone =
           plan.surplusPeers().stream().filter(this::isGoneMember).map(BootstrapPeer::id).toList();
       for (var node : previouslyGone) {

@@ -85,6 +85,7 @@ final class StatusWarnings {
     checkNodes();
     addGossipedWarnings();
     checkVoters(quorums);
+    checkVoteHandover(quorums);
     ofGeoDatabases(status).ifPresent(warnings::add);
     checkIssuer();
     checkAdministrators();
@@ -333,16 +334,19 @@ final class StatusWarnings {
       VoterWarnings.ofSmallGroups(GroupRoster.tooSmallFor(settings, wanted), wanted)
           .ifPresent(warnings::add);
     }
+    checkRegions(voters, quorums);
+  }
+
+  private void checkVoteHandover(List<GroupQuorum> quorums) {
     Stream.concat(
-            voters.stream().map(node -> node.getMetadata().getName()),
-            quorums.stream().flatMap(quorum -> quorum.reportedVoters().stream()))
+            voters().stream().map(node -> node.getMetadata().getName()),
+            quorums.stream().flatMap(quorum -> quorum.possibleVoters().stream()))
         .distinct()
         .filter(name ->
             settings.nodes().getOrDefault(name, EnrolledNode.getDefaultInstance()).getNonVoting())
         .forEach(name ->
             warnings.add(
                 "node " + name + " is still handing over its votes; wait before you scale down"));
-    checkRegions(voters, quorums);
   }
 
   private void checkBackups() {

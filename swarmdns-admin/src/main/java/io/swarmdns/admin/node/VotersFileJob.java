@@ -16,23 +16,41 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Applies the number of voters that an orchestrator states in the [BootstrapPlan#votersFile].
-record VotersFileJob(AdminContext context, BootstrapPlan plan) {
+final class VotersFileJob {
   private static final Logger LOG = LoggerFactory.getLogger(VotersFileJob.class);
+
+  private final AdminContext context;
+  private final BootstrapPlan plan;
+  private boolean hasReportedDelay;
+
+  VotersFileJob(AdminContext context, BootstrapPlan plan) {
+    this.context = context;
+    this.plan = plan;
+  }
 
   /// Must be called periodically on the leader.
   void poll() throws IOException, InterruptedException {
     var voters = plan.voters().stream().map(BootstrapPeer::id).toList();
-    if (change(context.clusterSettings(), voters).isPresent()
-        && context.settings().tryChange("node " + context.node(), now -> change(now, voters))
-            instanceof SettingsWriter.Outcome.Failed(var _, var reason)) {
+    var settings = context.clusterSettings();
+    if (change(settings, voters).isEmpty()) {
+      return;
+    }
+    if (settings.featureLevel() < FeatureLevel.PARTIAL_FAILURES) {
+      if (!hasReportedDelay && voters.size() != settings.wantedVoters()) {
+        hasReportedDelay = true;
+        LOG.warn(
+            "the number of voters changes to {} only after all nodes have been upgraded",
+            voters.size());
+      }
+    } else if (context.settings().tryChange("node " + context.node(), now -> change(now, voters))
+        instanceof SettingsWriter.Outcome.Failed(var _, var reason)) {
       LOG.warn("cannot change the number of voters, retrying: {}", reason);
     }
   }
 
   private Optional<SettingsChange.Builder> change(Settings now, List<String> voters) {
-    if (voters.isEmpty()
-        || now.featureLevel() < FeatureLevel.PARTIAL_FAILURES
-        || now.awaitedFounders() > 0) {
+    if (voters.isEmpty() || now.awaitedFounders() > 0) {
+
       return Optional.empty();
     }
     var change =

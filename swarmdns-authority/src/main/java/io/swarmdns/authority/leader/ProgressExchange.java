@@ -15,6 +15,7 @@ import io.swarmdns.proto.AppliedReport;
 import io.swarmdns.proto.MemoryReport;
 import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.SwarmProgress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,8 +44,11 @@ public final class ProgressExchange implements AutoCloseable {
   /// The delay before a follower retries connecting to the leader.
   private static final long RETRY_MILLIS = 100;
 
-  /// The interval of the periodic check, which detects changes for which no notification arrived.
+  /// The interval of the periodic check, which detects changes for which no notification arrived. A
+  /// follower also repeats its report at this interval, as a heartbeat.
   private static final long POLL_MILLIS = 2_000;
+
+  private static final Duration HEARTBEAT_LIFETIME = Duration.ofSeconds(3);
 
   private static final long PAUSE_MILLIS = 50;
 
@@ -68,6 +72,7 @@ public final class ProgressExchange implements AutoCloseable {
   private String leader = "";
   private @Nullable ClientCallStreamObserver<AppliedReport> toLeader;
   private long reportedIndex = -1;
+  private boolean isHeartbeatDue;
   private boolean reportedHeapFull;
   private Optional<MemoryReport> reportedMemory = Optional.empty();
   private boolean retrying;
@@ -135,6 +140,7 @@ public final class ProgressExchange implements AutoCloseable {
         thread.scheduleWithFixedDelay(
             () -> {
               urgentPolls.updateAndGet(left -> Math.max(0, left - 1));
+              isHeartbeatDue = true;
               poll();
             },
             POLL_MILLIS,
@@ -151,6 +157,15 @@ public final class ProgressExchange implements AutoCloseable {
   /// Returns whether the leader has responded on the current stream.
   public boolean isConnected() {
     return isConnected;
+  }
+
+  /// On the leader, returns whether a node's reports arrive. Below [FeatureLevel#PARTIAL_FAILURES],
+  /// an idle follower may send none.
+  public boolean hasHeartbeatFrom(String node) {
+    var follower = followers.get(node);
+    return node.equals(self)
+        || (follower != null
+            && System.nanoTime() - follower.reportedNanos < HEARTBEAT_LIFETIME.toNanos());
   }
 
   private AppliedReport report(GroupState.Position position) {
@@ -258,9 +273,11 @@ public final class ProgressExchange implements AutoCloseable {
     var memory = MemoryGuard.INSTANCE.report();
     if (toLeader != null
         && toLeader.isReady()
-        && (position.index() != reportedIndex
+        && (isHeartbeatDue
+            || position.index() != reportedIndex
             || full != reportedHeapFull
             || !memory.equals(reportedMemory))) {
+      isHeartbeatDue = false;
       reportedIndex = position.index();
       reportedHeapFull = full;
       reportedMemory = memory;
@@ -301,6 +318,7 @@ public final class ProgressExchange implements AutoCloseable {
   private static final class Follower {
     private final ServerCallStreamObserver<SwarmProgress> stream;
     private volatile AppliedReport report = AppliedReport.getDefaultInstance();
+    private volatile long reportedNanos = System.nanoTime();
     private SwarmProgress lastSent = SwarmProgress.getDefaultInstance();
 
     Follower(ServerCallStreamObserver<SwarmProgress> stream) {
@@ -396,6 +414,7 @@ public final class ProgressExchange implements AutoCloseable {
       public void onNext(AppliedReport report) {
         if (report.getNode().equals(node)) {
           follower.report = report;
+          follower.reportedNanos = System.nanoTime();
           tracker.recordPeer(report.toBuilder().clearMemory().build());
           scheduleSend();
         }

@@ -251,8 +251,10 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
             .collect(Collectors.joining(", "));
   }
 
-  /// Returns the live holders that report a vote.
-  public List<String> reportedVoters() {
-    return alive(QuorumReport::getVotes).stream().map(Holder::name).toList();
+  /// Returns the holders that may have a vote. The last report of a node that is down is ignored if
+  /// the live voters are complete.
+  public List<String> possibleVoters() {
+    var live = alive(QuorumReport::getVotes).stream().map(Holder::name).toList();
+    return !live.isEmpty() && live.size() >= voterCount() ? live : voters();
   }
 }

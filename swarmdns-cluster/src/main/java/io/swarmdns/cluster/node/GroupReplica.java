@@ -85,8 +85,7 @@ final class GroupReplica implements AutoCloseable {
   private final ProgressTracker board = new ProgressTracker();
   private final LeaderConflicts leaderConflicts = new LeaderConflicts(System::nanoTime);
   private final CatchUpTracker catchUp = new CatchUpTracker(System::nanoTime);
-  private final IsolatedLeaderMonitor isolation;
-  private final LeaderLink leaderLink = new LeaderLink(System::nanoTime);
+
   private final ExecutorService editorExecutor;
 
   /// Sends edits to the leader and, on the leader, sends the replies. Messages that are queued
@@ -126,7 +125,7 @@ final class GroupReplica implements AutoCloseable {
       LogSupervisor supervisor,
       DiskRollbackDetector rollbackDetector,
       DivergenceMonitor divergence,
-      PeerComparison peerComparison) {}
+      PeerMonitor peerMonitor) {}
 
   /// The resources that all groups of a node share.
   ///
@@ -163,15 +162,7 @@ final class GroupReplica implements AutoCloseable {
             new ZoneTextLoader(store.hasher(), shared.clock()),
             state::deletedSerial,
             store::serialAfter);
-    isolation =
-        new IsolatedLeaderMonitor(
-            System::nanoTime,
-            () ->
-                shared
-                    .workers()
-                    .execute(() ->
-                        LeadershipTransfer.attempt(
-                            log(), peerId(), _ -> true, MembershipReconciler.LAG_MAX)));
+
     editorExecutor = singleThreadExecutor("swarm-editor-");
     senderExecutor = singleThreadExecutor("swarm-sender-");
     board.subscribe(shared.onProgress());
@@ -305,8 +296,11 @@ final class GroupReplica implements AutoCloseable {
         board,
         preview,
         joined().monitor::isStalled,
-        () -> Optional.ofNullable(started).flatMap(now -> now.peerComparison.leader()),
-        leaderLink::isBroken);
+        () -> Optional.ofNullable(started).flatMap(now -> now.peerMonitor.comparison().leader()),
+        () ->
+            Optional.ofNullable(started)
+                .filter(now -> now.peerMonitor.isLeaderLinkBroken())
+                .isPresent());
   }
 
   /// Returns this node's peer ID in the log.
@@ -354,13 +348,14 @@ final class GroupReplica implements AutoCloseable {
               supervisor.discardAndResync(why);
             });
     snapshotConflicts.start(point -> exportAfter(point, lostChanges));
-    started =
-        new Started(
+    var peerMonitor =
+        new PeerMonitor(
+            number,
             peers,
-            supervisor,
-            comparison,
-            divergence,
-            new PeerComparison(comparison::checkReplica, shared.workers(), System::nanoTime));
+            now.progress,
+            new PeerComparison(comparison::checkReplica, shared.workers(), System::nanoTime),
+            () -> shared.workers().execute(this::transferToCurrentVoter));
+    started = new Started(peers, supervisor, comparison, divergence, peerMonitor);
     reconciler = now.opened.opener.isStandalone() ? null : reconciler(peers);
     supervisor.start();
     now.log.subscribe(
@@ -439,21 +434,7 @@ final class GroupReplica implements AutoCloseable {
       members.tick();
       now.rollbackDetector.tick();
       now.divergence.tick();
-      var status = status();
-      var voters =
-          status.members().stream()
-              .filter(member -> member.vote().isVoting())
-              .map(member -> PeerIds.node(member.peerId()))
-              .toList();
-      leaderLink.update(
-          status.hasLeaderContact() && !status.isLeader(), joined().progress.isConnected());
-      isolation.update(
-          status.isLeader(), voters.size(), voters.stream().filter(now.peers::isAlive).count());
-      if (status.leaderContactMillis().orElse(Long.MAX_VALUE)
-              > CatchUpTracker.ELECTION_MAX.toMillis()
-          || leaderLink.isBroken()) {
-        now.peerComparison.poll(now.peers.otherHolders(number));
-      }
+      now.peerMonitor.tick(status(), settings.get().featureLevel());
       if (isReplayed() && settings.get().featureLevel() < FeatureLevel.RECOVERY) {
         now.supervisor.rejoinIfMoved();
       }
@@ -504,8 +485,8 @@ final class GroupReplica implements AutoCloseable {
     long localIndex = state.position().index();
     boolean caughtUp = now != null && hasCaughtUp() && hasAppliedSeenEdits();
     var running = started;
-    if (running != null && leaderLink.isBroken()) {
-      leaderIndex = Math.max(leaderIndex, running.peerComparison.lastIndex());
+    if (running != null && running.peerMonitor.isLeaderLinkBroken()) {
+      leaderIndex = Math.max(leaderIndex, running.peerMonitor.comparison().lastIndex());
       caughtUp &= localIndex >= leaderIndex;
     }
     var freshness = catchUp.update(status, caughtUp, localIndex, leaderIndex, comparePeers());
@@ -519,7 +500,7 @@ final class GroupReplica implements AutoCloseable {
     var now = started;
     return now == null
         ? PeerComparison.Result.ALONE
-        : now.peerComparison.compare(now.peers.otherHolders(number), state.position().index());
+        : now.peerMonitor.compare(state.position().index());
   }
 
   /// See [CatchUpTracker#isHaltedEverywhere].
@@ -535,6 +516,10 @@ final class GroupReplica implements AutoCloseable {
   /// Transfers leadership to a voter that matches the predicate.
   void transferLeadership(Predicate<String> eligible) {
     LeadershipTransfer.attempt(log(), peerId(), eligible);
+  }
+
+  private void transferToCurrentVoter() {
+    LeadershipTransfer.attempt(log(), peerId(), _ -> true, MembershipReconciler.LAG_MAX);
   }
 
   /// Stops reporting this node's progress to the other nodes.

@@ -5,9 +5,8 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Transfers the leadership if the log works, but gossip reaches no majority of the voters. The
-/// peer port is then probably blocked, so the other nodes cannot forward changes to this leader.
-/// Used by one thread.
+/// Transfers the leadership if the log works, but no majority of the voters reaches the peer port,
+/// so that these nodes cannot forward changes to this leader. Used by one thread.
 final class IsolatedLeaderMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(IsolatedLeaderMonitor.class);
 
@@ -28,11 +27,11 @@ final class IsolatedLeaderMonitor {
     dueNanos = nanoTime.getAsLong() + ISOLATION_MAX.toNanos();
   }
 
-  /// @param voters the number of voters
-  /// @param aliveVoters the number of voters that gossip reports as alive, including this node
-  void update(boolean isLeader, long voters, long aliveVoters) {
+  /// @param isIsolated on the leader, whether no majority reaches its peer port; on another node,
+  ///   whether that node reaches no leader's peer port
+  void update(boolean isLeader, boolean isIsolated) {
     long now = nanoTime.getAsLong();
-    boolean isIsolated = voters > 2 && aliveVoters <= voters / 2;
+
     if (!isIsolated) {
       attempts = 0;
     }
@@ -42,7 +41,7 @@ final class IsolatedLeaderMonitor {
       attempts++;
       dueNanos = now + ISOLATION_MAX.toNanos();
       LOG.warn(
-          "giving up the leadership: gossip reaches no majority of the voters; check the firewall for the peer port");
+          "giving up the leadership: no majority of the voters reaches the peer port of this node; check the firewall");
       transfer.run();
     }
   }

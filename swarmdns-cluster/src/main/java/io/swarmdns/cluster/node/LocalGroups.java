@@ -67,6 +67,7 @@ final class LocalGroups implements LocalCopies, AutoCloseable {
 
   private volatile @Nullable JoinContext joinContext;
   private volatile boolean closed;
+  private volatile boolean lagsWithoutLeader;
 
   /// The directories of the groups that this node is handing over to other nodes, in agreement with
   /// the group's leader. Used only by the executor.
@@ -202,18 +203,23 @@ final class LocalGroups implements LocalCopies, AutoCloseable {
   /// disk are still being opened.
   Freshness freshness() {
     var worst = opening.get() > 0 ? Freshness.STARTING : Freshness.CURRENT;
+    boolean lacksOnlyLeaders = true;
     for (var group : groups.values()) {
-      worst = Collections.min(List.of(worst, group.freshness()));
+      var freshness = group.freshness();
+      if (freshness != Freshness.CURRENT) {
+        var log = group.group().status();
+        lacksOnlyLeaders &= CatchUpTracker.isMember(log) && !log.hasLeaderContact();
+        worst = Collections.min(List.of(worst, freshness));
+      }
     }
+    lagsWithoutLeader = worst == Freshness.BEHIND && lacksOnlyLeaders;
     return worst;
   }
 
+  /// Returns whether, at the last call of [#freshness], this node was behind only in groups in
+  /// which it finds no leader.
   boolean lagsWithoutLeader() {
-    return freshness() == Freshness.BEHIND
-        && groups.values().stream()
-            .filter(group -> group.freshness() != Freshness.CURRENT)
-            .map(group -> group.group().status())
-            .allMatch(log -> CatchUpTracker.isMember(log) && !log.hasLeaderContact());
+    return lagsWithoutLeader;
   }
 
   /// Returns whether the groups on disk are open, and the cluster's settings have been replayed.

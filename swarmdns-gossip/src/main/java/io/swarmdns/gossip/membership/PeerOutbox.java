@@ -56,13 +56,7 @@ final class PeerOutbox {
     Stream opened = new Stream();
     stream = opened;
     try {
-      ManagedChannel to = channel.get();
-      if (failed) {
-        // Reset gRPC's backoff, which would delay reconnection by up to two minutes after a long
-        // outage.
-        to.resetConnectBackoff();
-      }
-      var unused = GossipGrpc.newStub(to).exchange(opened);
+      var unused = GossipGrpc.newStub(channel.get()).exchange(opened);
     } catch (IllegalStateException e) {
       fail(opened);
     }

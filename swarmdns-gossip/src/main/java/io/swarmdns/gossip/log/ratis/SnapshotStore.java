@@ -159,7 +159,9 @@ final class SnapshotStore implements StateMachineStorage {
     }
   }
 
-  /// Makes the renaming of a received snapshot's directory durable.
+  /// Makes the renaming of a received snapshot's directory durable. Ratis deletes the older state
+  /// right after the renaming, without a callback in between. That is safe on file systems that
+  /// persist directory operations in order, such as ext4 and XFS.
   void syncInstalled() throws IOException {
     sync(directory.log());
   }
