@@ -57,11 +57,11 @@ is_rolled_out() {
       and ([.status | .replicas, .updatedReplicas, .availableReplicas] | all(. == $wanted))'
 }
 
-# Succeeds if the pods are exactly the members, and pods 0 to 2 are the voters.
+# Succeeds if the pods are exactly the members, and the lowest ordinals are the voters.
 has_expected_members() {
   diff <(pods '{.metadata.name}') <(swarmctl node list | grep -o '^swarmdns-[0-9]*') &&
     curl -fs "http://$(pods '{.status.podIP}' | tail -n 1):9153/ready" |
-    jq -e '.swarm.voters | sort == ["swarmdns-0", "swarmdns-1", "swarmdns-2"]'
+    jq -e --argjson voters "${VOTERS:-3}" '.swarm.voters | sort == [range($voters) | "swarmdns-\(.)"]'
 }
 
 settle() {
