@@ -51,7 +51,8 @@ public final class GroupCommand extends CommandGroup {
             .with("ZONES", "zones", GroupInfo::getZones)
             .with("NODES", "nodes", group -> names(group, GroupNode::getReady))
             .with("NOT READY", "not_ready", group -> names(group, node -> !node.getReady()))
-            .with("LEAVING", "leaving", group -> names(group, GroupNode::getLeaving));
+            .with("LEAVING", "leaving", group -> names(group, GroupNode::getLeaving))
+            .with("VOTERS", "voters", group -> names(group, GroupNode::getVotes));
     var request = ListGroupsRequest.getDefaultInstance();
     var reply = session.cluster().call(admin -> admin.listGroups(request));
     session.list(columns, "groups", "no groups", reply.getGroupsList());

@@ -5,7 +5,9 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.authority.placement.GroupPlacement;
+import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.GroupRoster;
+import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.gossip.identity.BootstrapPlan;
 import io.swarmdns.proto.Done;
@@ -15,8 +17,8 @@ import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.proto.SetVotersRequest;
 import io.swarmdns.proto.SpreadZonesRequest;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// Lists the placement groups, and sets the number of groups, and of copies and voters per group.
 /// The leader then assigns nodes to the groups according to these settings.
@@ -85,15 +87,18 @@ public record PlacementHandler(AdminContext context) {
             .setGroup(number)
             .setZones(zones)
             .setFounded(group.getFounded() && !group.hasRecovery());
-    addNodes(info, number, group.getNodesList(), false);
-    addNodes(info, number, group.getLeavingList(), true);
+    var voters =
+        number == 0
+            ? PeerIds.voters(context.log().status())
+            : GroupQuorum.of(context.clusterSettings(), number, context.nodes()::holder)
+                .possibleVoters();
+    Stream.concat(group.getNodesList().stream(), group.getLeavingList().stream())
+        .forEach(name ->
+            info.addNodesBuilder()
+                .setNode(name)
+                .setReady(context.nodes().servesGroup(name, number))
+                .setLeaving(group.getLeavingList().contains(name))
+                .setVotes(voters.contains(name)));
     return info.build();
-  }
-
-  private void addNodes(GroupInfo.Builder info, int number, List<String> names, boolean leaving) {
-    for (var name : names) {
-      boolean isReady = context.nodes().servesGroup(name, number);
-      info.addNodesBuilder().setNode(name).setReady(isReady).setLeaving(leaving);
-    }
   }
 }
