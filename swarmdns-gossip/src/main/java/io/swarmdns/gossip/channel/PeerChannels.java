@@ -8,9 +8,11 @@ import io.netty.handler.ssl.SslContext;
 import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.identity.HostPort;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -27,6 +29,7 @@ public final class PeerChannels implements AutoCloseable {
 
   private static final int CONNECT_MAX_MILLIS = 3000;
   private static final long IDLE_MINUTES = 10;
+  private static final Duration RECONNECT_PAUSE = Duration.ofMillis(500);
 
   /// @param name the expected node name, or empty to accept any node at the address
   private record Target(Optional<String> name, HostPort address) {}
@@ -34,6 +37,7 @@ public final class PeerChannels implements AutoCloseable {
   private final SslContext tls;
   private final UnaryOperator<NettyChannelBuilder> setup;
   private final Map<Target, ManagedChannel> channels = new HashMap<>();
+  private final Map<ManagedChannel, Long> reconnectNanos = new WeakHashMap<>();
   private boolean closed;
 
   public PeerChannels(ClusterTrust trust) throws SSLException {
@@ -63,11 +67,22 @@ public final class PeerChannels implements AutoCloseable {
 
   private ManagedChannel channel(Target peer) {
     var channel = cachedChannel(peer);
-    if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
+    if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE && isReconnectDue(channel)) {
       // After a long outage, gRPC would delay the next connection attempt by up to two minutes.
       channel.resetConnectBackoff();
     }
     return channel;
+  }
+
+  /// Limits the attempts, because all waiting changes keep calling a leader that has just failed.
+  private synchronized boolean isReconnectDue(ManagedChannel channel) {
+    long now = System.nanoTime();
+    var last = reconnectNanos.get(channel);
+    if (last != null && now - last < RECONNECT_PAUSE.toNanos()) {
+      return false;
+    }
+    reconnectNanos.put(channel, now);
+    return true;
   }
 
   private synchronized ManagedChannel cachedChannel(Target peer) {
