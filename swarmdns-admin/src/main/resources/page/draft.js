@@ -97,7 +97,8 @@ export class Draft {
           .find(({ content }) => content) ?? {},
     );
     const comments = rows.length > 0 ? [...paired, ...furtherComments(rrset)] : [];
-    while (comments.length > 0 && !comments.at(-1).content) comments.pop();
+    // The server keeps comments with their records only if each record has one, even if it is empty.
+    if (!comments.some(({ content }) => content)) comments.length = 0;
     if (JSON.stringify(comments) === JSON.stringify(rrset.comments)) return [];
     return [{ rrset: { owner, type, comments }, replace_comments: true }];
   }

@@ -71,15 +71,16 @@ function nodeTable(nodes) {
 }
 
 /** Puts the nodes and the start time of a warning on a line of their own. */
-function withSource(warning) {
-  const [, nodes, since, text] = warning.match(/^at (.+?) since (\S+Z): (.*)/s) ?? [];
-  return text ? [sentence(text), h("p.help", `First reported ${when(Date.parse(since))} on ${nodes}`)] : warning;
+function withSource({ text, nodes, since_millis }) {
+  if (nodes.length === 0) return text;
+  return [sentence(text), h("p.help", `First reported ${when(Number(since_millis))} on ${nodes.join(", ")}`)];
 }
 
 /** Separates the failures from the warnings, which a node reports in one list. */
 function problems(status) {
-  const isFailure = (text) => /^\S+ (is unreachable|knows of no leader)|^placement group \d+ has no leader/.test(text);
-  const [failures, warnings] = [status.warnings.filter(isFailure), status.warnings.filter((text) => !isFailure(text))];
+  const isFailure = ({ code }) => ["node-unreachable", "no-leader", "group-without-leader"].includes(code);
+  const failures = status.warning_details.filter(isFailure).map(({ text }) => text);
+  const warnings = status.warning_details.filter((warning) => !isFailure(warning));
   return [
     failures.length > 0 && panel("Failures", news(failures, "wrong")),
     panel("Warnings", news(warnings.map(withSource)) || h("p.soft", "None.")),

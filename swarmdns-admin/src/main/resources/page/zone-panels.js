@@ -52,7 +52,7 @@ export async function story(origin, length, more, undone) {
     return { entries: [] };
   });
   // Hide signature renewals and automatic changes, because they would crowd out the changes made by users.
-  const entries = history.entries.filter((entry) => entry.author !== "signer" && !entry.automatic);
+  const entries = history.entries.filter((entry) => entry.source !== "SIGNER" && !entry.automatic);
   const items = entries.slice(0, length).map(async (entry) => {
     const path = `${zonePath(origin)}/undo?serial=${entry.serial}`;
     const undo = async () =>

@@ -108,7 +108,8 @@ record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRe
             AdminGrpc.getReadZoneMethod(),
             READ,
             (_, request, responses) -> new ReadZoneHandler(request, responses).run(context, groups))
-        .routeByZone(ReadZoneRequest::getOrigin);
+        .routeByZone(ReadZoneRequest::getOrigin)
+        .catchUpIf(ReadZoneRequest::getCurrent);
     rows.streaming(
             AdminGrpc.getSearchMethod(),
             READ,
@@ -142,7 +143,8 @@ record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRe
     rows.unary(AdminGrpc.getMoveZoneMethod(), EDIT, moves::move)
         .routeByZone(MoveZoneRequest::getOrigin);
     rows.unary(AdminGrpc.getSetZonePrivacyMethod(), EDIT, new PrivacyHandler(context, groups)::set)
-        .routeByZone(ZonePrivacyRequest::getOrigin);
+        .routeByZone(ZonePrivacyRequest::getOrigin)
+        .catchUpIf(request -> !request.getCheckOnly());
     rows.unary(AdminGrpc.getChangeMetadataMethod(), EDIT, new MetadataHandler(context)::change);
 
     var imports = new ImportHandler(context, groups, rows.calls());
@@ -285,7 +287,8 @@ record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRe
     rows.unary(AdminGrpc.getListViewsMethod(), READ, (_, _) -> views.list())
         .http("GET view-definitions", "Lists the views in the order in which they are matched");
     rows.unary(AdminGrpc.getPutViewMethod(), MANAGE, views::put);
-    rows.unary(AdminGrpc.getDeleteViewMethod(), MANAGE, views::delete);
+    rows.unary(AdminGrpc.getPutViewsMethod(), MANAGE, views::putAll);
+    rows.unary(AdminGrpc.getDeleteViewMethod(), MANAGE, views::delete).catchUpIf(_ -> true);
   }
 
   private void addCluster(StatusHandler status) {

@@ -15,9 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.grpc.Status;
 import io.swarmdns.authority.dnssec.ClusterSigner;
 import io.swarmdns.authority.dnssec.SigningScheduler;
-import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
-import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.DiffRequest;
@@ -84,15 +82,7 @@ class OverlayZonesTest {
             context::clusterSettings, node.zoneKeys.sealer(), node.store.hasher(), context.clock());
     node.store.signBy(signer);
     node.state.setTextSigner(text -> signer.sign(text, node.store, workers));
-    var jobs =
-        new JobContext(
-            node.name,
-            context.rootGroup(),
-            context.groups(),
-            context.settings(),
-            new JobScheduler(timer, workers),
-            new ZoneLocks(),
-            context.random());
+    var jobs = node.jobContext(new JobScheduler(timer, workers));
     new SigningScheduler(jobs, signer, node.zoneKeys, context.parents(), context.nameServers())
         .start();
     var view = View.newBuilder().setName("office");

@@ -6,7 +6,6 @@ import io.swarmdns.authority.client.SystemSockets;
 import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
-import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
@@ -62,15 +61,7 @@ final class SecondaryTestNodes {
   }
 
   static JobContext jobContext(TestNode node) {
-    var context = node.context;
-    return new JobContext(
-        context.node(),
-        context.rootGroup(),
-        context.groups(),
-        context.settings(),
-        new JobScheduler(context.timer(), node.workers),
-        new ZoneLocks(),
-        context.random());
+    return node.jobContext(new JobScheduler(node.context.timer(), node.workers));
   }
 
   /// Waits until a requested refresh has finished, and returns the zone's status at that time.

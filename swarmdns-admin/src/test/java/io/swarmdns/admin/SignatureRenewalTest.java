@@ -18,9 +18,7 @@ import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.authority.dnssec.ClusterSigner;
 import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.dnssec.SigningScheduler;
-import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
-import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.Setting;
@@ -99,15 +97,7 @@ class SignatureRenewalTest {
         new ClusterSigner(
             context::clusterSettings, node.zoneKeys.sealer(), node.store.hasher(), context.clock());
     node.store.signBy(signer);
-    var jobs =
-        new JobContext(
-            node.name,
-            context.rootGroup(),
-            context.groups(),
-            context.settings(),
-            new JobScheduler(timer, workers),
-            new ZoneLocks(),
-            context.random());
+    var jobs = node.jobContext(new JobScheduler(timer, workers));
     var client = new DnsClient(TransferLimits.DEFAULT, parent, context.clock(), context.random());
     var parents =
         new ParentZones(jobs.locator(), jobs::heldGroup, List::of, new RRsetClient(client));

@@ -14,11 +14,12 @@ import io.swarmdns.authority.memory.MemoryGuard;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.zone.check.ZoneChecks;
+import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.zone.check.ZoneTextLoader;
-import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.store.ZoneStore;
+import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
@@ -30,15 +31,18 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
-/// A placement group whose only node is its leader.
-final class TestGroup implements AutoCloseable {
-  final ZoneStore store;
-  final GroupState state;
-  final OneNodeLog log;
+/// One node's replica of a placement group.
+public final class TestGroup implements AutoCloseable {
+  public final ZoneStore store;
+  public final GroupState state;
+  public final TestLog log;
   final LeaderClient leader;
+  final PeerService peer;
   final ProgressTracker board = new ProgressTracker();
-  final Map<String, String> liveNodes = new ConcurrentHashMap<>(Map.of("n1", ""));
+  final Map<String, String> liveNodes = new ConcurrentHashMap<>();
   final GroupContext context;
 
   private final ProgressExchange progress;
@@ -47,11 +51,25 @@ final class TestGroup implements AutoCloseable {
   private final ExecutorService serial = Executors.newSingleThreadExecutor();
   private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
 
-  TestGroup(int number, NameHash hasher, InstantSource clock) {
-    store = new ZoneStore(hasher, new ZoneChecks(hasher));
+  /// @param cluster supplies the cluster's settings; ignored in group 0
+  /// @param peers returns the stub for this group at another node
+  TestGroup(
+      int number,
+      String node,
+      ZoneStore store,
+      SharedEntries entries,
+      Supplier<Settings> cluster,
+      Function<String, Optional<PeerGrpc.PeerStub>> peers,
+      InstantSource clock)
+      throws IOException {
+    this.store = store;
+    var hasher = store.hasher();
+    liveNodes.put(node, "");
     var own = new ProposedVersions(store);
     state = new GroupState(store, own);
-    log = new OneNodeLog(state);
+    state.setClusterSettings(number == 0 ? state::settings : cluster);
+    log = new TestLog(node, state, entries);
+    log.open();
     var parser =
         new ChangesetParser(
             new ZoneTextLoader(hasher, clock), state::deletedSerial, store::serialAfter);
@@ -60,13 +78,19 @@ final class TestGroup implements AutoCloseable {
         new Editor(state, own, log, serial, clock, random::nextLong, () -> FeatureLevel.CURRENT);
     var memory = new MemoryAdmission(MemoryGuard.INSTANCE, List::of);
     var uploader = new Uploader(editor, parser, state, hasher, workers, memory);
-    progress = new ProgressExchange("n1", log, state, board, _ -> Optional.empty());
-    var peer =
+    progress = new ProgressExchange(node, log, state, board, _ -> Optional.empty());
+    peer =
         new PeerService(
-            editor, parser, uploader, log, progress, state::settings, Optional::empty, workers);
+            editor,
+            parser,
+            uploader,
+            log,
+            progress,
+            state::clusterSettings,
+            Optional::empty,
+            workers);
     leader =
-        new LeaderClient(
-            "n1", log, peer, uploader, _ -> Optional.empty(), timer, Runnable::run, this::nanoTime);
+        new LeaderClient(node, log, peer, uploader, peers, timer, Runnable::run, this::nanoTime);
     context =
         new GroupContext(
             number,

@@ -8,13 +8,17 @@ import io.grpc.Contexts;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Server;
+import io.grpc.ServerBuilder;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.inprocess.InProcessChannelBuilder;
+import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
+import io.grpc.util.MutableHandlerRegistry;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.AdminContext.IssuerStore;
 import io.swarmdns.admin.rpc.GossipNodeState;
@@ -31,8 +35,12 @@ import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.health.CheckStatus;
 import io.swarmdns.authority.health.HealthView;
 import io.swarmdns.authority.health.Verdict;
+import io.swarmdns.authority.jobs.GroupEvents;
+import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
+import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.leader.LeaderClient;
+import io.swarmdns.authority.leader.PeerGroupDispatcher;
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.authority.state.DeletedZoneSerials;
@@ -57,6 +65,7 @@ import io.swarmdns.proto.GroupPart;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.ImportRequest;
 import io.swarmdns.proto.NodeMetadata;
+import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.Role;
@@ -66,6 +75,7 @@ import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.system.SharedTimer;
 import io.swarmdns.system.Sleeper;
 import io.swarmdns.testkit.peer.FreePort;
+import io.swarmdns.zone.check.ZoneChecks;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.steer.AddressGuard;
@@ -89,7 +99,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -101,12 +110,11 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// An in-process node that runs the admin service and the components behind it, on a single-node
-/// log. Other cluster members exist only as settings and gossip state. The test chooses the
-/// identity of the caller.
+/// An in-process node that runs the admin service and the components behind it, on in-memory logs.
+/// The test chooses the identity of the caller.
 ///
-/// A second `TestNode` can join the first. The two nodes share placement group 0, and each can hold
-/// further groups.
+/// A second `TestNode` can join the first and share its replica of group 0. Alternatively, each
+/// node of a [TestCluster] has its own replicas.
 public final class TestNode implements AutoCloseable {
   static final Caller OWNER = new Caller.LocalOwner();
 
@@ -119,13 +127,13 @@ public final class TestNode implements AutoCloseable {
   private static final Metadata.Key<String> NODE =
       Metadata.Key.of("test-node", Metadata.ASCII_STRING_MARSHALLER);
 
-  final String name;
+  public final String name;
   public final ZoneStore store;
   public final GroupState state;
-  public final OneNodeLog log;
+  public final TestLog log;
   public final LeaderClient leader;
   public final AdminService service;
-  final ZoneKeyGenerator zoneKeys;
+  public final ZoneKeyGenerator zoneKeys;
   public final AdminContext context;
   final ClusterCa authority;
 
@@ -141,55 +149,80 @@ public final class TestNode implements AutoCloseable {
   final Map<String, String> liveNodes;
   public volatile Caller caller = OWNER;
   volatile boolean hasIssuerKey = true;
-  volatile Sleeper sleeper = _ -> {};
-  final AtomicLong clockAheadMillis = new AtomicLong();
+  public volatile Sleeper sleeper = _ -> {};
+  final AtomicLong clockAheadMillis;
 
   volatile ClockSkew clocks = new ClockSkew(Map.of());
 
   private final SecureRandom random = new SecureRandom();
   private final NameHash hasher = new NameHash(5);
-  private final InstantSource clock = () -> Instant.now().plusMillis(clockAheadMillis.get());
+  private final InstantSource clock;
   final TestGroup rootGroup;
-  private final Map<Integer, TestGroup> groups = new ConcurrentHashMap<>();
-  private final List<TestNode> others = new CopyOnWriteArrayList<>();
+  public final Map<Integer, TestGroup> groups = new ConcurrentHashMap<>();
+  private final TestCluster cluster;
+
+  /// The services for other nodes.
+  public final MutableHandlerRegistry peerServices = new MutableHandlerRegistry();
+
   private final SharedTimer timer = new SharedTimer();
-  final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
+  public final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
   private final Server server;
+  private final GroupEvents events;
 
   final DirectoryVault vault;
 
   private final ManagedChannel channel;
+
+  /// TCP enforces the size limits of gRPC messages, but is slower.
+  private enum Connection {
+    TCP,
+    IN_PROCESS
+  }
 
   public TestNode(Path directory) throws Exception {
     this(directory, ClusterCa.found(InstantSource.system()).authority());
   }
 
   TestNode(Path directory, ClusterCa authority) throws Exception {
-    this("n1", directory, Optional.empty(), authority, new ConcurrentHashMap<>());
+    this(
+        "n1",
+        directory,
+        Optional.empty(),
+        new TestCluster(authority, new AtomicLong()),
+        Connection.TCP);
     enrol("n1", Role.PRIMARY, true);
   }
 
   /// Creates another node in the cluster of `first`. Each node forwards calls for placement groups
   /// that it does not hold to the other node.
   public TestNode(String name, Path directory, TestNode first) throws Exception {
-    this(name, directory, Optional.of(first.rootGroup), first.authority, first.gossip);
+    this(name, directory, Optional.of(first.rootGroup), first.cluster, Connection.TCP);
     enrol(name, Role.PRIMARY, true);
-    others.add(first);
-    first.others.add(this);
+  }
+
+  /// Starts a node with its own replica of group 0. Does not enrol the node.
+  public TestNode(String name, Path directory, TestCluster cluster) throws Exception {
+    this(name, directory, Optional.empty(), cluster, Connection.IN_PROCESS);
   }
 
   private TestNode(
       String name,
       Path directory,
       Optional<TestGroup> shared,
-      ClusterCa authority,
-      Map<String, GossipNodeState> gossip)
+      TestCluster cluster,
+      Connection connection)
       throws Exception {
     this.name = name;
-    this.authority = authority;
-    this.gossip = gossip;
-    nameServerPort = FreePort.choose();
-    rootGroup = shared.orElseGet(() -> new TestGroup(0, hasher, clock));
+    this.cluster = cluster;
+    authority = cluster.authority;
+    gossip = cluster.gossip;
+    clockAheadMillis = cluster.clockAheadMillis;
+    clock = () -> Instant.now().plusMillis(cluster.clockAheadMillis.get());
+    nameServerPort = connection == Connection.TCP ? FreePort.choose() : 0;
+    rootGroup =
+        shared.isPresent()
+            ? shared.get()
+            : replica(0, name, new ZoneStore(hasher, new ZoneChecks(hasher)));
     store = rootGroup.store;
     state = rootGroup.state;
     log = rootGroup.log;
@@ -203,6 +236,11 @@ public final class TestNode implements AutoCloseable {
     board = rootGroup.board;
     liveNodes = rootGroup.liveNodes;
     groups.put(0, rootGroup);
+    events =
+        new GroupEvents(
+            state,
+            number -> Optional.ofNullable(groups.get(number)).map(group -> group.context),
+            new JobScheduler(timer, workers));
     vault = new DirectoryVault(directory.resolve("backup"));
     zoneKeys =
         new ZoneKeyGenerator(
@@ -265,6 +303,7 @@ public final class TestNode implements AutoCloseable {
             directory,
             () -> new ReachableVaults(vault, () -> Map.of(name, vault), (_, _) -> true),
             secondaries(),
+            events.scheduler()::status,
             new NoChecks(),
             new AddressGuard(List.of(), _ -> false),
             new ServedZones(store),
@@ -274,17 +313,73 @@ public final class TestNode implements AutoCloseable {
             duration -> sleeper.sleep(duration),
             random);
     service = new AdminService(context);
+    var loopback = InetAddress.getLoopbackAddress();
+    var address = InProcessServerBuilder.generateName();
+    ServerBuilder<?> builder =
+        connection == Connection.TCP
+            ? NettyServerBuilder.forAddress(new InetSocketAddress(loopback, 0))
+            : InProcessServerBuilder.forName(address);
     server =
-        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+        builder
             .intercept(new CallerInterceptor())
             .addService(service)
+            .addService(
+                PeerGroupDispatcher.service(
+                    number -> Optional.ofNullable(groups.get(number)).map(group -> group.peer)))
+            .fallbackHandlerRegistry(peerServices)
             .build()
             .start();
     channel =
-        NettyChannelBuilder.forAddress(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getPort()))
-            .usePlaintext()
-            .build();
+        connection == Connection.TCP
+            ? NettyChannelBuilder.forAddress(new InetSocketAddress(loopback, server.getPort()))
+                .usePlaintext()
+                .build()
+            : InProcessChannelBuilder.forName(address).build();
+    cluster.nodes.put(name, this);
+  }
+
+  private TestGroup replica(int number, String as, ZoneStore zones) throws IOException {
+    return new TestGroup(
+        number,
+        as,
+        zones,
+        cluster.logs.getOrDefault(number, new SharedEntries(as)),
+        () -> state.settings(),
+        node ->
+            channelTo(node).map(to -> PeerGroupDispatcher.forGroup(number, PeerGrpc.newStub(to))),
+        clock);
+  }
+
+  /// Opens and serves this node's replica of one of the cluster's logs.
+  public void open(int number) throws IOException {
+    var group =
+        replica(number, name, new ZoneStore(hasher, new ZoneChecks(hasher), store.epochs()));
+    groups.put(number, group);
+    context.served().add(number, group.store);
+  }
+
+  /// Returns a channel whose calls come from this node.
+  public Optional<Channel> channelTo(String node) {
+    return Optional.ofNullable(cluster.nodes.get(node)).map(other -> asNode(other.channel));
+  }
+
+  public JobContext jobContext(JobScheduler scheduler) {
+    return new JobContext(
+        name,
+        context.rootGroup(),
+        new GroupEvents(state, context.groups(), scheduler),
+        context.settings(),
+        new ZoneLocks(),
+        random);
+  }
+
+  /// Runs the cleanup that a real node runs once a minute.
+  public void cleanUp() {
+    service.maintenance().runOnce();
+  }
+
+  private Stream<TestNode> others() {
+    return cluster.nodes.values().stream().filter(other -> other != this);
   }
 
   /// Starts a NOTIFY service for the configured secondary servers. Every host name lookup fails.
@@ -292,7 +387,7 @@ public final class TestNode implements AutoCloseable {
     var secondaries =
         new NotifyService(
             state,
-            number -> Optional.ofNullable(groups.get(number)).map(group -> group.context),
+            events,
             new NotifyService.Network(
                 new DnsClient(TransferLimits.SMALL, new SystemSockets(List.of()), clock, random),
                 host -> {
@@ -300,14 +395,13 @@ public final class TestNode implements AutoCloseable {
                 },
                 address -> address.port() == OWN_PORT,
                 nameServerPort),
-            clock,
-            new JobScheduler(timer, workers));
+            clock);
     secondaries.start();
     return secondaries;
   }
 
   private LeaderClient leader(int group) {
-    return Stream.concat(Stream.of(this), others.stream())
+    return Stream.concat(Stream.of(this), others())
         .flatMap(node -> Optional.ofNullable(node.groups.get(group)).stream())
         .findFirst()
         .orElseThrow()
@@ -315,7 +409,7 @@ public final class TestNode implements AutoCloseable {
   }
 
   private List<Channel> remoteGroups(int group) {
-    return others.stream()
+    return others()
         .filter(other -> other.groups.containsKey(group))
         .map(other -> asNode(other.channel))
         .toList();
@@ -344,8 +438,7 @@ public final class TestNode implements AutoCloseable {
 
   /// Creates a placement group that only this node holds.
   public TestGroup hold(int number) throws Exception {
-    var group = new TestGroup(number, hasher, clock);
-    group.state.setClusterSettings(state::settings);
+    var group = replica(number, "n1", new ZoneStore(hasher, new ZoneChecks(hasher)));
     group.state.setDeletedElsewhere(origin ->
         new DeletedZoneSerials(state.settings()).outside(number, origin, Stream.of(state)));
     // Group 0 does not see the other group, like on a node that does not hold that group.
@@ -357,9 +450,15 @@ public final class TestNode implements AutoCloseable {
             .setKey(Settings.key(Kind.PLACED_GROUP, Integer.toString(number)))
             .setPlacedGroup(PlacedGroup.newBuilder().addNodes(name).setFounded(true))
             .build());
-    var part = GroupPart.newBuilder().setGroup(number).setReady(true);
-    updateMetadata(name, metadata -> metadata.addGroups(part));
+    announce(number);
     return group;
+  }
+
+  /// States in gossip that this node serves a group.
+  public void announce(int group) {
+    updateMetadata(
+        name,
+        metadata -> metadata.addGroups(GroupPart.newBuilder().setGroup(group).setReady(true)));
   }
 
   /// The view of a node that runs no health checks.
@@ -514,7 +613,8 @@ public final class TestNode implements AutoCloseable {
     StreamObserver<ImportRequest> open(StreamObserver<T> replies);
   }
 
-  EditProgress importStream(ImportHeader.Builder header, ByteString stream) throws Exception {
+  public EditProgress importStream(ImportHeader.Builder header, ByteString stream)
+      throws Exception {
     return this.<EditProgress>send(
             header.setZoneStream(true), stream, AdminGrpc.newStub(channel)::import_)
         .getLast();

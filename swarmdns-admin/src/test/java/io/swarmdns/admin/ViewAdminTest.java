@@ -26,6 +26,7 @@ import io.swarmdns.proto.PutViewRequest;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedZone;
+import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.SteeringUsesRequest;
 import io.swarmdns.proto.ViewInfo;
 import io.swarmdns.zone.name.ZoneId;
@@ -228,7 +229,7 @@ class ViewAdminTest {
     }
     assertEquals(3, parents.missingDelegations(ZoneId.parse("example.")).count());
     // The parent of the public zone is the public grandparent.
-    var lasting = parents.missingDelegations().toList();
+    var lasting = parents.missingDelegations().map(StatusWarning::getText).toList();
     assertEquals(1, lasting.size(), lasting::toString);
     assertContains("record add example. www.corp.example. NS", lasting);
   }

@@ -5,8 +5,10 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.proto.Refused;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
+import java.util.Optional;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -38,15 +40,21 @@ public record AdminCallFailure(Kind kind, String message) {
   private static final Metadata.Key<String> TRY_OTHER_NODE_TRAILER =
       Metadata.Key.of("swarmdns-ask-another", Metadata.ASCII_STRING_MARSHALLER);
 
-  /// If a change fails because there is no leader, the gRPC status description contains this text.
-  /// This holds for nodes of all versions.
+  /// The trailer with the [Refused.Kind] of a rejected change.
+  private static final Metadata.Key<String> REFUSAL_TRAILER =
+      Metadata.Key.of("swarmdns-refusal", Metadata.ASCII_STRING_MARSHALLER);
+
+  /// Nodes of earlier releases send no trailer, and report a missing leader with this text.
   private static final String NO_LEADER_TEXT = "no edits can be made now";
 
   /// Classifies the failure of a call to an endpoint.
   public static AdminCallFailure of(Endpoint endpoint, StatusException failure) {
     Status status = failure.getStatus();
     if (status.getCode() == Status.Code.UNAVAILABLE
-        && String.valueOf(status.getDescription()).contains(NO_LEADER_TEXT)) {
+        && Optional.ofNullable(failure.getTrailers())
+            .map(trailers -> trailers.get(REFUSAL_TRAILER))
+            .map(Refused.Kind.NO_LEADER.name()::equals)
+            .orElseGet(() -> description(status).contains(NO_LEADER_TEXT))) {
       return new AdminCallFailure(Kind.NO_LEADER, endpoint + ": " + description(status));
     }
     return switch (status.getCode()) {

@@ -32,7 +32,7 @@ public final class EditRunner implements EditSubmitter.Listener {
   private int retries;
   private boolean warned;
   private boolean changedNothing;
-  private List<TextProblem> problems = List.of();
+  private Refused.Kind refusal = Refused.Kind.KIND_UNSPECIFIED;
   private String bulkZone = "";
 
   /// @param file the source file of the edit, for error locations; empty if there is none
@@ -82,7 +82,7 @@ public final class EditRunner implements EditSubmitter.Listener {
   private ExitCode plan(EditCall call) throws InterruptedException {
     var plan = call.plan(session);
     changedNothing = plan.changesNothing();
-    Optional.ofNullable(plan.refused()).ifPresent(refused -> problems = refused.getProblemsList());
+    Optional.ofNullable(plan.refused()).ifPresent(refused -> refusal = refused.getKind());
     session.printJson(plan::fields);
     plan.printRefusal(session, file);
     options.enforceStrict(session);
@@ -161,9 +161,8 @@ public final class EditRunner implements EditSubmitter.Listener {
     return changedNothing;
   }
 
-  /// The reasons why the edit was rejected; empty if it was not.
-  public List<TextProblem> problems() {
-    return problems;
+  public boolean isRefusedAs(Refused.Kind kind) {
+    return refusal == kind;
   }
 
   @Override
@@ -221,7 +220,7 @@ public final class EditRunner implements EditSubmitter.Listener {
         yield ExitCode.NOT_LIVE;
       }
       case SubmissionResult.Rejected(Refused refused) -> {
-        problems = refused.getProblemsList();
+        refusal = refused.getKind();
         printErrors(RefusalText.lines(refused, file));
         yield isNoLeader(refused) ? ExitCode.UNREACHABLE : ExitCode.REFUSED;
       }

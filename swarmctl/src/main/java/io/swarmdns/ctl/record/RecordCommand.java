@@ -21,6 +21,7 @@ import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.Precondition;
 import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.proto.RRsetText;
+import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.zone.input.NameInput;
 import io.swarmdns.zone.input.RdataInput;
@@ -188,8 +189,7 @@ public final class RecordCommand extends CommandGroup {
     @Override
     ExitCode afterEdit(OwnerState existing, EditRunner report, ExitCode code)
         throws InterruptedException {
-      if (replaces
-          || report.problems().stream().noneMatch(it -> it.getMessage().contains("coexist"))) {
+      if (replaces || !report.isRefusedAs(Refused.Kind.INVALID)) {
         return code;
       }
       var types =
@@ -344,7 +344,7 @@ public final class RecordCommand extends CommandGroup {
       description = "Moves all records of a name to a new name that has no records yet.",
       footer = {
         "",
-        "Names below the old name are not renamed, and records"
+        "Comments and disabled records move too. Names below the old name are not renamed, and records"
             + " that point to the old name are not updated.",
         "",
         "Example:",
@@ -378,7 +378,7 @@ public final class RecordCommand extends CommandGroup {
         throw CommandFailure.refused(from + " has no records in " + zone.id());
       }
       var operations = Operations.newBuilder();
-      operations.addOperations(Operation.newBuilder().setRemoveName(from));
+      operations.addOperations(Operation.newBuilder().setRemoveName(from).setMoveNotesTo(to));
       var changeset = edit.changeset(zone.id());
       changeset.addPreconditions(Precondition.newBuilder().setOrigin(zone.id()).setNameAbsent(to));
       for (var rrset : rrsets) {

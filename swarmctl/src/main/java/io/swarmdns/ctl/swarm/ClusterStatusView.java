@@ -7,7 +7,9 @@ import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.output.Terminal;
+import io.swarmdns.proto.JobInfo;
 import io.swarmdns.proto.NodeStatus;
+import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.SwarmStatus;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -29,6 +31,22 @@ final class ClusterStatusView {
           .with("ZONES", "zones", SwarmStatus::getZones)
           .with("RECORDS HERE", "records", SwarmStatus::getRecords)
           .with("EXPIRED ZONES", "expired_zones", SwarmStatus::getExpiredZones);
+
+  static final Columns<JobInfo> JOBS =
+      Columns.<JobInfo>none()
+          .with("JOB", "name", JobInfo::getName)
+          .with("BACKLOG", "backlog", JobInfo::getBacklog)
+          .with(
+              "SECONDS SINCE SUCCESS",
+              "last_success_seconds_ago",
+              job -> job.hasLastSuccessMillisAgo() ? job.getLastSuccessMillisAgo() / 1_000 : null);
+
+  private static final Columns<StatusWarning> WARNINGS =
+      Columns.<StatusWarning>none()
+          .with("CODE", "code", StatusWarning::getCode)
+          .with("ZONE", "zone", warning -> Cells.orNull(warning.getZone()))
+          .with("NODES", "nodes", warning -> List.copyOf(warning.getNodesList()))
+          .with("TEXT", "text", StatusWarning::getText);
 
   private static final int SILENT_MAX = 5;
 
@@ -136,6 +154,8 @@ final class ClusterStatusView {
     json.field("editable", isEditable(status));
     NodeColumns.COLUMNS.array(json, "nodes", NodeColumns.rows(status));
     json.field("warnings", List.copyOf(status.getWarningsList()));
+    WARNINGS.array(json, "warning_details", status.getWarningDetailsList());
+    JOBS.array(json, "jobs", status.getJobsList());
     json.endObject().end();
   }
 }

@@ -23,6 +23,11 @@ public final class StatusCommands {
       description = "Shows the health of the cluster: its leader, its nodes and any warnings.",
       footer = {"", "Examples:", "  swarmctl status", "  swarmctl status -o json | jq .leader"})
   public static final class Status extends SwarmCommand {
+    @Option(
+        names = "--jobs",
+        description = "Also list the node's background jobs, with their backlog and last success.")
+    private boolean listsJobs;
+
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
       var request = StatusRequest.getDefaultInstance();
@@ -31,6 +36,10 @@ public final class StatusCommands {
         ClusterStatusView.write(session.json(), status);
       } else {
         ClusterStatusView.write(session.terminal(), status);
+        if (listsJobs) {
+          session.terminal().out().println();
+          ClusterStatusView.JOBS.printTable(session.terminal(), status.getJobsList());
+        }
       }
       return ExitCode.DONE;
     }

@@ -18,6 +18,7 @@ import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.DeletedZone;
 import io.swarmdns.proto.DiffRequest;
 import io.swarmdns.proto.HistoryEntry;
+import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.HistoryReply;
 import io.swarmdns.proto.HistoryRequest;
 import io.swarmdns.proto.Precondition;
@@ -181,8 +182,12 @@ final class ZoneHistoryCommands {
         "  swarmctl zone rollback example.org 2026112401   # restore this version"
       })
   static final class Rollback extends SwarmCommand {
-    /// The author of the changes that the DNSSEC signer makes.
-    private static final String SIGNER = "signer";
+    /// Nodes of earlier releases report no source.
+    private static boolean isBySigner(HistoryEntry entry) {
+      return entry.getSource() == Source.SOURCE_UNSPECIFIED
+          ? entry.getAuthor().equals("signer")
+          : entry.getSource() == Source.SIGNER;
+    }
 
     @Mixin private ZoneArgument zone = new ZoneArgument();
     @Mixin private EditOptions edit = new EditOptions();
@@ -249,7 +254,7 @@ final class ZoneHistoryCommands {
       var entries = session.cluster().call(admin -> admin.getHistory(request)).getEntriesList();
       var last =
           entries.stream()
-              .filter(entry -> !entry.getAutomatic() && !entry.getAuthor().equals(SIGNER))
+              .filter(entry -> !entry.getAutomatic() && !isBySigner(entry))
               .findFirst()
               .filter(entry -> entry.getSerialBefore() != 0)
               .orElseThrow(() ->

@@ -91,6 +91,10 @@ public record AuditHandler(AdminContext context, AuditReader reader) {
 
   /// Returns the names of the zones that an entry refers to.
   private static Stream<String> zones(AuditEntry entry) {
+    if (entry.getSettingZonesCount() > 0) {
+      return entry.getSettingZonesList().stream().map(AuditEntry.Owner::getOrigin);
+    }
+    // Earlier releases named the owner of a setting only in the sentence.
     return Stream.concat(
         entry.getZonesList().stream().map(AuditedZone::getOrigin),
         entry.getSettingsList().stream()

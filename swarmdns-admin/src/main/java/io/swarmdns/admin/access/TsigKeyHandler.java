@@ -4,10 +4,9 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
-import io.swarmdns.authority.notify.NotifyOptions;
 import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.SettingReferences;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.tsig.TsigAlgorithm;
 import io.swarmdns.proto.Done;
@@ -21,14 +20,10 @@ import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SharedKeyInfo;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -116,10 +111,11 @@ public record TsigKeyHandler(AdminContext context) {
 
   public ListKeysReply list() {
     var now = context.clusterSettings();
-    var uses = References.of(now);
+    var users = new SettingReferences(now).users();
     var reply = ListKeysReply.newBuilder().setHmacMd5Allowed(allowsHmacMd5(now));
     for (var setting : now.all(Kind.TSIG_KEY)) {
-      reply.addKeys(info(setting).clearSecret().addAllUses(uses.of(setting.getKey().getName())));
+      reply.addKeys(
+          info(setting).clearSecret().addAllUses(users.getOrDefault(setting.getKey(), Set.of())));
     }
     return reply.build();
   }
@@ -144,7 +140,7 @@ public record TsigKeyHandler(AdminContext context) {
         });
     var now = context.clusterSettings();
     var key = Arguments.tsigKey(now, request.getName());
-    return info(key).addAllUses(References.of(now).of(key.getKey().getName())).build();
+    return info(key).addAllUses(new SettingReferences(now).usersOf(key.getKey())).build();
   }
 
   /// @throws io.grpc.StatusRuntimeException if the key does not exist, or is in use and the
@@ -155,7 +151,7 @@ public record TsigKeyHandler(AdminContext context) {
         actor,
         now -> {
           var key = Arguments.tsigKey(now, request.getName());
-          var uses = References.of(now).of(key.getKey().getName());
+          var uses = new SettingReferences(now).usersOf(key.getKey());
           if (!uses.isEmpty() && !request.getForce()) {
             throw Arguments.failedPrecondition(
                 "TSIG key "
@@ -164,51 +160,7 @@ public record TsigKeyHandler(AdminContext context) {
                     + String.join(", ", uses.subList(0, Math.min(uses.size(), 10)))
                     + "; switch to another key there first, or use --force");
           }
-          return SettingsChanges.remove(key);
+          return SettingsChanges.remove(key).setRemovesOnlyUnused(!request.getForce());
         });
-  }
-
-  /// Maps each TSIG key's name to descriptions of the settings that use the key, such as `grant 3`.
-  private record References(Map<String, Set<String>> byKey) {
-    static References of(Settings now) {
-      var uses = new References(new HashMap<>());
-      for (var grant : now.all(Kind.GRANT)) {
-        var what = GrantHandler.noun(grant.getGrant()) + " " + grant.getKey().getName();
-        grant.getGrant().getKeysList().forEach(key -> uses.add(key, what));
-      }
-      for (var secondary : now.all(Kind.SECONDARY)) {
-        NotifyOptions.keys(secondary.getSecondary())
-            .forEach(key -> uses.add(key, "secondary " + secondary.getKey().getName()));
-      }
-      for (var view : now.views()) {
-        view.getClientsList().forEach(match -> uses.add(match.getKey(), "view " + view.getName()));
-      }
-      for (var zone : now.all(Kind.PRIMARY_SOURCE)) {
-        // List a catalog once instead of listing each of its member zones.
-        var catalog = zone.getPrimarySource().getMember().getCatalog();
-        uses.add(
-            zone.getPrimarySource().getKey(),
-            catalog.isEmpty() ? "zone " + zone.getKey().getName() : "catalog " + catalog);
-      }
-      for (var template : now.all(Kind.CATALOG_TEMPLATE)) {
-        uses.add(
-            template.getCatalogTemplate().getKey(),
-            "catalog template " + template.getKey().getName());
-      }
-      for (var zone : now.all(Kind.ZONE_METADATA)) {
-        Stream.of(ZoneMetadataView.TRANSFER_KEYS, ZoneMetadataView.UPDATE_KEYS)
-            .flatMap(kind -> new ZoneMetadataView(zone.getZoneMetadata()).keys(kind).stream())
-            .forEach(key -> uses.add(key, "zone " + zone.getKey().getName()));
-      }
-      return uses;
-    }
-
-    private void add(String key, String use) {
-      byKey.computeIfAbsent(key, _ -> new LinkedHashSet<>()).add(use);
-    }
-
-    List<String> of(String key) {
-      return List.copyOf(byKey.getOrDefault(key, Set.of()));
-    }
   }
 }

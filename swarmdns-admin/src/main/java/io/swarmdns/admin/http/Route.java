@@ -65,6 +65,18 @@ public record Route(
         Optional.empty());
   }
 
+  /// Returns a route that first waits for all acknowledged changes of group 0, because clients
+  /// write back the data that they have read.
+  public Route catchingUp() {
+    Action current =
+        call -> {
+          call.catchUp();
+          action.handle(call);
+        };
+    return new Route(
+        method, path, parameters, status, requiredScope, summary, current, request, reply);
+  }
+
   public Route withRequestType(Descriptor message) {
     return withTypes(Optional.of(message), reply);
   }

@@ -113,7 +113,7 @@ public final class StatusHandler {
 
   /// Clears the fields that differ in every report, so that they alone do not trigger an update.
   private static SwarmStatus withoutAges(SwarmStatus status) {
-    var comparable = status.toBuilder().clearQueries();
+    var comparable = status.toBuilder().clearQueries().clearJobs();
     comparable.getNodesBuilderList().forEach(node -> node.clearLastHeardMillisAgo());
     return comparable.build();
   }

@@ -17,6 +17,7 @@ import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.SwarmStatus;
 import io.swarmdns.proto.Trail;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -79,7 +80,15 @@ record StatusReport(
             .sorted()
             .toList());
     context.pheromones().get().forEach(pheromone -> status.addTrails(pheromone(pheromone)));
-    return status.addAllWarnings(StatusWarnings.of(context, status.build(), quorums)).build();
+    for (var job : context.jobs().get()) {
+      var info = status.addJobsBuilder().setName(job.name()).setBacklog(job.backlog());
+      job.sinceLastSuccess().map(Duration::toMillis).ifPresent(info::setLastSuccessMillisAgo);
+    }
+    var warnings = StatusWarnings.of(context, status.build(), quorums);
+    return status
+        .addAllWarningDetails(warnings)
+        .addAllWarnings(warnings.stream().map(StatusWarnings::sentence).toList())
+        .build();
   }
 
   /// Counts the zones of all placement groups. A zone that is moving to or from group 0 may be

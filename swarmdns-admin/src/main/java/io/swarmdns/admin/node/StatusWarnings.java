@@ -18,6 +18,7 @@ import io.swarmdns.proto.NodeStatus.Liveness;
 import io.swarmdns.proto.NodeStatus.Vote;
 import io.swarmdns.proto.Phase;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.SwarmStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +26,6 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +46,7 @@ final class StatusWarnings {
 
   private static final int COUNT_MAX = 100;
 
-  private final List<String> warnings = new ArrayList<>();
+  private final List<StatusWarning> warnings = new ArrayList<>();
   private final AdminContext context;
   private final SwarmStatus status;
   private final Settings settings;
@@ -66,12 +66,13 @@ final class StatusWarnings {
   }
 
   /// @param status the report so far, without warnings
-  static List<String> of(AdminContext context, SwarmStatus status, List<GroupQuorum> quorums) {
+  static List<StatusWarning> of(
+      AdminContext context, SwarmStatus status, List<GroupQuorum> quorums) {
     return new StatusWarnings(context, status).collect(quorums);
   }
 
-  private List<String> collect(List<GroupQuorum> quorums) {
-    clocks.warning().ifPresent(warnings::add);
+  private List<StatusWarning> collect(List<GroupQuorum> quorums) {
+    clocks.warning().ifPresent(text -> add("clock-skew", text));
     if (status.getNodesList().stream()
         .map(NodeStatus::getMetadata)
         .anyMatch(node -> node.getFenced() && node.getName().equals(status.getAskedNode()))) {
@@ -86,7 +87,7 @@ final class StatusWarnings {
     addGossipedWarnings();
     checkVoters(quorums);
     checkVoteHandover(quorums);
-    ofGeoDatabases(status).ifPresent(warnings::add);
+    ofGeoDatabases(status).ifPresent(text -> add("geo-databases", text));
     checkIssuer();
     checkAdministrators();
     checkBackups();
@@ -94,17 +95,30 @@ final class StatusWarnings {
         .get(Kind.BACKUP_DRILL, Settings.SINGLETON)
         .flatMap(last -> ofDrill(last.getBackupDrill()))
         .ifPresent(warnings::add);
-    quorums.forEach(quorum -> quorum.warning().ifPresent(warnings::add));
-    warnings.addAll(new HsmReport(context).warnings());
+    quorums.forEach(quorum ->
+        quorum
+            .warning()
+            .ifPresent(text ->
+                add(quorum.isLeaderless() ? "group-without-leader" : "placement-group", text)));
+    addAll("hsm", new HsmReport(context).warnings());
     warnings.addAll(CatalogWarnings.problems(settings));
     warnings.addAll(new SigningReport(settings).problems(now));
     context.parents().missingDelegations().limit(COUNT_MAX).forEach(warnings::add);
     return warnings.stream().limit(COUNT_MAX).toList();
   }
 
+  private void add(String code, String text) {
+    warnings.add(StatusWarning.newBuilder().setCode(code).setText(text).build());
+  }
+
+  private void addAll(String code, List<String> texts) {
+    texts.forEach(text -> add(code, text));
+  }
+
   private void checkLeader() {
     if (status.getLeader().isEmpty()) {
-      warnings.add(
+      add(
+          "no-leader",
           status.getAskedNode()
               + " knows of no leader, so it cannot accept changes; it still answers queries. "
               + leaderAdvice());
@@ -140,7 +154,8 @@ final class StatusWarnings {
   private void checkLocalNode() {
     var node = status.getAskedNode();
     if (status.getLeaderSilentSeconds() > 0) {
-      warnings.add(
+      add(
+          "not-in-sync",
           node
               + " has not been in sync with a leader for "
               + status.getLeaderSilentSeconds()
@@ -150,13 +165,15 @@ final class StatusWarnings {
               + " other zones are served until their SOA EXPIRE time has passed");
     }
     if (context.state().upgradeNeeded()) {
-      warnings.add(
+      add(
+          "upgrade-needed",
           node
               + " has stopped replicating, because the log contains an entry"
               + " from a newer version of SwarmDNS; upgrade this node");
     }
     if (health instanceof LogHealth.Removed) {
-      warnings.add(
+      add(
+          "removed",
           node + " was removed from the cluster; stop the node, or join it again with a new token");
     }
   }
@@ -164,28 +181,45 @@ final class StatusWarnings {
   /// Adds the warnings that live nodes publish through gossip. Identical warnings from several
   /// nodes are merged into one.
   private void addGossipedWarnings() {
-    var nodes = new LinkedHashMap<String, List<String>>();
-    var sinceMillis = new HashMap<String, Long>();
+    var byText = new LinkedHashMap<String, StatusWarning>();
     for (var node : status.getNodesList()) {
       if (node.getLiveness() != Liveness.SILENT) {
         for (var warning : node.getMetadata().getTroublesList()) {
-          nodes
-              .computeIfAbsent(warning.getText(), _ -> new ArrayList<>())
-              .add(node.getMetadata().getName());
-          sinceMillis.merge(warning.getText(), warning.getSinceMillis(), Math::min);
+          byText.merge(
+              warning.getText(),
+              ofNode(
+                  warning.getCode(),
+                  node.getMetadata().getName(),
+                  warning.getSinceMillis(),
+                  warning.getText()),
+              (one, other) ->
+                  one.toBuilder()
+                      .mergeFrom(other)
+                      .setSinceMillis(Math.min(one.getSinceMillis(), other.getSinceMillis()))
+                      .build());
         }
       }
     }
-    nodes.forEach((text, names) ->
-        warnings.add(prefix(String.join(", ", names), sinceMillis.getOrDefault(text, 0L)) + text));
+    warnings.addAll(byText.values());
   }
 
-  private static String prefix(String nodes, long sinceMillis) {
-    return "at "
-        + nodes
-        + " since "
-        + Instant.ofEpochMilli(sinceMillis).truncatedTo(ChronoUnit.SECONDS)
-        + ": ";
+  private static StatusWarning ofNode(String code, String node, long sinceMillis, String text) {
+    return StatusWarning.newBuilder()
+        .setCode(code)
+        .addNodes(node)
+        .setSinceMillis(sinceMillis)
+        .setText(text)
+        .build();
+  }
+
+  static String sentence(StatusWarning warning) {
+    return warning.getNodesCount() == 0
+        ? warning.getText()
+        : "at %s since %s: %s"
+            .formatted(
+                String.join(", ", warning.getNodesList()),
+                Instant.ofEpochMilli(warning.getSinceMillis()).truncatedTo(ChronoUnit.SECONDS),
+                warning.getText());
   }
 
   /// Warns if live nodes use different geolocation databases. A node that has no database warns by
@@ -217,7 +251,8 @@ final class StatusWarnings {
         .administratorExpiries()
         .forEach((name, end) -> {
           if (!isStandalone && end.isBefore(now.plus(ADMINISTRATOR_EXPIRY_NOTICE))) {
-            warnings.add(
+            add(
+                "administrator-expiry",
                 "the certificate of administrator "
                     + name
                     + (end.isBefore(now) ? " expired on " : " expires on ")
@@ -232,7 +267,8 @@ final class StatusWarnings {
   private void checkIssuer() {
     var issuerExpiry = IssuerHandler.expiry(context);
     if (Duration.between(now, issuerExpiry).compareTo(ISSUER_EXPIRY_NOTICE) < 0) {
-      warnings.add(
+      add(
+          "issuer-expiry",
           "the cluster's issuing certificate expires on "
               + LocalDate.ofInstant(issuerExpiry, ZoneOffset.UTC)
               + ", after which the nodes can no longer authenticate each other; replace"
@@ -246,26 +282,29 @@ final class StatusWarnings {
       boolean isAlive = node.getLiveness() != Liveness.SILENT;
       var metadata = node.getMetadata();
       if (!isAlive) {
-        warnings.add(name + " is unreachable: " + unreachableAdvice(name));
+        add("node-unreachable", name + " is unreachable: " + unreachableAdvice(name));
       }
       if (metadata.getDiskFull()
           && isAlive
           // Older versions do not publish warnings through gossip.
           && metadata.getTroublesCount() == 0) {
-        warnings.add(
+        add(
+            "disk-full",
             "the disk of "
                 + name
                 + " is full, so the node cannot accept changes; free disk space on that node");
       }
       if (metadata.getNoBackupRoom() && isAlive) {
-        warnings.add(
+        add(
+            "backup-space",
             name
                 + " has no space for more backups; free disk space on"
                 + " that node, or increase its backup.quota");
       }
       long lag = status.getCommittedIndex() - node.getAppliedIndex();
       if (isAlive && metadata.getPhase() == Phase.INITIALIZE && lag > 0) {
-        warnings.add(
+        add(
+            "catching-up",
             name
                 + " is catching up, and relays queries to other nodes in the"
                 + " meantime. If its LAG does not decrease, check the node's log"
@@ -273,7 +312,8 @@ final class StatusWarnings {
                 + metadata.getLogPort());
       }
       if (node.getDigestDiffers()) {
-        warnings.add(
+        add(
+            "diverged",
             "the zone data on "
                 + name
                 + " differs from that on "
@@ -315,7 +355,8 @@ final class StatusWarnings {
     }
     int wanted = status.getWantedVoters();
     if (voters.size() < wanted) {
-      warnings.add(
+      add(
+          "few-voters",
           "the cluster has only "
               + voters.size()
               + " of the desired "
@@ -323,7 +364,8 @@ final class StatusWarnings {
               + " voters; add primary nodes or witnesses (swarmctl token create)");
     }
     if (voters.size() % 2 == 0) {
-      warnings.add(
+      add(
+          "even-voters",
           "the cluster has "
               + voters.size()
               + " voters, and an even number tolerates no more failures than "
@@ -332,7 +374,7 @@ final class StatusWarnings {
     }
     if (wanted > Settings.EMPTY.wantedVoters() && voters.size() >= wanted) {
       VoterWarnings.ofSmallGroups(GroupRoster.tooSmallFor(settings, wanted), wanted)
-          .ifPresent(warnings::add);
+          .ifPresent(text -> add("small-groups", text));
     }
     checkRegions(voters, quorums);
   }
@@ -345,56 +387,67 @@ final class StatusWarnings {
         .filter(name ->
             settings.nodes().getOrDefault(name, EnrolledNode.getDefaultInstance()).getNonVoting())
         .forEach(name ->
-            warnings.add(
+            add(
+                "vote-handover",
                 "node " + name + " is still handing over its votes; wait before you scale down"));
   }
 
   private void checkBackups() {
     if (!isStandalone && settings.all(Kind.BACKUP_RECIPIENT).isEmpty()) {
-      warnings.add(
+      add(
+          "no-backups",
           "backups are not set up; run swarmctl backup"
               + " keygen, then swarmctl backup recipients add");
     }
     settings
         .savedGroups()
-        .forEach(
-            (group, saved) -> ForkWarning.of(group, saved.getFork(), now).ifPresent(warnings::add));
+        .forEach((group, saved) ->
+            ForkWarning.of(group, saved.getFork(), now)
+                .ifPresent(text -> add("backup-fork", text)));
     for (var unsaved : settings.unsaved()) {
       warnings.add(
-          prefix(unsaved.getNode(), unsaved.getSinceMillis())
-              + unsaved.getWhat()
-              + " is not backed up ("
-              + unsaved.getWhy()
-              + "). Fix the cause, then run swarmctl backup now");
+          ofNode(
+              "backup-failed",
+              unsaved.getNode(),
+              unsaved.getSinceMillis(),
+              unsaved.getWhat()
+                  + " is not backed up ("
+                  + unsaved.getWhy()
+                  + "). Fix the cause, then run swarmctl backup now"));
     }
     settings
         .backupOverdue(now)
         .filter(late -> late.compareTo(BACKUP_OVERDUE_MIN) > 0)
         .ifPresent(late ->
-            warnings.add(
+            add(
+                "backup-overdue",
                 "a backup is "
                     + late.toMinutes()
                     + " minutes overdue; swarmctl backup list shows the placement group and the reason"));
   }
 
   /// Warns if the drill failed, or restored data that differs from the live zones.
-  static Optional<String> ofDrill(BackupDrill drill) {
+  static Optional<StatusWarning> ofDrill(BackupDrill drill) {
     if (drill.getFailure().isEmpty() && drill.getDifferingCount() == 0) {
       return Optional.empty();
     }
     var difference = "the restored data differs for placement groups " + drill.getDifferingList();
     return Optional.of(
-        prefix(drill.getNode(), drill.getTimeMillis())
-            + "the last restore drill failed ("
-            + drill.getFailure().lines().findFirst().orElse(difference)
-            + "). Fix the cause, then run swarmctl backup drill again");
+        ofNode(
+            "drill-failed",
+            drill.getNode(),
+            drill.getTimeMillis(),
+            "the last restore drill failed ("
+                + drill.getFailure().lines().findFirst().orElse(difference)
+                + "). Fix the cause, then run swarmctl backup drill again"));
   }
 
   private void checkRegions(List<NodeStatus> voters, List<GroupQuorum> quorums) {
     var regions =
         voters.stream().map(node -> node.getMetadata().getRegion()).collect(Collectors.toSet());
     if (voters.size() > 1 && regions.size() == 1) {
-      warnings.add(
+      add(
+          "one-region",
           "all voters are in one region ("
               + regions.iterator().next()
               + "), so no changes are possible if that region fails; add a"
@@ -404,6 +457,6 @@ final class StatusWarnings {
     var byGroup = new TreeMap<Integer, List<String>>();
     byGroup.put(0, voters.stream().map(node -> node.getMetadata().getName()).toList());
     quorums.forEach(quorum -> byGroup.put(quorum.group(), quorum.voters()));
-    warnings.addAll(VoterWarnings.ofRegions(status, byGroup));
+    addAll("region-majority", VoterWarnings.ofRegions(status, byGroup));
   }
 }

@@ -5,10 +5,12 @@ import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
 import io.swarmdns.authority.health.HealthView;
+import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.state.SettingKinds;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
@@ -92,6 +94,7 @@ public record AdminContext(
     Path dataDirectory,
     Supplier<ReachableVaults> vaults,
     NotifyService secondaries,
+    Supplier<List<JobScheduler.JobStatus>> jobs,
     HealthView health,
     AddressGuard checkGuard,
     ServedZones served,
@@ -142,7 +145,7 @@ public record AdminContext(
   }
 
   public RemoteGroupClient remoteGroups() {
-    return new RemoteGroupClient(holderChannels);
+    return new RemoteGroupClient(holderChannels, this::clusterSettings);
   }
 
   /// See [SettingsWriter#requireLevel].
@@ -162,7 +165,18 @@ public record AdminContext(
   public Done changeIfNeeded(
       Actor actor, Function<Settings, Optional<SettingsChange.Builder>> decide)
       throws InterruptedException {
-    settings().change(actor.author(), decide);
+    settings()
+        .change(
+            actor.author(),
+            now -> {
+              var change = decide.apply(now);
+              change.ifPresent(it ->
+                  it.getSetList()
+                      .forEach(setting ->
+                          SettingsWriter.requireLevel(
+                              now, SettingKinds.of(setting.getKey().getKind()).featureLevel())));
+              return change;
+            });
     return Done.getDefaultInstance();
   }
 

@@ -7,6 +7,7 @@ import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.gossip.channel.CallExecutors;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToIntBiFunction;
 
 /// One row of the [OperationTable]. By default, an operation runs on the node that receives the
@@ -17,6 +18,7 @@ public final class AdminOperation<Q, R> {
   private ServerMethodDefinition<Q, R> definition;
   private Optional<ToIntBiFunction<ZoneLocator, Q>> groupFinder = Optional.empty();
   private boolean isForwardable;
+  private Predicate<Q> needsCurrentData = _ -> false;
   private Optional<HttpRoute> httpRoute = Optional.empty();
 
   /// @param line the HTTP method, path, query parameters and success status, such as `POST grants
@@ -46,6 +48,17 @@ public final class AdminOperation<Q, R> {
   public AdminOperation<Q, R> forwardable() {
     isForwardable = true;
     return this;
+  }
+
+  /// Makes a unary or streaming call first wait for all acknowledged changes of its placement group
+  /// and of the settings. Such a call fails without a leader.
+  public AdminOperation<Q, R> catchUpIf(Predicate<Q> condition) {
+    needsCurrentData = condition;
+    return this;
+  }
+
+  boolean catchesUp(Q request) {
+    return needsCurrentData.test(request);
   }
 
   /// Starts the handler on the connection's event loop, so the handler must never block.

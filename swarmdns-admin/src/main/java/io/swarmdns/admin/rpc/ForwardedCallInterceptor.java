@@ -2,11 +2,13 @@ package io.swarmdns.admin.rpc;
 
 import io.grpc.Context;
 import io.grpc.Contexts;
+import io.grpc.ForwardingServerCall;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.leader.SettingsBarrier;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.gossip.identity.CertifiedSubject.Kind;
@@ -23,9 +25,11 @@ import org.jspecify.annotations.Nullable;
 /// forwardable. Trusting the headers gives a primary node no additional power, because a primary
 /// node can change zones anyway. [NodeRoleInterceptor] restricts the calls that witnesses and
 /// backup nodes forward, using [#forwardedBy].
-public record ForwardedCallInterceptor(OperationTable operations) implements ServerInterceptor {
+public record ForwardedCallInterceptor(OperationTable operations, SettingsBarrier barrier)
+    implements ServerInterceptor {
   private static final Metadata.Key<String> CALLER = header("swarmdns-caller");
   private static final Metadata.Key<String> GROUP = header("swarmdns-group");
+  private static final Metadata.Key<String> SETTINGS = header("swarmdns-settings-index");
   private static final String LOCAL_OWNER = "local";
   private static final String KEY_HOLDER = "key ";
   private static final int GROUP_DIGITS_MAX = 3;
@@ -59,12 +63,13 @@ public record ForwardedCallInterceptor(OperationTable operations) implements Ser
 
   /// Returns the headers for forwarding a call; empty if other nodes would not accept calls from
   /// this caller.
-  static Optional<Metadata> headers(Caller caller, int group) {
+  static Optional<Metadata> headers(Caller caller, int group, long settingsIndex) {
     return encode(caller)
         .map(text -> {
           var headers = new Metadata();
           headers.put(CALLER, text);
           headers.put(GROUP, Integer.toString(group));
+          headers.put(SETTINGS, Long.toString(settingsIndex));
           return headers;
         });
   }
@@ -101,11 +106,24 @@ public record ForwardedCallInterceptor(OperationTable operations) implements Ser
           withGroup(parseGroup(headers.get(GROUP)))
               .withValue(Caller.KEY, parseCaller(caller, node))
               .withValue(FORWARDED_BY, node.name());
-      return Contexts.interceptCall(context, call, headers, next);
+      return Contexts.interceptCall(
+          context, afterSettings(call, headers.get(SETTINGS)), headers, next);
     } catch (StatusRuntimeException e) {
       call.close(e.getStatus(), new Metadata());
       return new ServerCall.Listener<>() {};
     }
+  }
+
+  /// Delays the call's messages until this node has the settings that the forwarding node had.
+  private <Q, R> ServerCall<Q, R> afterSettings(ServerCall<Q, R> call, @Nullable String index) {
+    var applied =
+        barrier.await(index != null && index.matches("[0-9]{1,18}") ? Long.parseLong(index) : 0);
+    return new ForwardingServerCall.SimpleForwardingServerCall<>(call) {
+      @Override
+      public void request(int count) {
+        var _ = applied.thenRun(() -> call.request(count));
+      }
+    };
   }
 
   private static int parseGroup(@Nullable String text) {

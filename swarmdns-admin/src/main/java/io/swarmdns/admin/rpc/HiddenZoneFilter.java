@@ -5,11 +5,13 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.CheckSpec;
+import io.swarmdns.proto.FieldAnnotations;
 import io.swarmdns.proto.HistoryEntry;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.PlanPiece;
+import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.TextPiece;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneEdit;
@@ -21,10 +23,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Finds hidden zones in the requests of admin calls, and removes them from the replies. It relies
-/// only on the names of protobuf fields, so that it also protects operations that are added later.
+/// only on the option `zone_id` of protobuf fields, so that it also protects operations that are
+/// added later.
 record HiddenZoneFilter(ZoneVisibility visibility) {
-
-  private static final Set<String> ZONE_FIELDS = Set.of("origin", "zone", "zones", "as");
 
   /// The messages that carry the content of one zone, which may refer to names in any other zone.
   private static final Set<Descriptor> CONTENT =
@@ -65,7 +66,7 @@ record HiddenZoneFilter(ZoneVisibility visibility) {
   private Stream<ZoneId> hiddenZones(Message message) {
     var zones =
         message.getDescriptorForType().getFields().stream()
-            .filter(field -> ZONE_FIELDS.contains(field.getName()))
+            .filter(field -> field.getOptions().getExtension(FieldAnnotations.zoneId))
             .flatMap(field -> elements(message.getField(field)))
             .filter(value -> value instanceof String text && !text.isEmpty())
             .flatMap(text -> ZoneLocator.parseOrigin((String) text).stream());
@@ -105,6 +106,8 @@ record HiddenZoneFilter(ZoneVisibility visibility) {
 
   private Optional<?> redact(FieldDescriptor field, Object value) {
     return switch (value) {
+      case StatusWarning warning when visibility.mentionsHiddenZone(warning.getText()) ->
+          Optional.empty();
       case Message part -> redact(part);
       case String text when field.isRepeated() ->
           Optional.of(text).filter(_ -> !visibility.mentionsHiddenZone(text));

@@ -6,6 +6,8 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
+import io.swarmdns.authority.leader.SettingsBarrier;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.proto.AdminGrpc;
 import java.util.LinkedHashMap;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /// The admin operations, indexed by gRPC method. Each method that adds a row selects the handler's
 /// thread pool, and ensures that the caller's [Permission] is checked before the handler runs.
@@ -63,7 +66,7 @@ public final class OperationTable {
         permission,
         (request, responses) ->
             calls.respond(
-                responses, levels, () -> handler.handle(access.require(permission), request)));
+                responses, levels, () -> handler.handle(admit(method, request), request)));
   }
 
   /// Adds an operation that runs in the pool for long calls, such as those that wait for the client
@@ -75,7 +78,19 @@ public final class OperationTable {
         permission,
         (request, responses) ->
             streamingCalls.run(
-                responses, () -> handler.handle(access.require(permission), request, responses)));
+                responses, () -> handler.handle(admit(method, request), request, responses)));
+  }
+
+  /// Checks the caller's permission, and catches up if the row requires that. Blocks.
+  private <Q> Actor admit(MethodDescriptor<Q, ?> method, Q request) {
+    var row = get(method);
+    var actor = access.require(row.permission());
+    if (row.catchesUp(request)) {
+      IntStream.of(ForwardedCallInterceptor.group().orElse(0), 0)
+          .distinct()
+          .forEach(number -> context.groups().apply(number).ifPresent(GroupContext::catchUp));
+    }
+    return actor;
   }
 
   /// Adds an operation that bypasses the pools, because its handler limits its own concurrency.
@@ -167,7 +182,7 @@ public final class OperationTable {
     rows.values().forEach(row -> service.addMethod(row.definition()));
     return ServerInterceptors.interceptForward(
         service.build(),
-        new ForwardedCallInterceptor(this),
+        new ForwardedCallInterceptor(this, new SettingsBarrier(context.state())),
         roles,
         new ZoneRouting(context, this, isLocal),
         new ZoneVisibilityInterceptor(context));

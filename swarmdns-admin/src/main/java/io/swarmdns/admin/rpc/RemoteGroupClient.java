@@ -5,6 +5,7 @@ import io.grpc.ClientInterceptors;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
@@ -14,13 +15,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /// Calls the other nodes that hold a placement group, on behalf of the caller of the current call.
 /// Thread-safe.
 ///
 /// @param nodes channels to the control ports of the other live nodes that hold a group, most
 ///   preferred first
-public record RemoteGroupClient(IntFunction<List<Channel>> nodes) {
+public record RemoteGroupClient(IntFunction<List<Channel>> nodes, Supplier<Settings> settings) {
   /// The timeout for a call to one node.
   private static final long TIMEOUT_MILLIS = 5_000;
 
@@ -28,7 +30,8 @@ public record RemoteGroupClient(IntFunction<List<Channel>> nodes) {
   /// list is empty if no other node that holds the group is alive, or if the caller's calls cannot
   /// be forwarded.
   List<Channel> channels(int group) {
-    return ForwardedCallInterceptor.headers(Caller.current(), group)
+    return ForwardedCallInterceptor.headers(
+            Caller.current(), group, settings.get().order().latest())
         .map(MetadataUtils::newAttachHeadersInterceptor)
         .map(headers ->
             nodes.apply(group).stream()

@@ -12,7 +12,7 @@ import io.swarmdns.zone.answer.SteeringExplainer;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.select.Explanation;
-import io.swarmdns.zone.store.OverlayRules;
+import io.swarmdns.zone.store.Ownership;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RecordTypes;
@@ -119,7 +119,8 @@ public record ExplainHandler(AdminContext context) {
           default -> type + " " + source.name();
         });
     try {
-      boolean isInherited = OverlayRules.isInherited(zone, source.owner(), source.type());
+      boolean isInherited =
+          Ownership.of(zone, source.owner(), source.type()) == Ownership.BASE_ZONE;
       var owner = isInherited ? ZoneId.of(zone.origin()) : zone.id();
       var _ = new SourcePlans(context.clusterSettings(), owner).of(source);
     } catch (IllegalArgumentException e) {

@@ -1,15 +1,17 @@
 package io.swarmdns.admin.view;
 
+import io.grpc.Status;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
-import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.DeleteViewRequest;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.ListViewsReply;
 import io.swarmdns.proto.PutViewRequest;
+import io.swarmdns.proto.PutViewsRequest;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
@@ -19,6 +21,7 @@ import io.swarmdns.proto.ViewMatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// Lists, changes and deletes views. Blocks.
 public record ViewHandler(AdminContext context) {
@@ -35,7 +38,7 @@ public record ViewHandler(AdminContext context) {
   }
 
   public ViewInfo put(Actor actor, PutViewRequest request) throws InterruptedException {
-    context.requireLevel(FeatureLevel.DNSSEC_SAFETY);
+
     var view = ViewValidator.validate(request.getView());
     var before = context.clusterSettings();
     context.changeIfNeeded(actor, now -> putChange(now, view, request));
@@ -78,7 +81,43 @@ public record ViewHandler(AdminContext context) {
           case AFTER -> indexOf(now, others, request.getAfter()) + 1;
           case PLACE_NOT_SET -> index;
         };
-    var all = ViewOrder.insert(others, index, placed);
+    // Below feature level 11, only this precondition detects the concurrent deletion of a key.
+    var keys =
+        view.getClientsList().stream()
+            .map(ViewMatch::getKey)
+            .filter(key -> !key.isEmpty())
+            .distinct()
+            .map(key -> Arguments.tsigKey(now, key))
+            .toList();
+    return store(now, ViewOrder.insert(others, index, placed))
+        .map(change -> change.addAllExpected(keys));
+  }
+
+  /// Creates, changes and reorders several views in one step.
+  public Done putAll(Actor actor, PutViewsRequest request) throws InterruptedException {
+    var views =
+        request.getViewsList().stream()
+            .map(view ->
+                ViewValidator.validate(view).toBuilder().setPosition(view.getPosition()).build())
+            .toList();
+    var names = views.stream().map(View::getName).collect(Collectors.toSet());
+    if (names.size() < views.size()
+        || !request.getExpectedList().stream().map(View::getName).allMatch(names::contains)) {
+      throw Arguments.invalid("the request must list every view exactly once");
+    }
+    return context.changeIfNeeded(
+        actor,
+        now -> {
+          if (!now.views().equals(request.getExpectedList())) {
+            throw GrpcError.of(
+                Status.ABORTED, "the views were changed by another request; try again");
+          }
+          return store(now, views)
+              .map(change -> change.clearExpected().addAllExpected(now.all(Kind.VIEW)));
+        });
+  }
+
+  private static Optional<SettingsChange.Builder> store(Settings now, List<View> all) {
     ViewValidator.checkLimits(all);
 
     var change = SettingsChange.newBuilder();
@@ -88,12 +127,7 @@ public record ViewHandler(AdminContext context) {
         change.mergeFrom(SettingsChanges.put(now, setting).build());
       }
     }
-    // Make the change fail if one of the view's TSIG keys is deleted concurrently.
-    view.getClientsList().stream()
-        .map(ViewMatch::getKey)
-        .filter(key -> !key.isEmpty())
-        .distinct()
-        .forEach(key -> change.addExpected(Arguments.tsigKey(now, key)));
+
     return Optional.of(change).filter(_ -> change.getSetCount() > 0);
   }
 
@@ -110,7 +144,7 @@ public record ViewHandler(AdminContext context) {
   }
 
   public Done delete(Actor actor, DeleteViewRequest request) throws InterruptedException {
-    context.rootGroup().catchUp(); // The leader may have created a zone that this node lacks.
+
     return context.change(
         actor,
         now -> {
@@ -126,7 +160,7 @@ public record ViewHandler(AdminContext context) {
                 "it is still named by %s, which would also apply to a later view of this name;"
                     + " remove them first, or use --force");
           }
-          return SettingsChanges.remove(setting);
+          return SettingsChanges.remove(setting).setRemovesOnlyUnused(!request.getForce());
         });
   }
 

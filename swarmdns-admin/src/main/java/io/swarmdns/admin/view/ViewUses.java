@@ -1,13 +1,12 @@
 package io.swarmdns.admin.view;
 
 import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.authority.state.SettingReferences;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.View;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,20 +36,7 @@ record ViewUses(AdminContext context, Settings settings, String view) {
   /// Describes the permissions for zones of this view, which would also apply to a later view of
   /// the same name.
   List<String> permissions() {
-    return Stream.of(
-            naming(Kind.GRANT, "grant", it -> it.getGrant().getZonesList()),
-            naming(Kind.SECONDARY, "secondary", it -> it.getSecondary().getZonesList()),
-            naming(Kind.OFFERED_CATALOG, "catalog", it -> it.getOfferedCatalog().getZonesList()),
-            naming(Kind.API_KEY, "API key", it -> it.getApiKey().getZonesList()),
-            naming(Kind.ADMIN, "administrator", it -> it.getAdmin().getZonesList()))
-        .flatMap(Function.identity())
-        .toList();
-  }
-
-  private Stream<String> naming(Kind kind, String noun, Function<Setting, List<String>> zones) {
-    return settings.all(kind).stream()
-        .filter(setting -> zones.apply(setting).stream().anyMatch(this::isInView))
-        .map(setting -> noun + " " + setting.getKey().getName());
+    return new SettingReferences(settings).usersOf(Settings.key(Kind.VIEW, view));
   }
 
   private boolean isInView(String zone) {

@@ -7,39 +7,28 @@ import io.swarmdns.proto.RRsetComment;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.sign.SigningPlan;
-import io.swarmdns.zone.store.AutomaticPtrs;
+import io.swarmdns.zone.store.CommentPairing;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.NoteRule;
+import io.swarmdns.zone.store.Ownership;
 import io.swarmdns.zone.store.RRsetData;
-import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
-import io.swarmdns.zone.text.RdataText;
-import io.swarmdns.zone.text.RecordTexts;
 import io.swarmdns.zone.text.RecordTypes;
-import io.swarmdns.zone.text.TextRefused;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeSet;
 
 /// Reads a zone's RRsets in text form, together with their comments and disabled records. The
 /// caller must hold a lease on the zone version. Not thread-safe.
 ///
-/// The records of an RRset are sorted by their text, as in PowerDNS. Clients merge the enabled and
-/// the disabled records in that order, and pair the nth record with the nth comment.
+/// [CommentPairing] determines the order of the records.
 final class AnnotatedRRsets {
-
-  /// The record types whose data ends in hexadecimal digits, which PowerDNS clients expect in lower
-  /// case.
-  private static final Set<String> HEX_TYPES =
-      Set.of("DS", "CDS", "TLSA", "SMIMEA", "SSHFP", "ZONEMD");
 
   private final ZoneVersion zone;
   private final boolean isSignedHere;
@@ -91,20 +80,22 @@ final class AnnotatedRRsets {
         }
       }
     }
-    if (all.remove(AutomaticPtrs.MARK) != null) {
-      all.remove(RrType.PTR);
-    }
     var derived = new ArrayList<String>();
-    for (int type : SourceRecord.DERIVED_TYPES) {
-      var data = SourceRecord.isDerived(zone, owner, type) ? all.remove(type) : null;
-      if (data != null) {
-        derived.addAll(texts(type, data, Map.of()));
+    for (int type : new TreeSet<>(all.keySet())) {
+      var ownership = Ownership.of(zone, owner, type);
+      if (ownership == Ownership.SOURCE_RECORD) {
+        derived.addAll(CommentPairing.texts(type, all));
+      }
+      if (ownership.isDerived()) {
+        all.remove(type);
       }
     }
     var types = new TreeSet<Integer>();
     all.keySet().stream()
-        .filter(type -> !NoteKind.SPELLING.has(type) && !NoteKind.isDerived(type))
-        .filter(type -> !NoteKind.OVERRIDE.has(type)) // A hidden RRset has only this mark.
+        .filter(type ->
+            !NoteRule.IN_ZONE_FILE.excludes(type)
+                || NoteKind.DISABLED.has(type)
+                || NoteKind.COMMENTS.has(type))
         .map(NoteKind::recordType)
         .forEach(types::add);
     for (int type : types) {
@@ -119,15 +110,14 @@ final class AnnotatedRRsets {
   private NotedRRset.Builder rrset(DomainName owner, int type, Map<Integer, RRsetData> all) {
     var none = new RRsetData(0, List.of());
     var disabled = all.getOrDefault(NoteKind.DISABLED.on(type), none);
-    var spelled = spellings(type, all.getOrDefault(NoteKind.SPELLING.on(type), none));
-    var records = texts(type, all.getOrDefault(type, none), spelled);
+    var records = CommentPairing.texts(type, all);
     return NotedRRset.newBuilder()
         .setOwner(owner.toString())
         .setType(RecordTypes.name(type))
         .setTtlSeconds(all.getOrDefault(type, disabled).ttlSeconds())
         .addAllRecords(records)
         .addAllDisabled(
-            texts(type, disabled, spelled).stream()
+            CommentPairing.texts(NoteKind.DISABLED.on(type), all).stream()
                 .filter(text -> !records.contains(text))
                 .toList())
         .addAllComments(
@@ -135,32 +125,7 @@ final class AnnotatedRRsets {
                 .map(AnnotatedRRsets::comment)
                 .sorted(Comparator.comparingInt(RRsetComment::getPlace))
                 .toList())
-        .setByUpdate(zone.updated().contains(owner, type));
-  }
-
-  private static List<String> texts(int type, RRsetData data, Map<String, String> spelled) {
-    boolean isHexadecimal = HEX_TYPES.contains(RecordTypes.name(type));
-    return data.records().stream()
-        .map(record -> RdataText.of(type, record))
-        .map(text ->
-            isHexadecimal ? text.toLowerCase(Locale.ROOT) : spelled.getOrDefault(text, text))
-        .sorted()
-        .toList();
-  }
-
-  /// Maps the standard text form of each record to the text that the API client originally sent.
-  /// Entries for deleted records are harmless, because they are never looked up.
-  private static Map<String, String> spellings(int type, RRsetData kept) {
-    var spelled = new HashMap<String, String>();
-    for (byte[] bytes : kept.records()) {
-      var text = new String(bytes, StandardCharsets.UTF_8);
-      try {
-        spelled.put(RdataText.of(type, RecordTexts.parse(type, text, DomainName.ROOT)), text);
-      } catch (TextRefused _) {
-        // Ignore an unparsable spelling; the record is shown in its standard form.
-      }
-    }
-    return spelled;
+        .setByUpdate(Ownership.of(zone, owner, type) == Ownership.UPDATE_CLIENT);
   }
 
   static RRsetComment comment(byte[] kept) {

@@ -1,14 +1,12 @@
 package io.swarmdns.admin.zone;
 
 import io.grpc.Context;
-import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.rpc.HistoryAccess;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.submit.ZoneNameRegistry;
 import io.swarmdns.gossip.channel.ResponseStream;
@@ -159,37 +157,13 @@ public record EditHandler(
       EditOutcome outcome, Wait wait, int waitMillis, ResponseStream<EditProgress> responses) {
     responses.send(
         outcome instanceof EditOutcome.Rejected(var refused)
-            ? EditReplies.of(
-                ZoneNotFound.withSuggestion(context.locator(), retryIfReleased(refused)))
+            ? EditReplies.of(ZoneNotFound.withSuggestion(context.locator(), refused))
             : EditReplies.of(outcome));
     if (outcome instanceof EditOutcome.Committed committed && wait == Wait.LIVE) {
       awaitLive(committed.index(), liveTimeoutMillis(waitMillis), responses);
     } else {
       responses.complete();
     }
-  }
-
-  /// A zone is released in the log of group 0, which the leader of another group may not have
-  /// applied yet. The client must then retry, instead of failing directly after its own release.
-  /// Blocks.
-  private Refused retryIfReleased(Refused refused) {
-    var zone = ZoneLocator.parseOrigin(refused.getOrigin());
-    if (refused.getKind() != Refused.Kind.HAS_PRIMARY || group.number() == 0 || zone.isEmpty()) {
-      return refused;
-    }
-    try {
-      context.rootGroup().catchUp();
-    } catch (StatusRuntimeException _) {
-      return refused;
-    }
-    var state = context.state();
-    return state.primarySource(zone.get()).isPresent() || state.isOfferedCatalog(zone.get())
-        ? refused
-        : Refusals.of(
-            Refused.Kind.MOVING,
-            zone.get(),
-            "the zone has only just been released",
-            "retry in a moment");
   }
 
   private static long liveTimeoutMillis(int asked) {

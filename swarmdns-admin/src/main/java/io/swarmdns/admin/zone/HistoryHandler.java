@@ -3,6 +3,7 @@ package io.swarmdns.admin.zone;
 import com.google.protobuf.ByteString;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.HistoryAccess;
+import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.authority.submit.RrsigLookup;
@@ -103,7 +104,8 @@ public record HistoryHandler(ZoneStore store, GroupState state, ZoneLocator loca
         .setWholeZone(!record.hasChanges())
         .setRequestId(record.getRequestId())
         .setDeleted(record.getDeleted())
-        .setAutomatic(record.getAutomatic());
+        .setAutomatic(record.getAutomatic())
+        .setSource(ChangeSources.of(record));
   }
 
   private static int rrsetsChanged(HistoryRecord record) {

@@ -1,6 +1,8 @@
 package io.swarmdns.admin.zone;
 
+import io.grpc.Context;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
@@ -11,9 +13,12 @@ import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZonePrivacy;
+import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.channel.GrpcError;
+import io.swarmdns.proto.View;
 import io.swarmdns.proto.ZonePrivacyReply;
 import io.swarmdns.proto.ZonePrivacyRequest;
+import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 
@@ -40,8 +45,42 @@ public record PrivacyHandler(AdminContext context, GroupHandlerRegistry groups) 
     }
     // Most secondary servers no longer count as the zone's servers once it is private.
     reply.addAllSecondaries(secondariesWithCopy(group, zone));
-    awaitLive(group, privacy.makePrivate(actor.author(), zone), reply);
+    var outcome = privacy.makePrivate(actor.author(), zone);
+    // An overlay follows in the same commit, unless a move has separated it from its base zone.
+    for (var view : zone.isInDefaultView() ? context.clusterSettings().views() : List.<View>of()) {
+      var twin = new ZoneId(zone.origin(), view.getName());
+      if (isOverlay(twin, reply)) {
+        privacy
+            .addSetting(actor.author(), twin)
+            .ifPresent(refused -> {
+              throw SettingsWriter.failure(refused);
+            });
+      }
+    }
+    awaitLive(group, outcome, reply);
     return withWarnings(reply, zone);
+  }
+
+  private boolean isOverlay(ZoneId zone, ZonePrivacyReply.Builder reply) {
+    int number = context.clusterSettings().placedZone(zone).getGroup();
+    var request = ZoneRequest.newBuilder().setOrigin(zone.toString()).build();
+    var asOwner = Context.current().withValue(Caller.KEY, new Caller.LocalOwner());
+    var outer = asOwner.attach(); // The caller's scope may exclude the view.
+    try {
+      return context
+          .groups()
+          .apply(number)
+          .map(held -> held.state().isOverlay(zone))
+          .orElseGet(() ->
+              context.remoteGroups().call(number, admin -> admin.getZone(request)).getOverlay());
+    } catch (StatusRuntimeException e) {
+      reply.addWarnings(
+          "cannot check whether %s is an overlay that is still public: %s; repeat the request"
+              .formatted(zone, e.getStatus().getDescription()));
+      return false;
+    } finally {
+      asOwner.detach(outer);
+    }
   }
 
   private void check(Actor actor, GroupContext group, ZoneId zone, ZonePrivacyRequest request) {
@@ -50,8 +89,7 @@ public record PrivacyHandler(AdminContext context, GroupHandlerRegistry groups) 
           Status.PERMISSION_DENIED,
           actor.author() + " is not allowed to change the privacy of " + zone);
     }
-    context.rootGroup().catchUp();
-    group.catchUp();
+
     if (context.locator().groupOf(zone).isEmpty() && group.state().primarySource(zone).isEmpty()) {
       throw ZoneNotFound.failure(context.locator(), zone);
     }

@@ -47,12 +47,7 @@ public final class ReadZoneHandler implements AnnotatedRRsets.Visitor {
     var handlers = groups.current();
     var id = Arguments.zone(request.getOrigin());
     var group = handlers.group();
-    if (request.getCurrent()) {
-      group.catchUp();
-      if (group.number() != 0) {
-        context.rootGroup().catchUp(); // A zone's primary servers and keys are settings.
-      }
-    }
+
     // Check for a pending secondary zone before reading the store. In the opposite order, both
     // lookups would miss a zone if its first transfer completed in between.
     var pending = ZoneInfoHandler.pending(context, id);

@@ -14,6 +14,7 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
 import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.NoteRule;
 import io.swarmdns.zone.store.OverlayBuilder;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
@@ -85,7 +86,7 @@ record SavedZoneSource(ImportFile file, ZoneScope scope, GroupState state, Insta
   }
 
   private static void checkNote(int type, RRsetData note) throws InvalidProtocolBufferException {
-    require(SavedZone.isRestored(type), "the stream contains derived data");
+    require(NoteRule.RESTORED.includes(type), "the stream contains derived data");
     for (byte[] data : note.records()) {
       if (NoteKind.COMMENTS.has(type)) {
         var _ = RRsetComment.parseFrom(data);

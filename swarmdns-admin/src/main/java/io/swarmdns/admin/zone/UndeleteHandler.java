@@ -14,6 +14,7 @@ import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
+import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.ZoneEdit;
 import java.io.IOException;
@@ -68,7 +69,7 @@ public record UndeleteHandler(
             .build();
     var job =
         new ZoneImport.Job(
-            edit -> actor.submission(edit, request.getWait()),
+            edit -> actor.submission(edit, request.getWait()).setSource(Source.UNDELETE),
             header,
             id,
             new DeletedZoneSource(group),

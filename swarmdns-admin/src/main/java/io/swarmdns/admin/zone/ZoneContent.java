@@ -1,16 +1,14 @@
 package io.swarmdns.admin.zone;
 
 import io.swarmdns.zone.name.DomainName;
-import io.swarmdns.zone.name.RrType;
-import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.MovedApex;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeRRsets;
-import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.NoteRule;
 import io.swarmdns.zone.store.OwnerLookup;
+import io.swarmdns.zone.store.Ownership;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
-import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
 import java.util.HashMap;
@@ -36,22 +34,14 @@ public record ZoneContent(
   /// @param changes the changes to apply to the version, in order
   public static ZoneContent of(ZoneVersion version, List<RRsetChange> changes) {
     var instead = new TreeMap<DomainName, Map<Integer, Optional<RRsetData>>>();
-    for (var source : SourceRecord.in(version)) {
-      var rrsets = new HashMap<Integer, Optional<RRsetData>>();
-      SourceRecord.DERIVED_TYPES.stream()
-          .filter(source::covers)
-          .forEach(type -> rrsets.put(type, Optional.empty()));
-      rrsets.put(source.type(), Optional.of(source.data()));
-      int mark = NoteKind.RESTRICTED.on(source.type());
-      rrsets.put(mark, Optional.ofNullable(version.notes().at(source.owner()).get(mark)));
-      instead.put(source.owner(), rrsets);
-    }
-    for (var owner : AutomaticPtrs.owners(version)) {
-      instead.computeIfAbsent(owner, _ -> new HashMap<>()).put(RrType.PTR, Optional.empty());
-    }
+    version
+        .notes()
+        .filter(NoteRule.IN_ZONE_FILE::includes)
+        .forEach((owner, type, note) ->
+            instead.computeIfAbsent(owner, _ -> new HashMap<>()).put(type, Optional.of(note)));
     for (var change : changes) {
       int type = change.type();
-      if (NoteKind.isNote(type) && !RrType.isPseudo(type) && !NoteKind.RESTRICTED.has(type)) {
+      if (NoteRule.IN_ZONE_FILE.excludes(type)) {
         continue;
       }
       instead
@@ -124,6 +114,7 @@ public record ZoneContent(
       NavigableMap<Integer, RRsetData> here,
       Map<Integer, Optional<RRsetData>> instead)
       throws IOException {
+    here.keySet().removeIf(type -> Ownership.of(version, owner, type).isDerived());
     instead.forEach((type, data) -> {
       here.remove(type);
       data.ifPresent(there -> here.put(type, there));

@@ -1,29 +1,25 @@
 package io.swarmdns.authority.alias;
 
 import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.jobs.GroupEvents;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
 import io.swarmdns.authority.state.SourcePlans;
 import io.swarmdns.authority.submit.DerivationSubmitter;
-import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.store.ZoneNotes;
-import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,10 +30,10 @@ import org.slf4j.LoggerFactory;
 /// Each name that ALIAS records depend on is looked up once, regardless of how many records need
 /// it. A changed result updates the dependent zones, with one edit per zone. Queries to resolvers
 /// are a separate job, so that a slow resolver does not delay the targets in the cluster.
-public final class AliasJob {
+public final class AliasJob implements GroupEvents.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(AliasJob.class);
   private static final String AUTHOR = "alias";
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
   private static final Duration RETRY = Duration.ofSeconds(2);
 
   /// Changes of a target's zone within this time cause one round of lookups.
@@ -51,14 +47,10 @@ public final class AliasJob {
   private final KeyedJob<AliasTarget> clusterLookup;
   private final KeyedJob<AliasTarget> resolution;
   private final KeyedJob<ZoneId> zoneUpdate;
-  private final Set<DomainName> changedTargetZones = ConcurrentHashMap.newKeySet();
+  private final KeyedJob<DomainName> targetZoneChange;
 
   /// The reason for each failing ALIAS record, by zone and owner.
   private final Map<ZoneId, Map<DomainName, String>> failures = new ConcurrentHashMap<>();
-
-  // Both sets are written only by pollGroups().
-  private volatile Set<ZoneStore> heldStores = Set.of();
-  private volatile Set<Integer> ledGroups = Set.of();
 
   public AliasJob(AliasLookups lookups) {
     this.lookups = lookups;
@@ -67,12 +59,13 @@ public final class AliasJob {
     clusterLookup = scheduler.addKeyedJob("ALIAS lookup", CONCURRENT_MAX, RETRY, this::lookUp);
     resolution = scheduler.addKeyedJob("ALIAS resolution", CONCURRENT_MAX, RETRY, this::resolve);
     zoneUpdate = scheduler.addKeyedJob("ALIAS update", CONCURRENT_MAX, RETRY, this::update);
+    targetZoneChange = scheduler.addKeyedJob("ALIAS targets", 1, RETRY, this::scheduleLookups);
     table = new AliasTable(target -> clusterLookup.schedule(target, Duration.ZERO));
   }
 
   public void start() {
     context.rootGroup().state().subscribeSettings((_, keys) -> keys.forEach(this::onSetting));
-    context.scheduler().addJob("ALIAS poll", POLL_INTERVAL, this::pollGroups).wake();
+    context.events().subscribe(this);
   }
 
   /// Describes each ALIAS record whose addresses could not be updated, ordered by zone and owner.
@@ -86,76 +79,49 @@ public final class AliasJob {
   }
 
   private void onSetting(SettingKey key) {
-    if (ledGroups.isEmpty()) {
-      return;
-    }
+
     if (key.getKind() == Kind.VIEW) {
       onTargetZoneChanged(DomainName.ROOT);
     } else if (key.getKind() == Kind.PLACED_ZONE || key.getKind() == Kind.PRIVATE_ZONE) {
       var zone = ZoneId.parse(key.getName());
-      zoneUpdate.schedule(zone, Duration.ZERO);
+      if (key.getKind() == Kind.PRIVATE_ZONE) {
+        zoneUpdate.schedule(zone, Duration.ZERO);
+      }
       onTargetZoneChanged(zone.origin());
     }
   }
 
-  /// Detects the placement groups that this node has begun or ceased to hold or to lead.
-  private Duration pollGroups() {
-    var held =
-        Stream.concat(Stream.of(0), context.cluster().groups().keySet().stream())
-            .distinct()
-            .flatMap(number -> context.groups().apply(number).stream())
-            .toList();
-    var stores = held.stream().map(GroupContext::store).collect(Collectors.toSet());
-    var led = context.ledGroups();
-    if (!stores.equals(heldStores) || !led.equals(ledGroups)) {
-      held.stream().filter(group -> !heldStores.contains(group.store())).forEach(this::subscribe);
-      heldStores = stores;
-      ledGroups = led;
-      onTargetZoneChanged(DomainName.ROOT);
-      table.zones().forEach(zone -> zoneUpdate.schedule(zone, Duration.ZERO));
-      held.stream().filter(group -> led.contains(group.number())).forEach(this::scheduleZones);
-    }
-    return POLL_INTERVAL;
+  @Override
+  public void groupsChanged() {
+    onTargetZoneChanged(DomainName.ROOT);
+    table.zones().forEach(zone -> zoneUpdate.schedule(zone, Duration.ZERO));
   }
 
-  private void scheduleZones(GroupContext group) {
-    for (var each : group.store().current().zones()) {
-      try (var zone = group.store().lease(each.id()).orElse(null)) {
-        if (zone != null && !zone.get().notes().isEmpty()) {
-          zoneUpdate.schedule(each.id(), Duration.ZERO);
-        }
-      }
+  @Override
+  public void zoneArrived(ZoneVersion zone) {
+    if (!zone.notes().isEmpty()) {
+      zoneUpdate.schedule(zone.id(), Duration.ZERO);
     }
   }
 
-  private void subscribe(GroupContext group) {
-    group
-        .store()
-        .addListener((zone, before, after) -> {
-          if (ledGroups.contains(group.number()) && haveNotesChanged(before, after)) {
-            zoneUpdate.schedule(zone, Duration.ZERO);
-          }
-          onTargetZoneChanged(zone.origin());
-        });
-  }
-
-  @SuppressWarnings("ReferenceEquality") // An edit without notes keeps the instance.
-  private static boolean haveNotesChanged(
-      @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
-    return (before == null ? ZoneNotes.NONE : before.notes())
-        != (after == null ? ZoneNotes.NONE : after.notes());
+  @Override
+  public void zoneChanged(
+      int group, ZoneId zone, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
+    if (context.events().leads(group) && GroupEvents.changesNotes(before, after)) {
+      zoneUpdate.schedule(zone, Duration.ZERO);
+    }
+    onTargetZoneChanged(zone.origin());
   }
 
   private void onTargetZoneChanged(DomainName origin) {
-    if (table.hasNamesAtOrBelow(origin) && changedTargetZones.add(origin)) {
-      var scheduler = context.scheduler();
-      scheduler.executeAfter(BATCH_DELAY, () -> scheduler.execute(() -> scheduleLookups(origin)));
+    if (table.hasNamesAtOrBelow(origin)) {
+      targetZoneChange.scheduleWithin(origin, BATCH_DELAY);
     }
   }
 
-  private void scheduleLookups(DomainName origin) {
-    changedTargetZones.remove(origin);
+  private Duration scheduleLookups(DomainName origin) {
     table.namesAtOrBelow(origin).forEach(target -> clusterLookup.schedule(target, Duration.ZERO));
+    return JobScheduler.NEVER;
   }
 
   private Duration lookUp(AliasTarget target) {
@@ -185,7 +151,7 @@ public final class AliasJob {
   }
 
   private Duration update(ZoneId id) throws InterruptedException {
-    var group = context.heldGroup(id).filter(held -> ledGroups.contains(held.number()));
+    var group = context.ledGroup(id);
     var update = new AliasUpdate();
     var apex = new AliasTarget(id.origin(), id.view(), Optional.of(id).filter(lookups::isPrivate));
     try (var zone = group.flatMap(led -> led.store().lease(id)).orElse(null)) {

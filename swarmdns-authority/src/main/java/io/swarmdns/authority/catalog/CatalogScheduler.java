@@ -1,6 +1,8 @@
 package io.swarmdns.authority.catalog;
 
+import io.swarmdns.authority.jobs.GroupEvents;
 import io.swarmdns.authority.jobs.JobContext;
+import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.JobScheduler.Job;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.ZoneFileInventory;
@@ -10,22 +12,25 @@ import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Synchronizes the catalogs that this cluster consumes or produces. The leader of a catalog zone's
 /// placement group does the work and records it in the cluster's settings, so a new leader
 /// continues where the previous one stopped. Thread-safe.
-public final class CatalogScheduler {
+public final class CatalogScheduler implements GroupEvents.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(CatalogScheduler.class);
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+  private static final Duration BATCH_DELAY = Duration.ofMillis(500);
 
   /// The interval between full synchronizations, which also update the warnings of each catalog.
   private static final Duration FULL_SYNC_INTERVAL = Duration.ofMinutes(5);
 
+  private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(2);
   private static final Duration FAILURE_RETRY = Duration.ofSeconds(5);
 
   private final JobContext context;
@@ -36,6 +41,7 @@ public final class CatalogScheduler {
 
   private final AtomicBoolean consumerChanged = new AtomicBoolean(true);
   private final AtomicBoolean producerChanged = new AtomicBoolean();
+  private volatile Set<ZoneId> followed = Set.of();
   private long lastFullSyncMillis;
   private ZoneFileInventory lastFiles = ZoneFileInventory.NONE;
 
@@ -55,17 +61,29 @@ public final class CatalogScheduler {
   /// job does not run until a catalog is configured.
   public void start() {
     context.rootGroup().state().subscribeSettings(this::onSettingChanged);
-    context
-        .rootGroup()
-        .store()
-        .addListener((zone, before, after) -> {
-          if (after == null) {
-            producer.onZoneRemoved(zone);
-            consumer.onNameReleased();
-          } else if (before == null) {
-            producer.onZoneChanged(zone);
-          }
-        });
+    context.events().subscribe(this);
+  }
+
+  @Override
+  public void leadershipChanged() {
+    consumerChanged.set(true);
+    producerChanged.set(true);
+    scheduleSync();
+  }
+
+  @Override
+  public void zoneChanged(
+      int group, ZoneId zone, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
+    // The placement settings report the creations and deletions in other groups.
+    if (group == 0 && after == null) {
+      producer.onZoneRemoved(zone);
+      consumer.onNameReleased();
+    } else if (group == 0 && before == null) {
+      producer.onZoneChanged(zone);
+    }
+    if (before == null || after == null || followed.contains(zone)) {
+      scheduleSync();
+    }
   }
 
   private void onSettingChanged(Settings now, Set<SettingKey> keys) {
@@ -84,8 +102,13 @@ public final class CatalogScheduler {
       }
     }
     previous = now;
+    followed = Set.copyOf(context.zonesWith(Kind.FOLLOWED_CATALOG));
+    scheduleSync();
+  }
+
+  private void scheduleSync() {
     if (hasWork()) {
-      job.scheduleIfIdle(POLL_INTERVAL);
+      job.scheduleWithin(BATCH_DELAY);
     }
   }
 
@@ -137,7 +160,8 @@ public final class CatalogScheduler {
       consumer.sync(isFullSyncDue());
       producer.sync(producerChanged.getAndSet(false));
     }
-    return POLL_INTERVAL;
+    // The next run retries rejected edits, and notices changes of the zone files.
+    return hasWork() ? RECHECK_INTERVAL : JobScheduler.NEVER;
   }
 
   private void onFailure(RuntimeException e) {

@@ -6,6 +6,7 @@ import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.SubmitRequest;
@@ -86,6 +87,7 @@ record CatalogSubmitter(JobContext context) {
                     .setAllZonesAllowed(true)
                     .setFromPrimary(true) // Catalogs reject edits without this flag.
                     .setLive(true)
+                    .setSource(Source.CATALOG)
                     .setChangeset(
                         Changeset.newBuilder()
                             .setRequestId(EditRequest.newId(context.random()))

@@ -2,8 +2,11 @@ package io.swarmdns.authority.catalog;
 
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.CatalogStanding;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.StatusWarning;
+import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,10 +16,13 @@ public final class CatalogWarnings {
 
   /// Returns a warning for each followed catalog that cannot be applied or has unconfirmed
   /// deletions.
-  public static List<String> problems(Settings cluster) {
+  public static List<StatusWarning> problems(Settings cluster) {
     return cluster.all(Kind.CATALOG_STANDING).stream()
-        .flatMap(
-            setting -> problem(setting.getKey().getName(), setting.getCatalogStanding()).stream())
+        .flatMap(setting ->
+            problem(setting.getKey().getName(), setting.getCatalogStanding()).stream()
+                .map(text ->
+                    ZoneMessages.warning(
+                        "catalog", ZoneId.parse(setting.getKey().getName()), text)))
         .toList();
   }
 

@@ -1,8 +1,9 @@
 package io.swarmdns.authority.catalog;
 
 import io.swarmdns.authority.jobs.JobContext;
-import io.swarmdns.authority.state.Resigning;
+import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.proto.HistoryRecord;
+import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 
@@ -31,19 +32,17 @@ record MemberNames(JobContext context, ZoneId catalog) {
     var history =
         context.heldGroup(zone).flatMap(group -> group.state().history(zone)).orElse(List.of());
     var last =
-        history.stream()
-            .filter(step -> !step.getAuthor().equals(Resigning.AUTHOR))
-            .limit(2)
-            .toList();
+        history.stream().filter(step -> ChangeSources.of(step) != Source.SIGNER).limit(2).toList();
     return last.size() == 2
         && isUndelete(last.getFirst())
         && last.getLast().getDeleted()
+        && ChangeSources.of(last.getLast()) == Source.CATALOG
         && last.getLast().getAuthor().equals("catalog " + catalog);
   }
 
-  /// A creation has a previous state only if it restores the deleted content. That does not apply
-  /// to a zone that is signed again, which is recognized by the default comment.
+  /// A creation has a previous state if it restores exactly the deleted content, for example from a
+  /// backup.
   private static boolean isUndelete(HistoryRecord creation) {
-    return creation.hasBefore() || creation.getComment().equals("undeleted");
+    return creation.hasBefore() || ChangeSources.of(creation) == Source.UNDELETE;
   }
 }

@@ -6,6 +6,7 @@ import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -119,6 +120,7 @@ final class MemberZoneRemover {
         .setAuthor(author)
         .setAllZonesAllowed(true)
         .setFromPrimary(true)
+        .setSource(Source.CATALOG)
         .setChangeset(change)
         .build();
   }

@@ -6,7 +6,6 @@ import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /// Distinguishes deleted zones from zones that are absent for another reason, such as an invalid
 /// zone file or an incomplete restore. Catalog consumers delete their copy of a removed member (RFC
@@ -50,8 +49,9 @@ final class ZoneDeletions {
 
   /// Finds the deletions that occurred before this node was started.
   private boolean hasTombstone(ZoneId zone, long sinceMillis) {
-    return Stream.concat(Stream.of(0), context.cluster().groups().keySet().stream())
-        .flatMap(number -> context.groups().apply(number).stream())
+    return context
+        .events()
+        .heldGroups()
         .flatMap(group -> group.state().deletedZone(zone).stream())
         .anyMatch(deleted -> deleted.deletion().getTimeMillis() >= sinceMillis);
   }

@@ -1,15 +1,12 @@
 package io.swarmdns.authority.dnssec;
 
 import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.jobs.GroupEvents;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
-import io.swarmdns.authority.jobs.JobScheduler.Job;
 import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SigningSubmitter;
-import io.swarmdns.gossip.log.LogListener;
-import io.swarmdns.proto.SettingKey;
-import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.canonical.ZoneDiff;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
@@ -19,19 +16,14 @@ import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.RRsetData;
-import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,16 +33,12 @@ import org.slf4j.LoggerFactory;
 /// impossible, for example because the change was too large for one log entry. The job also signs
 /// and unsigns an overlay after its base zone, and renews the overlay's own signatures. It finds
 /// its work by comparing the two zones, so any leader can continue.
-final class OverlayJob {
+final class OverlayJob implements GroupEvents.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(OverlayJob.class);
 
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final Duration RETRY = Duration.ofSeconds(2);
   private static final Duration CHECK_INTERVAL = Duration.ofMinutes(10);
   private static final int CONCURRENT_MAX = 4;
-
-  /// If more names are outdated, the overlay is rebuilt as a whole, which requires an AXFR.
-  private static final int OUTDATED_NAMES_MAX = 2_000;
 
   /// The number of names in one edit. Other edits wait for it.
   private static final int BATCH_SIZE = 200;
@@ -59,10 +47,6 @@ final class OverlayJob {
   private final ClusterSigner signer;
   private final Consumer<ZoneVersion> zonemdCheck;
   private final KeyedJob<ZoneId> job;
-  private final Job poll;
-
-  /// The stores of the groups that are being watched. Accessed only by [#poll].
-  private final Set<ZoneStore> watched = Collections.newSetFromMap(new WeakHashMap<>());
 
   /// @param zonemdCheck schedules an update if a zone's ZONEMD record is missing or unwanted
   OverlayJob(JobContext context, ClusterSigner signer, Consumer<ZoneVersion> zonemdCheck) {
@@ -70,43 +54,22 @@ final class OverlayJob {
     this.signer = signer;
     this.zonemdCheck = zonemdCheck;
     job = context.scheduler().addKeyedJob("overlays", CONCURRENT_MAX, RETRY, this::run);
-    poll = context.scheduler().addJob("overlay groups", RETRY, this::watchGroups);
-  }
-
-  void onSettingChanged(SettingKey key) {
-    if (key.getKind() == Kind.VIEW || key.getKind() == Kind.PLACED_GROUP) {
-      poll.wake();
-    } else if (key.getKind() == Kind.PLACED_ZONE && !ZoneId.viewOf(key.getName()).isEmpty()) {
-      wake(ZoneId.parse(key.getName()));
-    }
   }
 
   void wake(ZoneId overlay) {
     job.schedule(overlay, Duration.ZERO);
   }
 
-  private Duration watchGroups() {
-    var numbers = context.cluster().groups().keySet();
-    Stream.concat(Stream.of(0), numbers.stream())
-        .flatMap(number -> context.groups().apply(number).stream())
-        .filter(group -> watched.add(group.store()))
-        .forEach(this::watch);
-    return numbers.isEmpty() ? JobScheduler.NEVER : POLL_INTERVAL;
+  @Override
+  public void groupsChanged() {
+    context.events().heldGroups().forEach(group -> group.store().overlays().onOutdated(this::wake));
   }
 
-  private void watch(GroupContext group) {
-    var overlays = group.store().overlays();
-    overlays.onOutdated(this::wake);
-    group
-        .log()
-        .subscribe(
-            new LogListener() {
-              @Override
-              public void leadershipGained(long term) {
-                overlays.all().forEach(OverlayJob.this::wake);
-              }
-            });
-    overlays.all().forEach(this::wake);
+  @Override
+  public void zoneArrived(ZoneVersion zone) {
+    if (zone.isOverlay()) {
+      wake(zone.id());
+    }
   }
 
   private Duration run(ZoneId id) throws InterruptedException {
@@ -142,7 +105,8 @@ final class OverlayJob {
     var submitter = new SigningSubmitter(group, context.random());
     var plan = signer.plan(overlay);
     var outdated = outdatedNames(group, base, overlay);
-    if (outdated.size() > OUTDATED_NAMES_MAX || needsRebuild(base, overlay, plan)) {
+    if (outdated.size() > group.state().thresholds().outdatedNames()
+        || needsRebuild(base, overlay, plan)) {
       try {
         return Optional.of(signer.rebuild(overlay.id(), submitter, context.scheduler().workers()));
       } catch (IOException e) {
@@ -200,7 +164,7 @@ final class OverlayJob {
           if (!SigningPlan.isOurs(change, base.origin()) && !rules.isCurrent(change.owner())) {
             names.add(change.owner());
           }
-          return names.size() <= OUTDATED_NAMES_MAX;
+          return names.size() <= group.state().thresholds().outdatedNames();
         });
     return List.copyOf(names);
   }

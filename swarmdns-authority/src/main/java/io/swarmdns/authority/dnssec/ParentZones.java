@@ -6,8 +6,10 @@ import io.swarmdns.authority.client.RRsetClient.Result;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.authority.state.ViewSettings;
+import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ZoneLocator;
+import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.View;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -211,11 +213,12 @@ public record ParentZones(
 
   /// Returns the warnings for all zones that their parents should delegate. Omits those that only
   /// the resolvers can fix, because such a warning would never end.
-  public Stream<String> missingDelegations() {
+  public Stream<StatusWarning> missingDelegations() {
     return children()
         .flatMap(zone ->
             missingDelegation(zone)
                 .filter(_ -> enclosing(zone).filter(parent -> reveals(parent, zone)).isEmpty())
+                .map(text -> ZoneMessages.warning("missing-delegation", zone, text))
                 .stream());
   }
 

@@ -57,10 +57,6 @@ record SigningJob(
   /// The approximate overhead of one RRset in an edit, in addition to its RDATA.
   private static final int CHANGE_BYTES = 64;
 
-  /// Zones with up to this many records are signed in one edit. Larger zones are signed into a new
-  /// zone image, which is faster.
-  private static final int RECORDS_SMALL = 2_000;
-
   /// The delay before the run that checks the result of an edit.
   static final Duration SOON = Duration.ofMillis(100);
 
@@ -227,7 +223,7 @@ record SigningJob(
 
   private Duration signZone(ZoneVersion zone, SigningSubmitter submitter)
       throws InterruptedException {
-    if (zone.recordCount() <= RECORDS_SMALL) {
+    if (zone.recordCount() <= submitter.group().state().thresholds().signedRecords()) {
       var outcome =
           submitter.sign(zone.id(), Resigning.FULL_SIGNING_COMMENT, List.of(), /* full= */ true);
       if (!outcome.isTooLarge()) { // The variants of steered names do not count as records.

@@ -1,9 +1,11 @@
 package io.swarmdns.authority.dnssec;
 
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
+import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.ZoneKeyInfo;
 import io.swarmdns.proto.ZoneSigning;
 import io.swarmdns.zone.name.DomainName;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// Builds the DNSSEC status of zones for operators. Needs no access to private keys.
@@ -33,21 +36,27 @@ public record SigningReport(Settings cluster) {
   /// Returns a warning for each zone that fails validation because of its DS records, whose key
   /// rollover is suspended or delayed, or that will soon fail unless its offline KSK signs a new
   /// request.
-  public List<String> problems(Instant now) {
-    var problems = new ArrayList<String>();
+  public List<StatusWarning> problems(Instant now) {
+    var problems = new ArrayList<StatusWarning>();
     var delayed = new TreeMap<String, List<ZoneId>>();
     for (var setting : cluster.all(Kind.SIGNED_ZONE)) {
       var zone = ZoneId.parse(setting.getKey().getName());
       var signed = setting.getSignedZone();
-      problems.addAll(safetyWarnings(zone, signed));
-      OfflineKskSteps.problem(zone, signed, now).ifPresent(problems::add);
+      Consumer<String> add = text -> problems.add(ZoneMessages.warning("dnssec", zone, text));
+      safetyWarnings(zone, signed).forEach(add);
+      OfflineKskSteps.problem(zone, signed, now).ifPresent(add);
       MultiSignerKeys.awaitedStep(signed)
-          .ifPresent(step -> problems.add("the key rollover of " + zone + " is " + step));
+          .ifPresent(step -> add.accept("the key rollover of " + zone + " is " + step));
       for (var server : new LaggingServers(cluster, zone).recorded(signed)) {
         delayed.computeIfAbsent(server, _ -> new ArrayList<>()).add(zone);
       }
     }
-    delayed.forEach((server, zones) -> problems.add(delayWarning(server, zones)));
+    delayed.forEach((server, zones) ->
+        problems.add(
+            StatusWarning.newBuilder()
+                .setCode("rollover-delayed")
+                .setText(delayWarning(server, zones))
+                .build()));
     return problems;
   }
 

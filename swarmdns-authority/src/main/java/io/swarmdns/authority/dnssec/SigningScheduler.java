@@ -1,14 +1,15 @@
 package io.swarmdns.authority.dnssec;
 
+import io.swarmdns.authority.jobs.GroupEvents;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.JobScheduler.Job;
 import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
-import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,6 +19,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,10 +31,10 @@ import org.slf4j.LoggerFactory;
 /// Signing and key maintenance are separate jobs that wake each other, so an unreachable parent
 /// zone or name server never delays the renewal of a signature. The zone whose signatures expire
 /// first is signed first. Overlay zones have their own [OverlayJob].
-public final class SigningScheduler {
+public final class SigningScheduler implements GroupEvents.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(SigningScheduler.class);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-  private static final Duration MISSING_ZONE_RETRY = Duration.ofSeconds(10);
+  private static final Duration BATCH_DELAY = Duration.ofMillis(200);
   private static final Duration FAILURE_RETRY = Duration.ofMinutes(1);
 
   /// The maximum number of zones that are signed concurrently. Their edits share log entries, and
@@ -46,7 +49,7 @@ public final class SigningScheduler {
 
   private final JobContext context;
   private final SigningJob job;
-  private final Job poll;
+  private final Job clockCheck;
   private final KeyedJob<ZoneId> signing;
   private final KeyedJob<ZoneId> keyMaintenance;
   private final Job intake;
@@ -61,8 +64,8 @@ public final class SigningScheduler {
   /// other zones.
   private final Map<ZoneId, Instant> keyChanges = new ConcurrentHashMap<>();
 
-  /// The placement groups whose zones have been scheduled. Written only by [#intake].
-  private volatile Set<Integer> ledGroups = Set.of();
+  /// Whether the leadership or the system clock has changed since all zones were last scheduled.
+  private final AtomicBoolean isScheduleOutdated = new AtomicBoolean();
 
   /// The value of [#clockOffsetMillis] when all zones were last scheduled.
   private volatile long scheduledOffsetMillis;
@@ -102,8 +105,7 @@ public final class SigningScheduler {
             bootstrapping,
             scheduler.workers(),
             renewals);
-    poll = scheduler.addTimerJob("signing poll", this::poll);
-    poll.onFailure(e -> LOG.error("scheduling of zone signing failed and will be retried", e));
+    clockCheck = scheduler.addTimerJob("clock check", this::checkClock);
     intake = scheduler.addJob("signing intake", POLL_INTERVAL, this::intake);
     keyMaintenance =
         scheduler.addKeyedJob(
@@ -118,14 +120,30 @@ public final class SigningScheduler {
         LOG.error("signing {} failed and will be retried: {}", zone, ExceptionText.of(e)));
   }
 
-  /// Subscribes to settings changes. No job runs until signing is enabled for a zone.
   public void start() {
     context.rootGroup().state().subscribeSettings((_, keys) -> onSettingsChanged(keys));
+    context.events().subscribe(this);
+    context.events().subscribe(overlays);
+  }
+
+  @Override
+  public void leadershipChanged() {
+    isScheduleOutdated.set(true);
+    intake.wake();
+  }
+
+  @Override
+  public void zoneChanged(
+      int group, ZoneId zone, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
+    if (before == null && context.cluster().signedZone(zone).isPresent()) {
+      changed.add(zone);
+      intake.scheduleWithin(BATCH_DELAY);
+    }
   }
 
   private void onSettingsChanged(Set<SettingKey> keys) {
     for (var key : keys) {
-      overlays.onSettingChanged(key);
+
       // A zone that has moved to another placement group may have a different leader.
       // Metadata selects the CDS and CDNSKEY records, and a private zone has no signaling records.
       if (key.getKind() == Kind.SIGNED_ZONE
@@ -137,11 +155,14 @@ public final class SigningScheduler {
         renewals.prioritize(zone, now());
         keyChanges.put(zone, now());
         changed.add(zone);
-        poll.scheduleIfIdle(Duration.ZERO);
+        clockCheck.scheduleIfIdle(POLL_INTERVAL);
       }
     }
     if (keys.stream().anyMatch(key -> key.getKind() == Kind.SIGNING_POLICY)) {
       changed.addAll(context.zonesWith(Kind.SIGNED_ZONE));
+    }
+    if (!changed.isEmpty()) {
+      intake.scheduleWithin(BATCH_DELAY);
     }
   }
 
@@ -154,12 +175,9 @@ public final class SigningScheduler {
     return now().toEpochMilli() - context.scheduler().nowMillis();
   }
 
-  private boolean hasClockStepped() {
-    return Math.abs(clockOffsetMillis() - scheduledOffsetMillis) > CLOCK_STEP_MAX.toMillis();
-  }
-
-  private Duration poll() {
-    if (!changed.isEmpty() || !context.ledGroups().equals(ledGroups) || hasClockStepped()) {
+  private Duration checkClock() {
+    if (Math.abs(clockOffsetMillis() - scheduledOffsetMillis) > CLOCK_STEP_MAX.toMillis()) {
+      isScheduleOutdated.set(true);
       intake.wake();
     }
     return POLL_INTERVAL;
@@ -168,9 +186,7 @@ public final class SigningScheduler {
   /// Schedules the zones that have changed, or all zones after a change of leadership or of the
   /// system clock.
   private Duration intake() {
-    var leading = context.ledGroups();
-    if (!leading.equals(ledGroups) || hasClockStepped()) {
-      ledGroups = leading;
+    if (isScheduleOutdated.getAndSet(false)) {
       scheduledOffsetMillis = clockOffsetMillis();
       var zones = context.zonesWith(Kind.SIGNED_ZONE);
       zones.forEach(this::recordValidity);
@@ -178,12 +194,12 @@ public final class SigningScheduler {
     }
     var due = new ArrayList<Map.Entry<ZoneId, Long>>();
     for (var zone : List.copyOf(changed)) {
-      // If the zone's signing job is running, leave the zone in `changed` until the next poll,
+      // If the zone's signing job is running, leave the zone in `changed` until the next run,
       // because the running job could still queue names based on the old keys.
       if (!signing.isRunning(zone)) {
         changed.remove(zone);
         renewals.invalidate(zone);
-        if (scheduledGroup(zone).isPresent()) {
+        if (context.ledGroup(zone).isPresent()) {
           due.add(Map.entry(zone, renewals.rank(zone, now())));
         } else {
           signing.schedule(zone, stopSigning(zone));
@@ -193,18 +209,11 @@ public final class SigningScheduler {
     // The first runs start before the last zone has been scheduled.
     due.sort(Map.Entry.comparingByValue());
     due.forEach(zone -> signing.schedule(zone.getKey(), Duration.ZERO));
-    return JobScheduler.NEVER;
-  }
-
-  /// Returns the zone's placement group if this node led it at the last poll. This avoids reading
-  /// the log's status for each zone. A signing edit is harmless on a former leader, because the
-  /// current leader computes the signatures.
-  private Optional<GroupContext> scheduledGroup(ZoneId zone) {
-    return context.heldGroup(zone).filter(group -> ledGroups.contains(group.number()));
+    return changed.isEmpty() ? JobScheduler.NEVER : BATCH_DELAY;
   }
 
   private void recordValidity(ZoneId id) {
-    var lease = scheduledGroup(id).flatMap(group -> group.store().lease(id));
+    var lease = context.ledGroup(id).flatMap(group -> group.store().lease(id));
     try (var zone = lease.orElse(null)) {
       if (zone != null) {
         renewals.recordValidity(zone.get(), now());
@@ -216,7 +225,7 @@ public final class SigningScheduler {
     if (changed.remove(zone)) {
       renewals.invalidate(zone);
     }
-    var group = scheduledGroup(zone);
+    var group = context.ledGroup(zone);
     if (group.isEmpty()) {
       return stopSigning(zone);
     }
@@ -236,9 +245,7 @@ public final class SigningScheduler {
   /// Runs without the zone's lock, which would block the zone's renewals during network calls.
   private Duration maintainKeys(ZoneId zone) throws InterruptedException {
     var group = context.ledGroup(zone);
-    if (group.isEmpty() && scheduledGroup(zone).isPresent()) {
-      return POLL_INTERVAL; // The next poll detects the loss of leadership, unless it is brief.
-    }
+
     var change = keyChanges.remove(zone);
     var delay = group.isEmpty() ? Optional.<Duration>empty() : job.maintainKeys(zone, group.get());
     if (delay.isEmpty()) {
@@ -250,13 +257,11 @@ public final class SigningScheduler {
     return delay.orElse(JobScheduler.NEVER);
   }
 
-  /// Forgets a zone that this node does not sign, and returns the delay until its next check. A
-  /// zone without a placement group is being created or deleted, and is checked again later. Any
-  /// other zone is signed by its group's leader and needs no further check.
+  /// Forgets a zone that this node does not sign.
   private Duration stopSigning(ZoneId zone) {
     renewals.forget(zone);
     keyChanges.remove(zone);
-    return context.locator().groupOf(zone).isEmpty() ? MISSING_ZONE_RETRY : JobScheduler.NEVER;
+    return JobScheduler.NEVER;
   }
 
   /// The time until the first RRSIG expires in the zones that this node signs; empty if it signs

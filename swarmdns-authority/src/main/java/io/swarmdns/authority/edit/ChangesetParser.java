@@ -6,6 +6,7 @@ import static io.swarmdns.authority.edit.OperationParser.preconditions;
 import static io.swarmdns.authority.edit.OperationParser.zoneId;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.state.SizeThresholds;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.authority.update.UpdateMessage;
 import io.swarmdns.authority.update.UpdateRefused;
@@ -47,7 +48,7 @@ public final class ChangesetParser {
   static final int OPERATIONS_MAX = 10_000;
 
   /// The maximum number of changed RRsets in one zone difference.
-  public static final int DIFFERENCE_MAX = 20_000;
+  public static final int DIFFERENCE_MAX = SizeThresholds.DEFAULT.differingRRsets();
 
   /// The maximum length of a changeset's comment, in characters.
   public static final int COMMENT_LENGTH_MAX = 500;
@@ -120,10 +121,8 @@ public final class ChangesetParser {
 
   /// Parses a request that creates or replaces one zone from a canonical zone stream.
   ///
-  /// @param upload the ID under which the parts of the stream are appended to the replicated log;
-  ///   empty if the stream is inline
   /// @throws IOException if the stream cannot be read
-  public EditRequest parseUpload(SubmitRequest header, ZoneContent content, ByteString upload)
+  public EditRequest parseUpload(SubmitRequest header, ZoneContent content)
       throws ChangesetRefused, IOException {
     var changeset = header.getChangeset();
     var notOneZone =
@@ -137,7 +136,8 @@ public final class ChangesetParser {
       var preconditions = preconditions(changeset);
       boolean isNew = changeset.getZones(0).hasCreate() || changeset.getZones(0).hasOverlay();
       var zone =
-          new ZoneEditRequest.FullZone(content.read(), isNew, upload, header.getHistoryList());
+          new ZoneEditRequest.FullZone(
+              content.read(), isNew, ByteString.EMPTY, header.getHistoryList());
       return request(header, ZoneScope.of(header), preconditions, List.of(zone));
     } catch (ChangesetRefused e) {
       throw malformed("", notOneZone);
@@ -290,8 +290,7 @@ public final class ChangesetParser {
     }
     return switch (edit.getEditCase()) {
       case OPERATIONS ->
-          new ZoneEditRequest.Incremental(
-              zone, new OperationParser(zone).operations(edit.getOperations().getOperationsList()));
+          new OperationParser(zone).operations(edit.getOperations().getOperationsList());
       case CREATE -> creation(edit, zone);
       case OVERLAY ->
           new ZoneEditRequest.FullZone(emptyOverlay(edit, zone), true, ByteString.EMPTY);

@@ -99,7 +99,7 @@ record EditPolicy(GroupView state) {
 
   private static boolean writesSources(ZoneEditRequest edit) {
     return switch (edit) {
-      case ZoneEditRequest.Incremental(var _, var steps) ->
+      case ZoneEditRequest.Incremental(var _, var steps, _) ->
           steps.stream()
               .map(step -> NoteKind.recordType(RestrictedSources.writtenType(step)))
               .anyMatch(RrType::isPseudo);
@@ -118,12 +118,12 @@ record EditPolicy(GroupView state) {
   /// Clients of the PowerDNS API manage the SOA and NS records of their Producer zones.
   private boolean editsCatalogApex(ZoneEditRequest edit) {
     return state.isCatalogByMetadata(edit.zone())
-        && edit instanceof ZoneEditRequest.Incremental(var zone, var steps)
+        && edit instanceof ZoneEditRequest.Incremental(var zone, var steps, _)
         && steps.stream().allMatch(step -> step.owner().equals(zone.origin()));
   }
 
   private static boolean writesNotes(ZoneEditRequest edit) {
-    return edit instanceof ZoneEditRequest.Incremental(var _, var steps)
+    return edit instanceof ZoneEditRequest.Incremental(var _, var steps, _)
         && steps.stream().anyMatch(EditPolicy::writesNote);
   }
 

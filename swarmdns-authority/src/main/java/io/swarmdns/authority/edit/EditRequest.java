@@ -44,10 +44,15 @@ public record EditRequest(
     zones = List.copyOf(zones);
   }
 
-  /// Returns a copy of this request with the given creation time, according to the client's clock.
-  public EditRequest createdAt(long millis) {
+  /// Returns the request for one whole zone after its parts have been appended to the log. The
+  /// creation time is cleared, because that may take longer than request outcomes are kept.
+  public EditRequest uploaded() {
+    var whole = (ZoneEditRequest.FullZone) zones.getFirst();
+    var uploaded =
+        new ZoneEditRequest.FullZone(
+            whole.version(), whole.mustBeNew(), requestId, whole.history());
     return new EditRequest(
-        requestId, millis, author, node, scope, comment, source, preconditions, zones);
+        requestId, 0, author, node, scope, comment, source, preconditions, List.of(uploaded));
   }
 
   /// Returns a copy of this request in which each full zone version is replaced by the result of

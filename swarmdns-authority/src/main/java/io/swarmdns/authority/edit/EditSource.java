@@ -1,12 +1,13 @@
 package io.swarmdns.authority.edit;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.SubmitRequest;
 
 /// The source of an edit. Some zones, such as secondary zones, accept edits from only one source.
 public sealed interface EditSource {
   /// A client that is authorized to edit the zones.
-  record User() implements EditSource {}
+  record User(Source kind) implements EditSource {}
 
   /// The zone file from which the zone is loaded.
   ///
@@ -17,7 +18,7 @@ public sealed interface EditSource {
   record Move(ByteString id) implements EditSource {}
 
   /// The primary server that supplies the zone's content.
-  record Primary() implements EditSource {}
+  record Primary(Source kind) implements EditSource {}
 
   /// The cluster's own DNSSEC signer.
   record Signer() implements EditSource {}
@@ -34,11 +35,27 @@ public sealed interface EditSource {
       return new File(request.getFileAt());
     }
     if (request.getFromPrimary()) {
-      return new Primary();
+      return new Primary(declared(request, Source.PRIMARY_SERVER));
     }
     if (request.getDerivedCount() > 0) {
       return new Automatic();
     }
-    return request.hasSigning() ? new Signer() : new User();
+    return request.hasSigning() ? new Signer() : new User(declared(request, Source.CLIENT));
+  }
+
+  private static Source declared(SubmitRequest request, Source usual) {
+    return request.getSourceValue() == 0 ? usual : request.getSource();
+  }
+
+  /// The source that the zone's history stores.
+  default Source recorded() {
+    return switch (this) {
+      case User(var kind) -> kind;
+      case Primary(var kind) -> kind;
+      case File _ -> Source.ZONE_FILE;
+      case Move _ -> Source.MOVE;
+      case Signer _ -> Source.SIGNER;
+      case Automatic _ -> Source.DERIVATION;
+    };
   }
 }

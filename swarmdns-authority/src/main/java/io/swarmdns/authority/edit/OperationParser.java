@@ -22,6 +22,7 @@ import io.swarmdns.zone.text.RecordTexts;
 import io.swarmdns.zone.text.RecordTypes;
 import io.swarmdns.zone.text.TextRefused;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 
 /// Parses the operations and preconditions of one zone in a changeset. Names and record data are in
@@ -80,16 +81,27 @@ record OperationParser(ZoneId zone) {
     };
   }
 
-  List<EditOperation> operations(List<Operation> messages) throws ChangesetRefused {
+  ZoneEditRequest operations(List<Operation> messages) throws ChangesetRefused {
     var operations = new ArrayList<EditOperation>();
+    var renames = new LinkedHashMap<DomainName, DomainName>();
     for (var message : messages) {
+      if (!message.getMoveNotesTo().isEmpty()) {
+        var to = name(message.getMoveNotesTo());
+        if (!message.hasRemoveName()
+            || renames.containsValue(to)
+            || renames.put(name(message.getRemoveName()), to) != null) {
+          throw malformed(
+              zone.toString(),
+              "the field 'move_notes_to' requires 'remove_name', and each name can occur only once");
+        }
+      }
       if (message.hasPatch()) {
         operations.addAll(patch(message.getPatch()));
       } else {
         operations.add(operation(message));
       }
     }
-    return operations;
+    return new ZoneEditRequest.Incremental(zone, operations, renames);
   }
 
   private EditOperation operation(Operation operation) throws ChangesetRefused {

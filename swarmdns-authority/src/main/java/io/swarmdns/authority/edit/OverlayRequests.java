@@ -11,11 +11,6 @@ import io.swarmdns.zone.store.ZoneVersion;
 
 /// Completes and checks the requests that create an overlay zone or replace one as a whole.
 public record OverlayRequests(GroupView state) {
-  public static boolean createsOneOverlay(EditRequest edit) {
-    return edit.zones().size() == 1
-        && edit.zones().getFirst() instanceof FullZone whole
-        && whole.version().isOverlay();
-  }
 
   /// Returns a copy of the edit in which each overlay is built from the current base zone. A new
   /// overlay supplies only its overrides, so an undeleted overlay does not bring back old records

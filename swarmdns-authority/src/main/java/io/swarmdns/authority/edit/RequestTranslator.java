@@ -2,17 +2,23 @@ package io.swarmdns.authority.edit;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.AutomaticChanges;
+import io.swarmdns.authority.state.ChangeSources;
+import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupView;
 import io.swarmdns.authority.state.Resigning;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.FinishedChangeset;
+import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.InView;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.NoteRule;
 import io.swarmdns.zone.store.Precondition;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.RRsetChange;
@@ -21,6 +27,7 @@ import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.Soa;
 import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneChange;
+import io.swarmdns.zone.store.ZoneNotes;
 import io.swarmdns.zone.store.ZoneResult;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -29,6 +36,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -56,8 +64,13 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
     var zone = edit.zone();
     var origin = zone.origin();
     return switch (edit) {
-      case ZoneEditRequest.Incremental(var _, var operations) ->
-          new ZoneChange.Authored(origin, withSteering(request, edit, operations));
+      case ZoneEditRequest.Incremental(var _, var operations, var renames) ->
+          new ZoneChange.Authored(
+              origin,
+              withSteering(
+                  request,
+                  edit,
+                  renames.isEmpty() ? operations : withMovedNotes(zone, operations, renames)));
       case ZoneEditRequest.DnsUpdate(var _, var operations) ->
           new ZoneChange.Dynamic(origin, operations);
       case ZoneEditRequest.Difference(var _, var difference, boolean isFromBackup) ->
@@ -91,6 +104,37 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
     };
   }
 
+  private List<EditOperation> withMovedNotes(
+      ZoneId id, List<EditOperation> operations, Map<DomainName, DomainName> renames)
+      throws ChangesetRefused {
+    var all = new ArrayList<>(operations);
+    try (var zone = state.lease(id).orElse(null)) {
+      var notes = zone == null ? ZoneNotes.NONE : zone.get().notes();
+      for (var names : renames.entrySet()) {
+        for (var note : notes.at(names.getKey()).entrySet()) {
+          int type = note.getKey();
+          if (NoteRule.RENAMED.includes(type)) {
+            if (NoteKind.DISABLED.has(type) && notes.at(names.getValue()).containsKey(type)) {
+              throw new ChangesetRefused(
+                  Refused.Kind.PRECONDITION,
+                  id,
+                  names.getValue()
+                      + " has disabled records that the rename would overwrite; remove them first, in the web page or the HTTP API");
+            }
+            all.add(new EditOperation.DeleteRRset(names.getKey(), type));
+            all.add(
+                new EditOperation.SetRRset(
+                    names.getValue(),
+                    type,
+                    note.getValue().ttlSeconds(),
+                    note.getValue().records()));
+          }
+        }
+      }
+    }
+    return all;
+  }
+
   /// Adds the operations that accompany a change of POOL, STEER, ALIAS or LUA records.
   private List<EditOperation> withSteering(
       EditRequest request, ZoneEditRequest edit, List<EditOperation> operations) {
@@ -98,11 +142,14 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
         .appendTo(RestrictedSources.mark(request.scope(), edit, operations));
   }
 
-  /// Whether the result of the request depends on a zone's history.
+  /// Whether the result of the request depends on a zone's history or its committed notes.
   boolean readsHistory(EditRequest request) {
     return request.zones().stream()
             .anyMatch(edit ->
-                edit instanceof ZoneEditRequest.RollBack || edit instanceof ZoneEditRequest.Undo)
+                edit instanceof ZoneEditRequest.RollBack
+                    || edit instanceof ZoneEditRequest.Undo
+                    || (edit instanceof ZoneEditRequest.Incremental(_, _, var renames)
+                        && !renames.isEmpty()))
         || request.preconditions().stream().anyMatch(each -> survivesResigning(request, each));
   }
 
@@ -212,6 +259,16 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
         + " SIGNED-FILE";
   }
 
+  /// Whether the cluster has removed its own signatures, which a rollback must not bring back.
+  private boolean wasUnsignedAfter(ZoneId id, int serial) {
+    try (var zone = state.lease(id).orElseThrow()) {
+      return !zone.get().isSigned()
+          && state.history(id).orElseThrow().stream()
+              .takeWhile(step -> step.getAfter().getSerial() != serial)
+              .anyMatch(step -> ChangeSources.of(step) == HistoryRecord.Source.SIGNER);
+    }
+  }
+
   /// Returns the changes that restore the content that the zone had at the given serial. Must not
   /// be called while an uncommitted edit is in flight.
   private Collection<RRsetChange> rollBack(ZoneId zone, int serial) throws ChangesetRefused {
@@ -229,6 +286,11 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
               + Integer.toUnsignedString(serial)
               + " cannot be restored from the zone's history; see swarmctl zone history "
               + zone);
+    }
+    if (wasUnsignedAfter(zone, serial)) {
+      steps =
+          steps.map(all ->
+              all.stream().filter(change -> !SigningPlan.isOurs(change, zone.origin())).toList());
     }
     if (!state.isSignedHere(zone) && isSigned(zone.origin(), steps.get())) {
       throw new ChangesetRefused(Refused.Kind.INVALID, zone, signedRollbackError(zone, serial));
@@ -252,6 +314,9 @@ record RequestTranslator(GroupView state, EditPolicy policy) {
             .setNode(request.node())
             .setComment(request.comment())
             .setAutomatic(request.source() instanceof EditSource.Automatic);
+    if (state.featureLevel() >= FeatureLevel.ONE_LIFE_CYCLE) {
+      finished.setSource(request.source().recorded());
+    }
     var derived = proposal.derivedZones();
     for (var result : proposal.resultsInViews()) {
       var message = ZoneMessages.message(result).setDerived(derived.contains(result.zone()));

@@ -8,15 +8,24 @@ import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.List;
+import java.util.Map;
 
 /// The change that a changeset requests for one zone.
 public sealed interface ZoneEditRequest {
   ZoneId zone();
 
   /// Applies operations to the zone's current content.
-  record Incremental(ZoneId zone, List<EditOperation> operations) implements ZoneEditRequest {
+  ///
+  /// @param renames the old and new names whose notes move after the operations
+  record Incremental(
+      ZoneId zone, List<EditOperation> operations, Map<DomainName, DomainName> renames)
+      implements ZoneEditRequest {
     public Incremental {
       operations = List.copyOf(operations);
+    }
+
+    public Incremental(ZoneId zone, List<EditOperation> operations) {
+      this(zone, operations, Map.of());
     }
   }
 

@@ -52,4 +52,10 @@ public final class DeadlineQueue<K extends Comparable<K>> {
   long countDue(long nowMillis) {
     return order.stream().takeWhile(entry -> entry.atMillis() <= nowMillis).count();
   }
+
+  /// A key's deadline, or `Long.MAX_VALUE` if it has none.
+  long millisOf(K key) {
+    var entry = byKey.get(key);
+    return entry == null ? Long.MAX_VALUE : entry.atMillis();
+  }
 }

@@ -9,26 +9,30 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// The services of a node that the leader's jobs use. Thread-safe.
 ///
 /// @param node the name of this node
 /// @param rootGroup placement group 0, which stores the cluster's settings
-/// @param groups the placement groups that this node holds, by number
 /// @param locks prevent two jobs from editing the same zone at the same time
 public record JobContext(
     String node,
     GroupContext rootGroup,
-    IntFunction<Optional<GroupContext>> groups,
+    GroupEvents events,
     SettingsWriter settings,
-    JobScheduler scheduler,
     ZoneLocks locks,
     RandomGenerator random) {
+  public JobScheduler scheduler() {
+    return events.scheduler();
+  }
+
+  /// The placement groups that this node holds, by number.
+  public IntFunction<Optional<GroupContext>> groups() {
+    return events.groups();
+  }
+
   /// The current settings of the cluster.
   public Settings cluster() {
     return rootGroup.state().settings();
@@ -52,7 +56,7 @@ public record JobContext(
   /// The placement group of a zone, if this node holds it.
   public Optional<GroupContext> heldGroup(ZoneId zone) {
     var number = locator().groupOf(zone);
-    return number.isEmpty() ? Optional.empty() : groups.apply(number.getAsInt());
+    return number.isEmpty() ? Optional.empty() : groups().apply(number.getAsInt());
   }
 
   /// Whether the settings or this node's copy declare a zone private.
@@ -66,21 +70,10 @@ public record JobContext(
 
   /// The placement group of a zone, if this node leads it.
   public Optional<GroupContext> ledGroup(ZoneId zone) {
-    return heldGroup(zone).filter(JobContext::isLed);
+    return heldGroup(zone).filter(group -> events.leads(group.number()));
   }
 
   public Optional<GroupContext> ledGroup(int number) {
-    return groups.apply(number).filter(JobContext::isLed);
-  }
-
-  /// The numbers of the placement groups that this node leads.
-  public Set<Integer> ledGroups() {
-    return Stream.concat(Stream.of(0), cluster().groups().keySet().stream())
-        .filter(number -> ledGroup(number).isPresent())
-        .collect(Collectors.toSet());
-  }
-
-  private static boolean isLed(GroupContext group) {
-    return group.log().status().isLeader();
+    return groups().apply(number).filter(_ -> events.leads(number));
   }
 }

@@ -117,6 +117,16 @@ public final class JobScheduler {
     return jobs.stream().map(KeyedJob::status).toList();
   }
 
+  /// Waits until no run is due or in progress. A test calls this after it has advanced the clock.
+  public synchronized void runUntilIdle() throws InterruptedException {
+    while (mostUrgent().nextStartMillis() <= nowMillis()
+        || jobs.stream().anyMatch(job -> !job.running.isEmpty())) {
+      alarmMillis = NO_DEADLINE; // The timer does not follow a clock that jumps.
+      wakeBy(nowMillis());
+      wait(TIMER_JOB_RETRY.toMillis());
+    }
+  }
+
   /// The time on the scheduler's monotonic clock.
   public long nowMillis() {
     return clockMillis.getAsLong();
@@ -205,6 +215,11 @@ public final class JobScheduler {
       job.schedule(job.name, delay);
     }
 
+    /// See [KeyedJob#scheduleWithin].
+    public void scheduleWithin(Duration delay) {
+      job.scheduleWithin(job.name, delay);
+    }
+
     /// Schedules a run, unless the job is running or already has a deadline.
     public void scheduleIfIdle(Duration delay) {
       job.scheduleIfIdle(job.name, delay);
@@ -272,6 +287,16 @@ public final class JobScheduler {
       synchronized (JobScheduler.this) {
         if (running.replace(key, deadline(delay)) == null) {
           enqueue(key, deadline(delay));
+        }
+      }
+    }
+
+    /// Like [#schedule], but never postpones a run, so all events within the delay share one run.
+    public void scheduleWithin(K key, Duration delay) {
+      synchronized (JobScheduler.this) {
+        if (deadline(delay) < running.getOrDefault(key, waiting.millisOf(key))
+            && ranked.millisOf(key) == NO_DEADLINE) {
+          schedule(key, delay);
         }
       }
     }
@@ -350,6 +375,7 @@ public final class JobScheduler {
         }
         long requested = Objects.requireNonNull(running.remove(key));
         enqueue(key, Math.min(requested, deadline(next == null ? backOff(key) : next)));
+        JobScheduler.this.notifyAll();
       }
     }
 

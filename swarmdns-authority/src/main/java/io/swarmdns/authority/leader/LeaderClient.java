@@ -166,9 +166,10 @@ public final class LeaderClient {
   }
 
   /// Records this node as the receiver of the request, unless the request was forwarded and already
-  /// names a receiver.
+  /// names a receiver. Also records the settings that this node has seen.
   private SubmitRequest withReceiver(SubmitRequest request) {
-    return request.getNode().isEmpty() ? request.toBuilder().setNode(self).build() : request;
+    var taken = request.toBuilder().setNode(request.getNode().isEmpty() ? self : request.getNode());
+    return localLeader.map(local -> local.uploader().barrier().stamp(taken)).orElse(taken).build();
   }
 
   /// Sends an edit of zones to the leader.

@@ -7,8 +7,8 @@ import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.ChangesetRefused;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.Editor;
-import io.swarmdns.authority.edit.OverlayRequests;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.state.SettingsOrder;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.identity.Certificates;
@@ -142,7 +142,15 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     if (request.getLive()) {
       progress.markUrgent();
     }
-    return bulkQueue.submit(request);
+    return uploader
+        .barrier()
+        .await(request)
+        .thenCompose(refused ->
+            refused.isEmpty()
+                    || !editor.isLeader()
+                    || editor.isKnown(request.getChangeset().getRequestId())
+                ? bulkQueue.submit(request)
+                : CompletableFuture.completedFuture(refused.get()));
   }
 
   /// Prepares and submits an edit. Never throws, because an exception would close the stream that
@@ -165,15 +173,8 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     if (full.isPresent() && !editor.isKnown(request.getChangeset().getRequestId())) {
       return CompletableFuture.completedFuture(new EditOutcome.Rejected(full.get()));
     }
-    if (!request.getStream().isEmpty()) {
-      return uploader.submitInline(request);
-    }
     try {
-      var edit = parser.parse(request);
-      if (OverlayRequests.createsOneOverlay(edit)) {
-        return uploader.uploadOverlay(request, edit);
-      }
-      var outcome = editor.submit(uploader.signIfNeeded(request, edit));
+      var outcome = uploader.submit(request);
       if (request.getLive()) {
         var _ = outcome.thenRun(broadcaster::request);
       }
@@ -228,9 +229,14 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
 
   /// Submits a settings change that comes from this node or from another node.
   CompletableFuture<EditOutcome> change(SettingsChange change) {
-    return editor.isLeader()
-        ? editor.submit(change)
-        : CompletableFuture.completedFuture(notLeader());
+    if (!editor.isLeader()) {
+      return CompletableFuture.completedFuture(notLeader());
+    }
+    var outcome = editor.submit(change);
+    if (Settings.keys(change).anyMatch(SettingsOrder::concernsEdits)) {
+      var _ = outcome.thenRun(broadcaster::request); // The leaders of other groups may wait for it.
+    }
+    return outcome;
   }
 
   @Override

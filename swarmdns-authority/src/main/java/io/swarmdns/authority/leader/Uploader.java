@@ -7,14 +7,11 @@ import io.swarmdns.authority.edit.ChangesetRefused;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.edit.Editor;
-import io.swarmdns.authority.edit.OverlayRequests;
-import io.swarmdns.authority.edit.PrivacyRules;
+import io.swarmdns.authority.edit.ZoneCompletion;
 import io.swarmdns.authority.edit.ZoneEditRequest;
 import io.swarmdns.authority.memory.MemoryAdmission;
 import io.swarmdns.authority.memory.MemoryGuard;
 import io.swarmdns.authority.memory.MemoryLimitException;
-import io.swarmdns.authority.state.AutomaticChanges;
-import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.SpoolFile;
 import io.swarmdns.proto.Refused;
@@ -24,13 +21,10 @@ import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.canonical.CanonicalZoneReader;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.name.NameHash;
-import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.steer.HealthCheck.Reach;
-import io.swarmdns.zone.store.AutomaticPtrs;
-import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Map;
@@ -40,10 +34,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 
-/// Runs on the leader, and appends zones that are too large for one log entry to the replicated
-/// log. A zone is appended in parts, followed by a changeset that makes the whole zone visible
-/// atomically. Limits are checked before the first part is appended, because the other nodes cannot
-/// reject data that is in the log.
+/// Runs on the leader, and commits whole zones after their [ZoneCompletion]. A zone that is too
+/// large for one log entry is appended in parts, followed by a changeset that makes the whole zone
+/// visible atomically. Limits are checked before the first part is appended, because the other
+/// nodes cannot reject data that is in the log.
 public final class Uploader {
   /// The maximum size of a zone stream, about 50 million records. Every node accepts this size,
   /// including nodes that run the first release.
@@ -66,12 +60,16 @@ public final class Uploader {
   /// twice as much.
   private static final int CONCURRENT_MIB = 512;
 
+  /// A zone that needs this many times more memory than a log entry holds is not measured.
+  private static final int IMAGE_FACTOR_MAX = 8;
+
   private final Editor editor;
   private final ChangesetParser parser;
   private final GroupState state;
   private final NameHash hasher;
   private final Executor workers;
   private final MemoryAdmission memory;
+  private final SettingsBarrier barrier;
   private final Semaphore memoryPermits = new Semaphore(CONCURRENT_MIB, true);
   private final Map<ByteString, CompletableFuture<EditOutcome>> inFlight =
       new ConcurrentHashMap<>();
@@ -94,6 +92,11 @@ public final class Uploader {
     this.hasher = hasher;
     this.workers = workers;
     this.memory = memory;
+    barrier = new SettingsBarrier(state);
+  }
+
+  SettingsBarrier barrier() {
+    return barrier;
   }
 
   MemoryAdmission memory() {
@@ -155,6 +158,11 @@ public final class Uploader {
   ///   caller must retain it until this method returns
   CompletableFuture<EditOutcome> upload(
       SubmitRequest header, SpoolFile stream, Optional<ZoneVersion> zone) {
+    return start(header, Optional.of(stream), zone);
+  }
+
+  private CompletableFuture<EditOutcome> start(
+      SubmitRequest header, Optional<SpoolFile> stream, Optional<ZoneVersion> zone) {
     var request = header.getChangeset().getRequestId();
     var outcome = new CompletableFuture<EditOutcome>();
     var before = inFlight.putIfAbsent(request, outcome);
@@ -180,79 +188,56 @@ public final class Uploader {
     return outcome;
   }
 
-  /// Submits an edit that contains the whole stream of one zone and is small enough for one log
-  /// entry.
-  CompletableFuture<EditOutcome> submitInline(SubmitRequest request) {
-    if (mayGrow(request)) {
-      return uploadInParts(request);
+  /// Submits an edit that arrived in one request.
+  CompletableFuture<EditOutcome> submit(SubmitRequest request) throws ChangesetRefused {
+    boolean hasStream = !request.getStream().isEmpty();
+    if (hasStream && !request.getBulk()) {
+      return start(request, Optional.empty(), Optional.empty());
     }
-    Executor executor = request.getBulk() ? Runnable::run : workers;
-    return CompletableFuture.completedFuture(request)
-        .thenComposeAsync(this::readAndSubmit, executor);
-  }
-
-  private CompletableFuture<EditOutcome> readAndSubmit(SubmitRequest request) {
+    EditRequest edit;
     try {
-      var unsigned =
-          parser.parseUpload(request, () -> zone(request.getStream().newInput()), ByteString.EMPTY);
-      var edit = signIfNeeded(request, unsigned);
-      if (needsNoSigning(request) || !hasDerivedData(version(edit))) {
-        return editor.submit(edit);
-      }
-      edit.release();
-      return uploadInParts(request);
-    } catch (ChangesetRefused e) {
-      return CompletableFuture.completedFuture(new EditOutcome.Rejected(e.refused()));
+      edit =
+          hasStream
+              ? parser.parseUpload(request, () -> zone(request.getStream().newInput()))
+              : parser.parse(request);
     } catch (IOException e) {
       return CompletableFuture.completedFuture(unreadable(e));
     }
+    var completion = new ZoneCompletion(state, request);
+    if (edit.zones().size() > 1 || !(edit.zones().getFirst() instanceof ZoneEditRequest.FullZone)) {
+      return editor.submit(completion.complete(edit));
+    }
+    // Bulk edits share a log entry only if they are submitted on the current thread.
+    var received = retained(version(edit));
+    try {
+      if (!completion.isSlow(received)) {
+        edit = completion.complete(edit);
+        if ((hasStream && received.equals(version(edit))) || fitsInOneEntry(version(edit))) {
+          return editor.submit(edit);
+        }
+      }
+      edit.release();
+      return start(request, Optional.empty(), Optional.of(received));
+    } finally {
+      received.release();
+    }
   }
 
-  private static boolean hasDerivedData(ZoneVersion zone) {
-    return SourceRecord.anyIn(zone) || !AutomaticPtrs.sources(zone).isEmpty();
+  private boolean fitsInOneEntry(ZoneVersion zone) {
+    int bytesMax = state.thresholds().inlineBytes();
+    if (zone.imageLength() + zone.notes().bytes() > (long) IMAGE_FACTOR_MAX * bytesMax) {
+      return false;
+    }
+    try (var stream = ByteString.newOutput()) {
+      CanonicalZoneWriter.write(zone, stream);
+      return stream.size() <= bytesMax;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static ZoneVersion version(EditRequest upload) {
     return ((ZoneEditRequest.FullZone) upload.zones().getFirst()).version();
-  }
-
-  /// Whether the leader signs the zone, or may complete it from a base zone.
-  private boolean mayGrow(SubmitRequest request) {
-    if (needsNoSigning(request) || request.getChangeset().getZonesCount() != 1) {
-      return false;
-    }
-    try {
-      var zone = ZoneId.parse(request.getChangeset().getZones(0).getOrigin());
-      return state.isSignedHere(zone) || !zone.isInDefaultView();
-    } catch (IllegalArgumentException e) {
-      return false; // the parser rejects the invalid name later
-    }
-  }
-
-  /// Creates an overlay, which is as large as its base zone. Takes ownership of the edit's version.
-  CompletableFuture<EditOutcome> uploadOverlay(SubmitRequest request, EditRequest edit) {
-    try (var stream = ByteString.newOutput()) {
-      CanonicalZoneWriter.write(version(edit), stream);
-      return uploadInParts(request.toBuilder().setStream(stream.toByteString()).build());
-    } catch (IOException e) {
-      return CompletableFuture.completedFuture(unreadable(e));
-    } finally {
-      edit.release();
-    }
-  }
-
-  /// Submits a zone that arrived in a single request as a multi-part upload, because the leader
-  /// adds signatures or derived data. These are several times as large as the zone's own records,
-  /// so the result might not fit into one log entry.
-  private CompletableFuture<EditOutcome> uploadInParts(SubmitRequest request) {
-    try {
-      var file = newFile();
-      file.append(request.getStream());
-      return upload(request.toBuilder().clearStream().build(), file, Optional.empty())
-          .whenComplete((_, _) -> file.close());
-    } catch (IOException e) {
-      return CompletableFuture.completedFuture(unreadable(e));
-    }
   }
 
   private ZoneVersion zone(InputStream stream) throws IOException {
@@ -264,73 +249,32 @@ public final class Uploader {
     return zone;
   }
 
-  /// Whether the zone must be stored unchanged, because it comes from another placement group or
-  /// from the signer.
-  private static boolean needsNoSigning(SubmitRequest request) {
-    return !request.getMove().isEmpty() || request.hasSigning();
-  }
-
-  /// Returns a copy of the edit in which each complete zone has the privacy and the derived data of
-  /// the zone that it replaces, and is signed if the cluster has signing enabled for that zone.
-  ///
-  /// @throws IllegalStateException if this node has no access to the signing keys
-  /// @throws ChangesetRefused if a new zone would not get the keys that its sender expects
-  EditRequest signIfNeeded(SubmitRequest request, EditRequest edit) throws ChangesetRefused {
-    if (needsNoSigning(request)) {
-      return edit;
-    }
-    for (var change : edit.zones()) {
-      if (change instanceof ZoneEditRequest.FullZone && hasUnexpectedKeys(request, change.zone())) {
-        edit.release();
-        throw new ChangesetRefused(
-            Refused.Kind.MOVING,
-            change.zone(),
-            "the DNSSEC keys of a deleted zone of this name are being reassigned: retry in a moment");
-      }
-    }
-    var reach = edit.scope().all() ? Reach.ANY : Reach.PUBLIC_ONLY;
-    var carried =
-        new PrivacyRules(state)
-            .markWholeZones(request, edit)
-            .withVersions(text -> AutomaticChanges.carryOver(state, request, text, reach));
-    var completed =
-        new OverlayRequests(state).complete(request, carried).withVersions(state::signed);
-    if (request.getFromBackup()
-        && completed.zones().getFirst() instanceof ZoneEditRequest.FullZone whole
-        && !whole.version().isSigned()
-        && state.isSignedHere(whole.version().keyOwner())) {
-      completed.release();
-      throw new ChangesetRefused(
-          Refused.Kind.INVALID,
-          whole.zone(),
-          "the restored zone cannot be signed, because the HSM failed; see swarmctl status");
-    }
-    return completed;
-  }
-
-  /// The sender assigns or detaches a deleted zone's keys in the log of group 0 before it creates
-  /// the zone, but this node might not have applied that entry yet. Older nodes omit that step.
-  private boolean hasUnexpectedKeys(SubmitRequest request, ZoneId zone) {
-    var keys = state.deletedZoneKeys(zone);
-    return state.featureLevel() >= FeatureLevel.DNSSEC_SAFETY
-        && !state.has(zone)
-        && !keys.belongToSecondaryZone()
-        && keys.areAssigned() != request.getRestoresKeys();
-  }
-
   private static EditOutcome unreadable(IOException cause) {
     return new EditOutcome.Unknown(
         "the leader cannot read the uploaded zone: " + ExceptionText.of(cause));
   }
 
   private EditOutcome uploadWithPermit(
-      SubmitRequest header, SpoolFile stream, Optional<ZoneVersion> zone) {
-    var rejection = rejection(stream.bytes());
+      SubmitRequest header, Optional<SpoolFile> stream, Optional<ZoneVersion> zone) {
+    long bytes = stream.map(SpoolFile::bytes).orElse(0L);
+    var rejection =
+        stream.flatMap(_ ->
+            rejection(bytes)
+                .or(() ->
+                    barrier
+                        .await(header)
+                        .join()
+                        .filter(_ ->
+                            editor.isLeader()
+                                && !editor.isKnown(header.getChangeset().getRequestId()))));
     if (rejection.isPresent()) {
       return rejection.get();
     }
-    int taken = Math.clamp(mebibytes(stream.bytes()), 1, CONCURRENT_MIB);
-    memoryPermits.acquireUninterruptibly(taken);
+    // A zone that arrived in one request is small, and does not wait for large uploads.
+    int taken = Math.min(mebibytes(bytes), CONCURRENT_MIB);
+    if (taken > 0) {
+      memoryPermits.acquireUninterruptibly(taken);
+    }
     try {
       return editor.isLeader()
           ? uploadNow(header, stream, zone)
@@ -343,26 +287,32 @@ public final class Uploader {
   }
 
   private EditOutcome uploadNow(
-      SubmitRequest header, SpoolFile stream, Optional<ZoneVersion> zone) {
-    var request = header.getChangeset().getRequestId();
+      SubmitRequest header, Optional<SpoolFile> stream, Optional<ZoneVersion> zone) {
+    EditRequest received;
     EditRequest edit;
     try {
-      var unsigned =
+      received =
           parser.parseUpload(
               header,
               () ->
                   zone.isPresent()
                       ? retained(zone.get())
-                      : MemoryGuard.INSTANCE.build(() -> zone(stream.open())),
-              request);
-      edit = MemoryGuard.INSTANCE.build(() -> signIfNeeded(header, unsigned));
+                      : MemoryGuard.INSTANCE.build(() ->
+                          zone(
+                              stream
+                                  .map(SpoolFile::open)
+                                  .orElseGet(header.getStream()::newInput))));
+      edit = MemoryGuard.INSTANCE.build(() -> new ZoneCompletion(state, header).complete(received));
     } catch (ChangesetRefused e) {
       return new EditOutcome.Rejected(e.refused());
     } catch (IOException e) {
       return unreadable(e);
     }
+    if (stream.isEmpty() && fitsInOneEntry(version(edit))) {
+      return editor.submit(edit).join();
+    }
     try (var reservation = reserveMemory(header, edit)) {
-      var outcome = commit(header, stream, edit);
+      var outcome = commit(stream.filter(_ -> version(edit).equals(version(received))), edit);
       if (outcome instanceof EditOutcome.Committed(long index, _, _)) {
         reservation.committedAt(index);
       }
@@ -383,20 +333,26 @@ public final class Uploader {
     }
   }
 
-  private EditOutcome commit(SubmitRequest header, SpoolFile stream, EditRequest edit) {
-    var request = header.getChangeset().getRequestId();
+  /// @param stream the stream of the completed zone, if it exists already
+  private EditOutcome commit(Optional<SpoolFile> stream, EditRequest edit) {
+    var request = edit.requestId();
     Optional<EditOutcome> failed;
     try {
       abandonStale();
-      failed = editor.tooOld(edit).or(() -> sendParts(header, stream, edit));
+      failed =
+          editor
+              .tooOld(edit)
+              .or(() ->
+                  stream.isPresent()
+                      ? sendParts(request, stream.get().open())
+                      : sendParts(request, version(edit)));
     } catch (RuntimeException | Error e) {
       edit.release();
       throw e;
     }
     failed.ifPresent(_ -> edit.release());
-    // Clear the creation time to skip the age check, because sending the parts might have taken
-    // longer than the retention time of request outcomes.
-    var outcome = failed.orElseGet(() -> editor.submit(edit.createdAt(0)).join());
+
+    var outcome = failed.orElseGet(() -> editor.submit(edit.uploaded()).join());
     if (!(outcome instanceof EditOutcome.Committed)) {
       // Discard the uploaded parts. Otherwise every node would keep them, and could not take a
       // snapshot until they expire.
@@ -420,25 +376,12 @@ public final class Uploader {
     }
   }
 
-  /// Appends a zone to the log in parts. If the leader may have added signatures or other data, the
-  /// resulting version is appended instead of the received stream.
-  private Optional<EditOutcome> sendParts(
-      SubmitRequest header, SpoolFile stream, EditRequest edit) {
-    var upload = header.getChangeset().getRequestId();
-    var zone = version(edit);
-    boolean isCompleted =
-        state.isSignedHere(zone.id())
-            || hasDerivedData(zone)
-            || zone.isPrivate()
-            || zone.isOverlay();
-    if (!isCompleted || needsNoSigning(header)) {
-      return sendParts(upload, stream.open());
-    }
-    try (var signed = newFile()) {
-      try (var out = signed.sink()) {
+  private Optional<EditOutcome> sendParts(ByteString upload, ZoneVersion zone) {
+    try (var file = newFile()) {
+      try (var out = file.sink()) {
         CanonicalZoneWriter.write(zone, out);
       }
-      return sendParts(upload, signed.open());
+      return sendParts(upload, file.open());
     } catch (IOException e) {
       return Optional.of(unreadable(e));
     }

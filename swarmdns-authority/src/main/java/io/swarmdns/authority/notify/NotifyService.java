@@ -2,6 +2,7 @@ package io.swarmdns.authority.notify;
 
 import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.ServerAddress;
+import io.swarmdns.authority.jobs.GroupEvents;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.JobScheduler.Job;
 import io.swarmdns.authority.state.GroupState;
@@ -11,34 +12,32 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.ZoneVersion;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.IntFunction;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Sends NOTIFY (RFC 1996) to secondary servers when zones change, and tracks which servers have
 /// caught up. Covers the placement groups that this node leads. Thread-safe.
-public final class NotifyService {
-  /// How often to check which placement groups this node holds and leads.
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
+public final class NotifyService implements GroupEvents.Listener {
 
   private static final Duration LAG_CHECK_INTERVAL = Duration.ofMinutes(1);
 
   private final GroupState rootState;
-  private final IntFunction<Optional<GroupContext>> heldGroups;
+  private final GroupEvents events;
 
   private final Predicate<ServerAddress> isClusterAddress;
   private final LocalRRsetLookup records;
@@ -46,16 +45,13 @@ public final class NotifyService {
   private final NotifySender sender;
   private final InstantSource clock;
   private final JobScheduler scheduler;
-  private final Job groupPoll;
+
   private final Job lagCheck;
-  private final Map<Integer, NotifyTrigger> triggers = new TreeMap<>();
+  private final Map<Integer, NotifyTrigger> triggers = new ConcurrentSkipListMap<>();
   private final SecondaryLagMonitor lagMonitor = new SecondaryLagMonitor();
   private final AlsoNotifyIndex alsoNotify = new AlsoNotifyIndex();
   private volatile NotifySet notifySet = NotifySet.NONE;
   private volatile boolean hasSecondaries;
-
-  /// The placement groups for which this node was the leader at the last check.
-  private Set<Integer> ledGroups = Set.of();
 
   /// The network dependencies of the NOTIFY service.
   ///
@@ -70,49 +66,25 @@ public final class NotifyService {
       int nameServerPort) {}
 
   /// @param rootState the state of group 0, which has the settings
-  /// @param heldGroups the placement groups that this node holds, by number
   public NotifyService(
-      GroupState rootState,
-      IntFunction<Optional<GroupContext>> heldGroups,
-      Network network,
-      InstantSource clock,
-      JobScheduler scheduler) {
+      GroupState rootState, GroupEvents events, Network network, InstantSource clock) {
     this.rootState = rootState;
-    this.heldGroups = heldGroups;
+    this.events = events;
     this.isClusterAddress = network.isClusterAddress();
     this.clock = clock;
-    this.scheduler = scheduler;
+    scheduler = events.scheduler();
     records =
         new LocalRRsetLookup(
-            rootState::settings, () -> heldGroups().map(GroupContext::store).toList());
+            rootState::settings, () -> events.heldGroups().map(GroupContext::store).toList());
     nameServers = new NsTargets(records, network, scheduler::nowMillis);
     sender =
         new NotifySender(rootState::settings, records, nameServers, network.client(), scheduler);
-    groupPoll = addPeriodicJob("NOTIFY poll", POLL_INTERVAL, this::refreshGroups);
-    lagCheck = addPeriodicJob("secondary lag check", LAG_CHECK_INTERVAL, this::checkLag);
+    lagCheck = scheduler.addJob("secondary lag check", LAG_CHECK_INTERVAL, this::checkLag);
   }
 
-  private void checkLag() {
+  private Duration checkLag() {
     lagMonitor.check(sender.states());
-  }
-
-  /// Adds a periodic job that pauses while no secondary servers are configured.
-  private Job addPeriodicJob(String name, Duration interval, Runnable action) {
-    return scheduler.addJob(
-        name,
-        interval,
-        () -> {
-          if (!hasSecondaries) {
-            return JobScheduler.NEVER;
-          }
-          action.run();
-          return interval;
-        });
-  }
-
-  private Stream<GroupContext> heldGroups() {
-    return Stream.concat(Stream.of(0), rootState.settings().groups().keySet().stream())
-        .flatMap(number -> heldGroups.apply(number).stream());
+    return hasSecondaries ? LAG_CHECK_INTERVAL : JobScheduler.NEVER;
   }
 
   /// Sends no NOTIFY before the node accepts queries. A secondary server that cannot reach the node
@@ -128,6 +100,7 @@ public final class NotifyService {
         reloadAlsoNotify(
             rootState.settings().all(Kind.ZONE_METADATA).stream().map(Setting::getKey).toList());
     var _ = reloadNotifySet();
+    events.subscribe(this);
     rootState.subscribeSettings(this::onSettingsChanged);
   }
 
@@ -177,7 +150,7 @@ public final class NotifyService {
   }
 
   private List<ChangedZone> zones(Predicate<ZoneId> wanted) {
-    return triggers().stream().flatMap(group -> group.zones(wanted).stream()).toList();
+    return triggers.values().stream().flatMap(group -> group.zones(wanted).stream()).toList();
   }
 
   /// Reloads the notify set. Queues all zones for each newly added secondary server, because the
@@ -195,56 +168,40 @@ public final class NotifyService {
     notifySet = NotifySet.of(rootState::settings, records::isPrivate);
     var ofMetadata = alsoNotify.addresses();
     hasSecondaries = !notifySet.isEmpty() || !ofMetadata.isEmpty();
-    refreshGroups();
-    groupPoll.schedule(POLL_INTERVAL);
+
     lagCheck.schedule(LAG_CHECK_INTERVAL);
     return sender.configure(notifySet, ofMetadata);
   }
 
-  private synchronized Collection<NotifyTrigger> triggers() {
-    return List.copyOf(triggers.values());
-  }
-
-  /// Starts a [NotifyTrigger] for each placement group that this node now holds, and stops the
-  /// triggers of other groups. Also checks whether this node has lost the leadership of a group.
-  private synchronized void refreshGroups() {
-    if (!hasSecondaries && triggers.isEmpty()) {
-      return;
+  /// Keeps one [NotifyTrigger] for each group that this node leads. The new leaders of other groups
+  /// send NOTIFY for the pending zones.
+  @Override
+  public void leadershipChanged() {
+    for (int number : triggers.keySet()) {
+      if (!events.leads(number)) {
+        Objects.requireNonNull(triggers.remove(number)).end();
+        sender.forgetIf(zone -> zone.group() == number);
+      }
     }
-    var now = heldGroups().collect(Collectors.toMap(GroupContext::number, group -> group));
-    triggers
-        .values()
-        .removeIf(known -> {
-          var group = now.get(known.group().number());
-          boolean isSame = group != null && group.store() == known.group().store();
-          if (!isSame) {
-            known.end();
-          }
-          return !isSame;
-        });
-    now.values()
-        .forEach(group -> triggers.computeIfAbsent(group.number(), _ -> startTrigger(group)));
-    forgetLostGroups();
   }
 
-  private NotifyTrigger startTrigger(GroupContext group) {
-    var changes = new NotifyTrigger(group, () -> hasSecondaries, sender::changed, clock, scheduler);
-    changes.start();
-    return changes;
-  }
-
-  /// Drops the pending zones of placement groups that this node no longer leads. The new leader
-  /// sends NOTIFY for those zones.
-  private void forgetLostGroups() {
-    var leading =
-        triggers.values().stream()
-            .filter(NotifyTrigger::isLeader)
-            .map(changes -> changes.group().number())
-            .collect(Collectors.toSet());
-    if (!leading.containsAll(ledGroups)) {
-      sender.forgetIf(zone -> !leading.contains(zone.group()));
+  @Override
+  public void leadershipGained(GroupContext group) {
+    var trigger = new NotifyTrigger(group, sender::changed, clock, scheduler);
+    trigger.start();
+    Optional.ofNullable(triggers.put(group.number(), trigger)).ifPresent(NotifyTrigger::end);
+    if (hasSecondaries) {
+      scheduler.execute(trigger::reportRecentChanges);
     }
-    ledGroups = leading;
+  }
+
+  @Override
+  public void zoneChanged(
+      int group, ZoneId zone, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
+    var trigger = hasSecondaries ? triggers.get(group) : null;
+    if (trigger != null) {
+      trigger.changed(zone, before, after);
+    }
   }
 
   /// Returns the state of each secondary server, for the zones that this node sends NOTIFY for.

@@ -1,8 +1,8 @@
 package io.swarmdns.authority.notify;
 
 import io.swarmdns.authority.jobs.JobScheduler;
+import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.gossip.log.LogListener;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Duration;
@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +40,7 @@ final class NotifyTrigger {
   private static final Logger LOG = LoggerFactory.getLogger(NotifyTrigger.class);
 
   private final GroupContext group;
-  private final BooleanSupplier hasSecondaries;
+  private final GroupState.AppliedListener onApplied = (_, _) -> scheduleBatch();
   private final Consumer<List<ChangedZone>> listener;
   private final InstantSource clock;
   private final JobScheduler scheduler;
@@ -52,65 +51,37 @@ final class NotifyTrigger {
   /// changes must be reported in order.
   private CompletableFuture<@Nullable Void> last = CompletableFuture.completedFuture(null);
 
-  private volatile boolean isLeader;
-  private volatile boolean ended;
+  private volatile boolean isLeader = true;
 
-  /// @param hasSecondaries whether any secondary server is configured
   /// @param listener receives the changed zones, and is allowed to block
   NotifyTrigger(
       GroupContext group,
-      BooleanSupplier hasSecondaries,
       Consumer<List<ChangedZone>> listener,
       InstantSource clock,
       JobScheduler scheduler) {
     this.group = group;
-    this.hasSecondaries = hasSecondaries;
+
     this.listener = listener;
     this.clock = clock;
     this.scheduler = scheduler;
   }
 
   void start() {
-    isLeader = group.log().status().isLeader();
-    group.store().addListener(this::changed);
-    group.state().subscribe((_, _) -> scheduleBatch());
-    group
-        .log()
-        .subscribe(
-            new LogListener() {
-              @Override
-              public void leadershipGained(long term) {
-                isLeader = !ended;
-                scheduler.execute(() -> publishWhenLive(zones(NotifyTrigger.this::needsCheck)));
-              }
-
-              @Override
-              public void leadershipLost(long term) {
-                isLeader = false;
-              }
-            });
+    group.state().subscribe(onApplied);
   }
 
-  GroupContext group() {
-    return group;
+  void reportRecentChanges() {
+    publishWhenLive(zones(this::needsCheck));
   }
 
-  /// Whether this node leads the group, and therefore sends NOTIFY for its zones.
-  boolean isLeader() {
-    return isLeader;
-  }
-
-  /// Stops reporting changes, because this node no longer holds the group.
+  /// Stops reporting changes, because this period of leadership has ended.
   void end() {
-    ended = true;
     isLeader = false;
+    group.state().unsubscribe(onApplied);
   }
 
-  private void changed(ZoneId zone, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
-    if (!isLeader
-        || !hasSecondaries.getAsBoolean()
-        || after == null
-        || (before != null && before.serial() == after.serial())) {
+  void changed(ZoneId zone, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
+    if (after == null || (before != null && before.serial() == after.serial())) {
       return;
     }
     boolean isFirst;

@@ -9,7 +9,7 @@ import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.OwnerNode;
-import io.swarmdns.zone.store.SourceRecord;
+import io.swarmdns.zone.store.Ownership;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -43,7 +43,7 @@ record ForwardZone(
       var owner = NodeNames.absolute(node, zone.origin());
       for (int type : List.of(RrType.A, RrType.AAAA)) {
         var rrset = rrsets.ofType(type);
-        if (rrset != null && !SourceRecord.isDerived(zone, owner, type)) {
+        if (rrset != null && !Ownership.of(zone, owner, type).isDerived()) {
           var host =
               HostAddress.newBuilder()
                   .setOwner(ZoneMessages.name(owner))

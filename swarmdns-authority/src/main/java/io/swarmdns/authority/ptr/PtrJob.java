@@ -2,34 +2,35 @@ package io.swarmdns.authority.ptr;
 
 import io.grpc.Channel;
 import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.jobs.GroupEvents;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
 import io.swarmdns.authority.submit.DerivationSubmitter;
-import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.zone.input.ReverseNames;
+import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Duration;
-import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps the automatic PTR records current in the placement groups that this node leads. One job
 /// reads each followed forward zone when it changes, and another updates the reverse zones from the
 /// results. Thread-safe.
-public final class PtrJob {
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+public final class PtrJob implements GroupEvents.Listener {
+  /// Limits how often a busy forward zone is read, and a zone on other nodes is polled.
+  private static final Duration READ_INTERVAL = Duration.ofSeconds(1);
+
   private static final Duration RETRY = Duration.ofSeconds(2);
   private static final int CONCURRENT_MAX = 4;
 
@@ -41,12 +42,11 @@ public final class PtrJob {
   /// The forward zones of each reverse zone that this node maintains.
   private final Map<ZoneId, List<ZoneId>> followed = new ConcurrentHashMap<>();
 
+  /// The number of reverse zones that follow each forward zone.
+  private final Map<ZoneId, Integer> followers = new ConcurrentHashMap<>();
+
   /// The last result for each followed zone; empty if the zone does not exist.
   private final Map<ZoneId, Optional<ForwardZone>> read = new ConcurrentHashMap<>();
-
-  // Both sets are used only by poll().
-  private final Set<ZoneStore> subscribed = Collections.newSetFromMap(new WeakHashMap<>());
-  private Set<ZoneStore> ledStores = Set.of();
 
   /// @param holders returns channels to the other live nodes that hold a placement group
   public PtrJob(JobContext context, IntFunction<List<Channel>> holders) {
@@ -58,41 +58,33 @@ public final class PtrJob {
   }
 
   public void start() {
-    context.scheduler().addJob("PTR poll", POLL_INTERVAL, this::poll).wake();
+    context.events().subscribe(this);
   }
 
-  /// Detects the groups that this node has begun to lead, and polls the forward zones. Polling also
-  /// covers zones on other nodes, and limits how often a busy zone is read.
-  private synchronized Duration poll() {
-    var numbers = context.ledGroups();
-    var led = numbers.stream().flatMap(number -> context.groups().apply(number).stream()).toList();
-    var stores = led.stream().map(GroupContext::store).collect(Collectors.toSet());
-    for (var store : stores) {
-      if (subscribed.add(store)) {
-        store.addListener(this::onChange);
-      }
-      if (!ledStores.contains(store)) {
-        store.current().zones().stream()
-            .filter(zone -> isAffected(zone.held()))
-            .forEach(zone -> schedule(zone.id()));
-      }
+  @Override
+  public void groupsChanged() {
+    followed.keySet().forEach(this::schedule);
+    read.keySet().forEach(source -> forwardRead.schedule(source, Duration.ZERO));
+  }
+
+  @Override
+  public void zoneArrived(ZoneVersion zone) {
+    if (isAffected(zone)) {
+      schedule(zone.id());
     }
-    if (!stores.containsAll(ledStores)) {
-      followed.keySet().forEach(this::schedule);
-    }
-    ledStores = stores;
-    var sources = followed.values().stream().flatMap(List::stream).collect(Collectors.toSet());
-    read.keySet().retainAll(sources);
-    sources.forEach(source -> forwardRead.schedule(source, Duration.ZERO));
-    return POLL_INTERVAL;
   }
 
   private void schedule(ZoneId reverse) {
     reverseUpdate.schedule(reverse, Duration.ZERO);
   }
 
-  private void onChange(ZoneId zone, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
-    if (isAffected(before) || isAffected(after)) {
+  @Override
+  public void zoneChanged(
+      int group, ZoneId zone, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
+    if (followers.containsKey(zone)) {
+      forwardRead.scheduleWithin(zone, READ_INTERVAL);
+    }
+    if (context.events().leads(group) && (isAffected(before) || isAffected(after))) {
       schedule(zone);
     }
   }
@@ -105,7 +97,26 @@ public final class PtrJob {
         && !zone.isOverlay();
   }
 
+  /// Sets the forward zones of a reverse zone, and reads or forgets those that it alone concerns.
+  private synchronized void follow(ZoneId reverse, List<ZoneId> sources) {
+    var before = sources.isEmpty() ? followed.remove(reverse) : followed.put(reverse, sources);
+    for (var source : sources) {
+      if (followers.merge(source, 1, Integer::sum) == 1) {
+        forwardRead.schedule(source, Duration.ZERO);
+      }
+    }
+    for (var source : Objects.requireNonNullElse(before, List.<ZoneId>of())) {
+      if (followers.computeIfPresent(source, (_, count) -> count == 1 ? null : count - 1) == null) {
+        forwardRead.schedule(source, Duration.ZERO);
+      }
+    }
+  }
+
   private Duration read(ZoneId source) {
+    if (!followers.containsKey(source)) {
+      read.remove(source);
+      return JobScheduler.NEVER;
+    }
     var known = read.getOrDefault(source, Optional.empty());
     var now = current(source, known);
     var before = read.put(source, now);
@@ -116,7 +127,7 @@ public final class PtrJob {
         }
       });
     }
-    return JobScheduler.NEVER;
+    return context.heldGroup(source).isPresent() ? JobScheduler.NEVER : READ_INTERVAL;
   }
 
   private Optional<ForwardZone> current(ZoneId source, Optional<ForwardZone> known) {
@@ -145,7 +156,7 @@ public final class PtrJob {
     List<List<RRsetChange>> changes;
     try (var zone = group.flatMap(led -> led.store().lease(id)).orElse(null)) {
       if (zone == null || !isAffected(zone.get())) {
-        followed.remove(id);
+        follow(id, List.of());
         return JobScheduler.NEVER;
       }
       changes = changes(zone.get(), group.orElseThrow().store());
@@ -160,24 +171,32 @@ public final class PtrJob {
     return JobScheduler.NEVER;
   }
 
-  /// Returns no changes until all forward zones have been read, so that an unreachable zone does
-  /// not lose its PTR records.
+  /// A forward zone that has not been read yet, for example because it is unreachable, keeps its
+  /// PTR records.
   private List<List<RRsetChange>> changes(ZoneVersion zone, ZoneStore store) {
     var sources = AutomaticPtrs.sources(zone);
-    followed.put(zone.id(), sources);
+    follow(zone.id(), sources);
     var update = new PtrUpdate(zone, store.hasher());
-    boolean isComplete = true;
+    var unread = new HashSet<DomainName>();
+    var hidden = new HashSet<DomainName>();
     for (var source : sources) {
       var forward = read.get(source);
-      if (forward == null) {
-        isComplete = false;
-        forwardRead.schedule(source, Duration.ZERO);
+      boolean isPrivate =
+          forward == null
+              ? context.isPrivate(source)
+              : forward.filter(ForwardZone::isPrivate).isPresent();
+      if (!AutomaticPtrs.accepts(zone, source, isPrivate)) {
+        hidden.add(source.origin());
+      } else if (forward == null) {
+        unread.add(source.origin());
       } else {
-        forward
-            .filter(it -> AutomaticPtrs.accepts(zone, source, it.isPrivate()))
-            .ifPresent(update::add);
+        forward.ifPresent(update::add);
       }
     }
-    return isComplete ? update.changes() : List.of();
+    if (!unread.isEmpty()) {
+      update.keep(name ->
+          name.upwards().takeWhile(above -> !hidden.contains(above)).anyMatch(unread::contains));
+    }
+    return update.changes();
   }
 }

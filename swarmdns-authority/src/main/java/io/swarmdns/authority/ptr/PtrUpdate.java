@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Computes the changes that make a reverse zone's automatic PTR records match its forward zones.
@@ -55,10 +56,35 @@ final class PtrUpdate {
     for (var host : source.below(DomainName.parse(ReverseNames.enclosing(origin)))) {
       var owner = ReverseNames.ownerIn(ForwardZone.address(host), origin).map(DomainName::parse);
       if (owner.isPresent() && hasRoom(owner.get())) {
-        var ptr = wanted.computeIfAbsent(owner.get(), _ -> new Wanted());
-        ptr.names.add(ZoneMessages.name(host.getOwner()));
-        ptr.ttlSeconds = Math.min(ptr.ttlSeconds, host.getTtlSeconds());
-        ptr.mark = source.isPrivate() ? AutomaticPtrs.PRIVATE_NAMES : ptr.mark;
+        add(
+            owner.get(),
+            ZoneMessages.name(host.getOwner()),
+            host.getTtlSeconds(),
+            source.isPrivate() ? AutomaticPtrs.PRIVATE_NAMES : AutomaticPtrs.PUBLIC_NAMES);
+      }
+    }
+  }
+
+  private void add(DomainName owner, DomainName host, int ttlSeconds, @Nullable RRsetData mark) {
+    var ptr = wanted.computeIfAbsent(owner, _ -> new Wanted());
+    ptr.names.add(host);
+    ptr.ttlSeconds = Math.min(ptr.ttlSeconds, ttlSeconds);
+    if (AutomaticPtrs.PRIVATE_NAMES.equals(mark)) {
+      ptr.mark = AutomaticPtrs.PRIVATE_NAMES;
+    }
+  }
+
+  /// Keeps the present automatic records that point to the given hosts.
+  void keep(Predicate<DomainName> hosts) {
+    var rrsets = new NodeRRsets(zone.origin());
+    for (var owner : AutomaticPtrs.owners(zone)) {
+      var rrset = present(owner, rrsets);
+      if (rrset != null) {
+        rrset.records().stream()
+            .map(data -> DomainName.ofWire(data, 0, data.length))
+            .filter(hosts)
+            .forEach(
+                host -> add(owner, host, rrset.ttlSeconds(), zone.notes().at(owner).get(MARK)));
       }
     }
   }

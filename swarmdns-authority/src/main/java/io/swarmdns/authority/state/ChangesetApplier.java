@@ -275,6 +275,7 @@ final class ChangesetApplier {
         HistoryRecord.newBuilder()
             .setTimeMillis(timeMillis)
             .setAuthor(changeset.getAuthor())
+            .setSource(changeset.getSource())
             .setComment(changeset.getComment())
             .setRequestId(changeset.getRequestId());
     if (result.hasBefore()) {

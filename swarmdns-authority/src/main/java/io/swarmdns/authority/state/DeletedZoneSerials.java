@@ -17,6 +17,9 @@ public record DeletedZoneSerials(Settings cluster) {
   /// The number of serials that are kept.
   static final int COUNT_MAX = 10_000;
 
+  /// The group number of a zone that was deleted before the cluster was restored.
+  static final int FORMER_CLUSTER = -1;
+
   private static final int REMOVALS_MAX = 1_000;
 
   /// Returns the last serials that a name had in groups other than the given one.
@@ -34,14 +37,20 @@ public record DeletedZoneSerials(Settings cluster) {
 
   /// Returns the setting that stores a zone's last serial; empty if older nodes do not support it.
   public Optional<Setting> setting(int group, DeletedZone deleted) {
+    return Optional.of(setting(group, deleted, deleted.serial()))
+        .filter(_ -> cluster.featureLevel() >= FeatureLevel.DNSSEC_SAFETY);
+  }
+
+  static Setting setting(int group, DeletedZone deleted, int serial) {
     var last =
         DeletedZoneSerial.newBuilder()
-            .setSerial(deleted.serial())
+            .setSerial(serial)
             .setGroup(group)
             .setDeletedMillis(deleted.deletion().getTimeMillis());
-    var key = Settings.key(Kind.DELETED_ZONE_SERIAL, deleted.zone().toString());
-    return Optional.of(Setting.newBuilder().setKey(key).setDeletedZoneSerial(last).build())
-        .filter(_ -> cluster.featureLevel() >= FeatureLevel.DNSSEC_SAFETY);
+    return Setting.newBuilder()
+        .setKey(Settings.key(Kind.DELETED_ZONE_SERIAL, deleted.zone().toString()))
+        .setDeletedZoneSerial(last)
+        .build();
   }
 
   /// Returns the change that removes the oldest serials; empty unless there are too many.

@@ -52,6 +52,10 @@ public final class FeatureLevel {
   /// have three copies, and leaders report stalled groups.
   public static final int PARTIAL_FAILURES = 11;
 
+  /// From this level on, the history stores the source of each change, and the log rejects settings
+  /// with broken references.
+  public static final int ONE_LIFE_CYCLE = 11;
+
   /// The highest feature level that this build supports.
   public static final int CURRENT = 11;
 

@@ -360,6 +360,9 @@ public final class GroupState extends GroupView implements LogStateMachine {
       return before.get();
     }
     var rejection = SettingsValidator.rejection(settings, change);
+    if (rejection.isEmpty() && entry.getFormat() >= FeatureLevel.ONE_LIFE_CYCLE) {
+      rejection = new SettingReferences(settings).violation(change);
+    }
     ApplyResult result;
     if (rejection.isPresent()) {
       var refused = ZoneMessages.refused(Refused.Kind.PRECONDITION, "", rejection.get(), "");
@@ -368,7 +371,9 @@ public final class GroupState extends GroupView implements LogStateMachine {
       if (audit.isPresent()) {
         AuditEntries.of(index, entry, change, settings).ifPresent(audited::add);
       }
-      setSettings(settings.with(change), Settings.keys(change).collect(Collectors.toSet()));
+      setSettings(
+          settings.with(change).withOrder(settings.order().after(change, index)),
+          Settings.keys(change).collect(Collectors.toSet()));
       result = new ApplyResult.Done(index, List.of());
     }
     remember(change.getRequestId(), entry.getTimeMillis(), result);
@@ -484,7 +489,7 @@ public final class GroupState extends GroupView implements LogStateMachine {
       uploads.clear();
       level = restored.level();
       lineage.reset(restored.lineage());
-      setSettings(restored.settings());
+      setSettings(restored.settings().withOrder(SettingsOrder.startingAt(last.index())));
       // Use the same position as the nodes that applied every entry, because nodes compare their
       // positions.
       setPosition(last.term(), last.index(), last.timeMillis());

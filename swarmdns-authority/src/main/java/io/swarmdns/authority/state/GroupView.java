@@ -43,6 +43,7 @@ public abstract sealed class GroupView permits GroupState {
   private volatile Function<ZoneId, IntStream> deletedElsewhere = _ -> IntStream.empty();
   private volatile IntFunction<Optional<GroupView>> heldGroups = _ -> Optional.empty();
   private volatile LongFunction<Verdict> verdicts = _ -> Verdict.PENDING;
+  private volatile SizeThresholds thresholds = SizeThresholds.DEFAULT;
 
   /// The zones that a standalone node loads from zone files. These zones are in the zone store, but
   /// not in the replicated log.
@@ -112,6 +113,14 @@ public abstract sealed class GroupView permits GroupState {
   public Optional<Lease<ZoneVersion>> leaseInAnyGroup(ZoneId zone) {
     int group = cluster.get().placedZone(zone).getGroup();
     return lease(zone).or(() -> heldGroups.apply(group).flatMap(held -> held.lease(zone)));
+  }
+
+  public void setThresholds(SizeThresholds next) {
+    thresholds = next;
+  }
+
+  public SizeThresholds thresholds() {
+    return thresholds;
   }
 
   public NameHash hasher() {

@@ -2,6 +2,7 @@ package io.swarmdns.authority.state;
 
 import io.swarmdns.proto.ChangesetBatch;
 import io.swarmdns.proto.FinishedChangeset;
+import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.zone.canonical.SerialChange;
 import io.swarmdns.zone.store.InView;
@@ -88,6 +89,10 @@ public record RecoverySerials(Settings cluster, Instant now) {
     var result = SerialChange.result(zone, above(zone.serial(), knownUntilMillis));
     return FinishedChangeset.newBuilder()
         .setAuthor(AUTHOR)
+        .setSource(
+            cluster.featureLevel() < FeatureLevel.ONE_LIFE_CYCLE
+                ? Source.SOURCE_UNSPECIFIED
+                : Source.RECOVERY)
         .setComment("serial raised above lost changes")
         .addZones(ZoneMessages.message(new InView<>(zone.id(), result)))
         .build();

@@ -1,6 +1,7 @@
 package io.swarmdns.authority.state;
 
 import io.swarmdns.proto.HistoryRecord;
+import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.Soa;
@@ -13,7 +14,7 @@ public final class Resigning {
   /// The author that zone history records for changes made by the cluster's signer.
   public static final String AUTHOR = "signer";
 
-  /// The comment of a history record that signs a whole zone. The text is stored and compared, so
+  /// The comment of a history record that signs a whole zone. Earlier releases compare the text, so
   /// it must not change.
   public static final String FULL_SIGNING_COMMENT = "signed";
 
@@ -27,7 +28,8 @@ public final class Resigning {
     }
     var steps = state.history(zone).orElse(List.of());
     for (var step : steps) {
-      if (step.getAfter().getSerial() == serial || !step.getAutomatic() && !isSigning(step, zone)) {
+      if (step.getAfter().getSerial() == serial
+          || !step.getAutomatic() && !isSigning(state, step, zone)) {
         break;
       }
       if (step.getBefore().getSerial() == serial) {
@@ -37,14 +39,14 @@ public final class Resigning {
     return serial;
   }
 
-  private static boolean isSigning(HistoryRecord step, ZoneId zone) {
-    if (!step.getAuthor().equals(AUTHOR) || !step.hasBefore()) {
+  private static boolean isSigning(GroupView state, HistoryRecord step, ZoneId zone) {
+    if (ChangeSources.of(step) != Source.SIGNER || !step.hasBefore()) {
       return false;
     }
     return step.hasChanges()
         ? ZoneMessages.changes(step.getChanges().getChangesList()).stream()
             .allMatch(
                 change -> SigningPlan.isOurs(change, zone.origin()) || Soa.isOfSerialAlone(change))
-        : step.getComment().equals(FULL_SIGNING_COMMENT);
+        : !state.isOverlay(zone); // A rebuilt overlay also has new records from its base zone.
   }
 }

@@ -1,6 +1,7 @@
 package io.swarmdns.authority.state;
 
 import io.swarmdns.authority.state.DeletedZoneStore.Tombstone;
+import io.swarmdns.proto.Setting;
 import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -52,6 +53,17 @@ public final class RestoredDeletions implements AutoCloseable {
     return recoverable.stream()
         .filter(zone -> merged.get(zone).filter(left -> left.content() != null).isEmpty())
         .sorted()
+        .toList();
+  }
+
+  /// Raises the last serials, because the former cluster may have served these zones again after
+  /// the restored point in time.
+  List<Setting> raisedSerials(RestoreOptions.Serials serials) {
+    return merged.all().entrySet().stream()
+        .map(zone -> DeletedZone.of(zone.getKey(), zone.getValue()))
+        .map(zone ->
+            DeletedZoneSerials.setting(
+                DeletedZoneSerials.FORMER_CLUSTER, zone, serials.next(zone.zone(), zone.serial())))
         .toList();
   }
 

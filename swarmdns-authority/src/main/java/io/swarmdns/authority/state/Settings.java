@@ -53,7 +53,11 @@ public final class Settings {
   public static final String DEFAULT_POLICY = "default";
 
   public static final Settings EMPTY =
-      new Settings(TreePMap.empty(keyOrder()), HashTreePMap.empty(), new SettingsView.Cache());
+      new Settings(
+          TreePMap.empty(keyOrder()),
+          HashTreePMap.empty(),
+          new SettingsView.Cache(),
+          SettingsOrder.startingAt(0));
 
   private static final SettingsView<Map<String, EnrolledNode>> NODES =
       new SettingsView<>(Kind.NODE, Settings::nodesByName);
@@ -76,14 +80,25 @@ public final class Settings {
   private final PMap<ZoneId, PlacedZone> placedZones;
 
   private final SettingsView.Cache views;
+  private final SettingsOrder order;
 
   private Settings(
       TreePMap<SettingKey, Setting> byKey,
       PMap<ZoneId, PlacedZone> placedZones,
-      SettingsView.Cache views) {
+      SettingsView.Cache views,
+      SettingsOrder order) {
     this.byKey = byKey;
     this.placedZones = placedZones;
     this.views = views;
+    this.order = order;
+  }
+
+  public SettingsOrder order() {
+    return order;
+  }
+
+  Settings withOrder(SettingsOrder next) {
+    return new Settings(byKey, placedZones, views, next);
   }
 
   private static Comparator<SettingKey> keyOrder() {
@@ -458,7 +473,7 @@ public final class Settings {
       }
     }
     var kinds = keys(change).map(SettingKey::getKind).collect(Collectors.toSet());
-    return new Settings(next, placed, views.without(kinds));
+    return new Settings(next, placed, views.without(kinds), order);
   }
 
   /// Returns the keys of all settings that the change sets or removes.

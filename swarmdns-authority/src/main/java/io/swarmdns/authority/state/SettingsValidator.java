@@ -2,7 +2,6 @@ package io.swarmdns.authority.state;
 
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingsChange;
-import io.swarmdns.zone.name.ZoneId;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -34,7 +33,7 @@ final class SettingsValidator {
                 + " characters, but the limit is "
                 + NAME_LENGTH_MAX);
       }
-      if (!hasValidName(key)) {
+      if (!SettingKinds.of(key.getKind()).isValidName.test(key.getName())) {
         return Optional.of("the setting '" + text(key) + "' has an invalid name");
       }
     }
@@ -45,27 +44,8 @@ final class SettingsValidator {
     return Optional.empty();
   }
 
-  private static String text(SettingKey key) {
+  static String text(SettingKey key) {
     String kind = key.getKind().name().toLowerCase(Locale.ROOT).replace('_', ' ');
     return key.getName().isEmpty() ? kind : kind + " " + key.getName();
-  }
-
-  /// Whether the key's name is well-formed. The names of some kinds of settings are parsed whenever
-  /// they are read, so malformed names must never be stored.
-  private static boolean hasValidName(SettingKey key) {
-    return switch (key.getKind()) {
-      case PLACED_GROUP -> key.getName().matches("[1-9][0-9]{0,2}");
-      case GRANT -> key.getName().matches("[1-9][0-9]{0,8}");
-      case PLACED_ZONE, PRIVATE_ZONE, FOLLOWED_CATALOG, OFFERED_CATALOG -> isZone(key.getName());
-      default -> true;
-    };
-  }
-
-  private static boolean isZone(String name) {
-    try {
-      return ZoneId.parse(name).toString().equals(name);
-    } catch (IllegalArgumentException e) {
-      return false;
-    }
   }
 }

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -35,31 +34,6 @@ public final class SnapshotStreams {
 
   /// The prefix of the stream name of a deleted zone.
   static final String DELETED_ZONE = "deleted ";
-
-  /// The kinds of settings that are restored into a new cluster. Settings about the former nodes
-  /// and their certificates are excluded.
-  private static final Set<Kind> RESTORED_KINDS =
-      EnumSet.of(
-          Kind.COOKIE_SECRETS,
-          Kind.TSIG_KEY,
-          Kind.GRANT,
-          Kind.SECONDARY,
-          Kind.PRIMARY_SOURCE,
-          Kind.FOLLOWED_CATALOG,
-          Kind.CATALOG_TEMPLATE,
-          Kind.OFFERED_CATALOG,
-          Kind.ZONE_METADATA,
-          Kind.AUTO_PRIMARY,
-          Kind.POOL,
-          Kind.STEERING_POLICY,
-          Kind.VIEW,
-          Kind.PRIVATE_ZONE,
-          Kind.BACKUP_RECIPIENT);
-
-  /// The kinds of settings that are always restored in their newest state, regardless of the
-  /// restored point in time, because the DS records in parent zones refer to the newest keys.
-  private static final Set<Kind> DNSSEC_KINDS =
-      EnumSet.of(Kind.SIGNED_ZONE, Kind.SIGNING_POLICY, Kind.KEY_SEAL);
 
   /// The maximum total size of the zone names in a snapshot header, enough for about half a million
   /// zones.
@@ -154,13 +128,12 @@ public final class SnapshotStreams {
       zones.forEach(zone -> header.addZones(ZoneMessages.zone(zone)));
     }
     out.write(SnapshotPart.newBuilder().setHeader(header).build());
-    for (var setting : restoredSettings(settings, newest)) {
+    var all = restoredSettings(settings, newest);
+    all.addAll(deleted.raisedSerials(options.serials()));
+    for (var setting : all) {
       out.write(SnapshotPart.newBuilder().setSetting(options.settings().apply(setting)).build());
     }
-    var policy = policy(settings);
-    if (policy.getSwarm().getSerializedSize() > 0) {
-      out.write(SnapshotPart.newBuilder().setSetting(policy).build());
-    }
+
     if (!options.successions().isEmpty()) {
       var former = Settings.successionsSetting(options.successions());
       out.write(SnapshotPart.newBuilder().setSetting(former).build());
@@ -219,12 +192,21 @@ public final class SnapshotStreams {
 
   static List<Setting> restoredSettings(Settings restored, Settings newest) {
     var all = new ArrayList<Setting>();
-    RESTORED_KINDS.forEach(kind -> all.addAll(restored.all(kind)));
-    DNSSEC_KINDS.forEach(kind -> all.addAll(newest.all(kind)));
-    // A zone that was made private after the restored point in time stays private.
-    newest.all(Kind.PRIVATE_ZONE).stream()
-        .filter(setting -> restored.get(Kind.PRIVATE_ZONE, setting.getKey().getName()).isEmpty())
-        .forEach(all::add);
+    for (var kind : SettingKinds.where(_ -> true)) {
+      all.addAll(
+          switch (SettingKinds.of(kind).restore()) {
+            case NEVER -> List.of();
+            case AS_SAVED, REVOCABLE -> restored.all(kind);
+            case NEWEST -> newest.all(kind);
+            case SAVED_OR_NEWEST ->
+                Stream.concat(restored.all(kind).stream(), newest.all(kind).stream())
+                    .distinct()
+                    .toList();
+          });
+    }
+    all.replaceAll(setting -> setting.hasSwarm() ? policy(restored) : setting);
+    // Sign-in links and browser sessions end with their cluster.
+    all.removeIf(setting -> setting.getApiKey().getPurpose() != ApiKey.Purpose.PROGRAM);
     // The refresh status is not restored, so the first refresh transfers the whole zone. Only the
     // presence of a serial is kept, which marks a zone that is served with local serials.
     restored.all(Kind.PRIMARY_SOURCE).stream()
@@ -233,12 +215,9 @@ public final class SnapshotStreams {
         .map(zone -> Setting.newBuilder().setKey(Settings.key(Kind.PRIMARY_CONTACT, zone)))
         .forEach(contact ->
             all.add(contact.setPrimaryContact(PrimaryContact.newBuilder().setSerial(0)).build()));
-    // Use the newest API keys, so that a revoked key is not restored. Misuse of that key might be
-    // the reason for the restore.
-    newest.all(Kind.API_KEY).stream()
-        .filter(key -> key.getApiKey().getPurpose() == ApiKey.Purpose.PROGRAM)
-        .forEach(all::add);
+
     var deletedSince = new HashSet<String>();
+    all.removeIf(setting -> setting.getKey().getKind() == Kind.DELETED_ZONE_KEYS);
     for (var keys : newest.all(Kind.DELETED_ZONE_KEYS)) {
       var name = keys.getKey().getName();
       var then =

@@ -2,19 +2,16 @@ package io.swarmdns.authority.steer;
 
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.health.HealthView;
+import io.swarmdns.authority.jobs.GroupEvents;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
-import io.swarmdns.authority.jobs.JobScheduler.Job;
 import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.SteeringSettings;
 import io.swarmdns.authority.submit.DerivationSubmitter;
 import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.gossip.log.LogListener;
 import io.swarmdns.proto.SettingKey;
-import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,9 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,13 +29,12 @@ import org.slf4j.LoggerFactory;
 /// fail over without this job; the job updates the default RRsets for secondary servers, and the
 /// signed sets of healthy targets. All state is in the zones, so any leader can continue.
 /// Thread-safe.
-public final class SteeringJob {
+public final class SteeringJob implements GroupEvents.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(SteeringJob.class);
 
   /// Edits of a zone within this time cause only one run.
   private static final Duration BATCH_DELAY = Duration.ofMillis(50);
 
-  private static final Duration GROUP_POLL_INTERVAL = Duration.ofSeconds(1);
   private static final Duration FAILURE_RETRY = Duration.ofSeconds(1);
   private static final Duration PROBLEM_RETRY = Duration.ofSeconds(30);
   private static final int CONCURRENT_MAX = 16;
@@ -51,26 +45,19 @@ public final class SteeringJob {
   private final JobContext context;
   private final HealthView health;
   private final KeyedJob<ZoneId> job;
-  private final Job groupPoll;
+
   private final Map<ZoneId, SteeredZone> zones = new ConcurrentHashMap<>();
-
-  /// The zones that have been edited since their last run began.
-  private final Set<ZoneId> edited = ConcurrentHashMap.newKeySet();
-
-  /// The stores of the groups that are being watched. Accessed only by [#groupPoll].
-  private final Set<ZoneStore> watched = Collections.newSetFromMap(new WeakHashMap<>());
 
   public SteeringJob(JobContext context, HealthView health) {
     this.context = context;
     this.health = health;
     job = context.scheduler().addKeyedJob("steering", CONCURRENT_MAX, FAILURE_RETRY, this::run);
-    groupPoll = context.scheduler().addJob("steering groups", FAILURE_RETRY, this::watchGroups);
   }
 
   public void start() {
     context.rootGroup().state().subscribeSettings(this::onSettingsChanged);
     health.subscribe(this::onVerdictsChanged);
-    groupPoll.wake();
+    context.events().subscribe(this);
   }
 
   /// Returns the reasons why names in the zones that this node leads are not up to date.
@@ -82,19 +69,6 @@ public final class SteeringJob {
     if (keys.stream().anyMatch(SteeringSettings::isSteering)) {
       zones.keySet().forEach(this::wake);
     }
-    for (var key : keys) {
-      if (key.getKind() == Kind.PLACED_GROUP) {
-        groupPoll.wake();
-      } else if (key.getKind() == Kind.PLACED_ZONE && hasMoved(now, key)) {
-        wake(ZoneId.parse(key.getName()));
-      }
-    }
-  }
-
-  private static boolean hasMoved(Settings now, SettingKey key) {
-    return now.get(Kind.PLACED_ZONE, key.getName())
-        .filter(setting -> setting.getPlacedZone().hasMovesFrom())
-        .isPresent();
   }
 
   private void onVerdictsChanged(Set<Long> ids) {
@@ -110,59 +84,29 @@ public final class SteeringJob {
     job.schedule(zone, Duration.ZERO);
   }
 
-  private Duration watchGroups() {
-    var numbers = context.cluster().groups().keySet();
-    Stream.concat(Stream.of(0), numbers.stream())
-        .flatMap(number -> context.groups().apply(number).stream())
-        .filter(group -> watched.add(group.store()))
-        .forEach(this::watch);
-    return numbers.isEmpty() ? JobScheduler.NEVER : GROUP_POLL_INTERVAL;
+  @Override
+  public void groupsChanged() {
+    context.events().heldGroups().forEach(group -> group.state().setVerdicts(health::verdict));
+    zones.keySet().forEach(this::wake);
   }
 
-  private void watch(GroupContext group) {
-    group.state().setVerdicts(health::verdict);
-    group.store().addListener(this::onZoneChanged);
-    group
-        .log()
-        .subscribe(
-            new LogListener() {
-              @Override
-              public void leadershipGained(long term) {
-                context.scheduler().execute(() -> wakeAll(group));
-              }
-
-              @Override
-              public void leadershipLost(long term) {
-                zones.keySet().forEach(SteeringJob.this::wake);
-              }
-            });
-    if (group.log().status().isLeader()) {
-      wakeAll(group);
+  @Override
+  public void zoneArrived(ZoneVersion zone) {
+    if (!zone.notes().isEmpty()) {
+      wake(zone.id());
     }
   }
 
-  private void wakeAll(GroupContext group) {
-    for (var zone : group.store().current().zones()) {
-      try (var version = group.store().lease(zone.id()).orElse(null)) {
-        if (version != null && !version.get().notes().isEmpty()) {
-          wake(zone.id());
-        }
-      }
-    }
-  }
-
-  @SuppressWarnings("ReferenceEquality") // An edit that changes no note keeps the same instance.
-  private void onZoneChanged(
-      ZoneId zone, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
-    boolean hasNotes = after != null && !after.notes().isEmpty();
-    boolean keepsNotes = before != null && after != null && before.notes() == after.notes();
-    if (!keepsNotes && (hasNotes || zones.containsKey(zone)) && edited.add(zone)) {
-      job.schedule(zone, BATCH_DELAY);
+  @Override
+  public void zoneChanged(
+      int group, ZoneId zone, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
+    if (context.events().leads(group) && GroupEvents.changesNotes(before, after)) {
+      job.scheduleWithin(zone, BATCH_DELAY);
     }
   }
 
   private Duration run(ZoneId id) throws InterruptedException {
-    edited.remove(id);
+
     var group = context.ledGroup(id);
     SteeringUpdate update;
     try (var zone = group.flatMap(led -> led.store().lease(id)).orElse(null)) {

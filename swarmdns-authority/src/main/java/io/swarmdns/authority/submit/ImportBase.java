@@ -9,6 +9,7 @@ import io.swarmdns.zone.canonical.AuthoredDiff;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
+import io.swarmdns.zone.store.NoteRule;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SavedZone;
 import io.swarmdns.zone.store.TextBesideUpdates;
@@ -137,7 +138,7 @@ public final class ImportBase implements AutoCloseable {
   }
 
   /// Passes each difference between the existing zone and the imported zone to the visitor, in
-  /// canonical order. The notes of a zone stream come last.
+  /// canonical order. The notes come last.
   ///
   /// @param visitor returns whether the comparison should continue
   public void compare(ZoneVersion text, Predicate<RRsetChange> visitor) {
@@ -152,8 +153,11 @@ public final class ImportBase implements AutoCloseable {
               isSignedHere && SigningPlan.isOurs(change, zone.origin()) || visitor.test(change);
           return continues[0];
         });
-    if (isZoneStream && continues[0]) {
-      var _ = SavedZone.noteChanges(current.notes(), text.notes()).allMatch(visitor);
+    if (continues[0]) {
+      var _ =
+          SavedZone.noteChanges(current.notes(), text.notes())
+              .filter(change -> isZoneStream || NoteRule.KEPT_BY_IMPORT.includes(change.type()))
+              .allMatch(visitor);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.submit;
 
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.edit.EditOutcome;
@@ -89,7 +90,13 @@ public record SettingsWriter(
 
   /// Converts a rejection to the gRPC status exception that fails a call.
   public static StatusRuntimeException failure(Refused refused) {
-    return GrpcError.of(status(refused.getKind()), Refusals.text(refused));
+    var trailers = new Metadata();
+    trailers.put(
+        Metadata.Key.of("swarmdns-refusal", Metadata.ASCII_STRING_MARSHALLER),
+        refused.getKind().name());
+    return status(refused.getKind())
+        .withDescription(Refusals.text(refused))
+        .asRuntimeException(trailers);
   }
 
   private static Status status(Refused.Kind kind) {

@@ -148,7 +148,7 @@ public record SigningSubmitter(GroupContext group, RandomGenerator random) {
     var unmoved = edit.getChangesetBuilder().addPreconditionsBuilder();
     unmoved.setOrigin(base.id().toString()).setSerialIs(base.serial());
     edit.getSigningBuilder().setAnew(true);
-    try (var stream = SpooledZone.of(signed, group.state().uploadDirectory())) {
+    try (var stream = SpooledZone.of(signed, group.state())) {
       return stream.submit(edit, group.leader());
     }
   }

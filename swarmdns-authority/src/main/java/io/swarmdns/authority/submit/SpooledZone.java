@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.leader.LeaderClient;
+import io.swarmdns.authority.state.GroupView;
 import io.swarmdns.authority.state.SpoolFile;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;
@@ -11,15 +12,12 @@ import io.swarmdns.zone.store.ZoneVersion;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Buffers a zone's canonical stream for submission to a leader. A small zone is buffered in
 /// memory, and a larger zone in a spool file.
 final class SpooledZone implements AutoCloseable {
-  /// The maximum stream size of a zone that is submitted inline, in a single log entry.
-  private static final int SMALL_BYTES_MAX = 256 << 10;
 
   private final ByteArrayOutputStream small = new ByteArrayOutputStream();
   private @Nullable SpoolFile large;
@@ -36,11 +34,10 @@ final class SpooledZone implements AutoCloseable {
   /// Serializes a zone version.
   ///
   /// @param version the version, on which the caller must hold a lease until this object is closed
-  /// @param directory the directory for the spool file of a large zone
-  static SpooledZone of(ZoneVersion version, Path directory) throws IOException {
+  static SpooledZone of(ZoneVersion version, GroupView state) throws IOException {
     var stream = new SpooledZone(version);
     try {
-      CanonicalZoneWriter.write(version, stream.new Output(directory));
+      CanonicalZoneWriter.write(version, stream.new Output(state));
       return stream;
     } catch (IOException | RuntimeException e) {
       stream.close();
@@ -49,10 +46,10 @@ final class SpooledZone implements AutoCloseable {
   }
 
   private final class Output extends OutputStream {
-    private final Path directory;
+    private final GroupView state;
 
-    Output(Path directory) {
-      this.directory = directory;
+    Output(GroupView state) {
+      this.state = state;
     }
 
     @Override
@@ -63,12 +60,12 @@ final class SpooledZone implements AutoCloseable {
     @Override
     public void write(byte[] from, int offset, int length) throws IOException {
       var file = large;
-      if (file == null && small.size() + length <= SMALL_BYTES_MAX) {
+      if (file == null && small.size() + length <= state.thresholds().inlineBytes()) {
         small.write(from, offset, length);
         return;
       }
       if (file == null) {
-        file = SpoolFile.in(directory);
+        file = SpoolFile.in(state.uploadDirectory());
         large = file;
         file.append(ByteString.copyFrom(small.toByteArray()));
         small.reset();

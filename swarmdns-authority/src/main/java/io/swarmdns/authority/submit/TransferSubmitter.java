@@ -1,6 +1,5 @@
 package io.swarmdns.authority.submit;
 
-import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
@@ -63,8 +62,10 @@ public record TransferSubmitter(
         base.filter(before -> SerialArithmetic.isAbove(next.serial(), before.serial()))
             .flatMap(before ->
                 isSignedHere
-                    ? ImportDiff.withoutDnssec(before, next, ChangesetParser.DIFFERENCE_MAX)
-                    : ImportDiff.between(before, next, ChangesetParser.DIFFERENCE_MAX));
+                    ? ImportDiff.withoutDnssec(
+                        before, next, group.state().thresholds().differingRRsets())
+                    : ImportDiff.between(
+                        before, next, group.state().thresholds().differingRRsets()));
     if (changes.isPresent()) {
       var outcome = change(author, comment, base.orElseThrow(), changes.get());
       if (outcome.isPresent()) {
@@ -85,7 +86,7 @@ public record TransferSubmitter(
 
   private EditOutcome send(SubmitRequest.Builder edit, ZoneVersion next)
       throws InterruptedException {
-    try (var stream = SpooledZone.of(next, group.state().uploadDirectory())) {
+    try (var stream = SpooledZone.of(next, group.state())) {
       return stream.submit(edit, group.leader());
     } catch (IOException e) {
       return EditOutcome.rejected(

@@ -42,7 +42,7 @@ public record ZoneAdoption(GroupContext group, SecureRandom random) {
     if (refused.isPresent()) {
       return new EditOutcome.Rejected(refused.get());
     }
-    try (var stream = SpooledZone.of(zone, group.state().uploadDirectory())) {
+    try (var stream = SpooledZone.of(zone, group.state())) {
       var creation = ZoneEdit.newBuilder().setCreate(ZoneText.getDefaultInstance());
       var request = Submissions.request(author, comment, id, creation, random);
       request.setFileAt(group.state().followedAt(id).orElse(""));

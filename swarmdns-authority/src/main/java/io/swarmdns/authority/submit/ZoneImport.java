@@ -1,12 +1,12 @@
 package io.swarmdns.authority.submit;
 
-import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.state.ApplyResult;
 import io.swarmdns.authority.state.AutomaticChanges;
 import io.swarmdns.authority.state.RecoverySerials;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.Precondition;
 import io.swarmdns.proto.Refused;
@@ -205,7 +205,8 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
 
   private EditOutcome change(Job job, ImportBase base, LoadedZoneText loaded)
       throws InterruptedException {
-    var changes = ImportDiff.between(base, loaded.version(), ChangesetParser.DIFFERENCE_MAX);
+    var changes =
+        ImportDiff.between(base, loaded.version(), group.state().thresholds().differingRRsets());
     if (changes.isPresent()
         && changes.get().stream().allMatch(each -> isNoOp(each, loaded))
         && !base.changesMarks(loaded.version())) {
@@ -271,15 +272,15 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
             .setFileAt(job.fileAt())
             .setFromBackup(job.header().getZoneStream())
             .setLost(job.header().getLost());
-    // After a change by this author, the next refresh does not rely on the recorded serial.
+    // After a change from this source, the next refresh does not rely on the recorded serial.
     return isLostReadOnly(job)
-        ? request.setFromPrimary(true).setAuthor(RecoverySerials.AUTHOR)
+        ? request.setFromPrimary(true).setAuthor(RecoverySerials.AUTHOR).setSource(Source.RECOVERY)
         : request;
   }
 
   private EditOutcome send(Job job, SubmitRequest.Builder edit, LoadedZoneText loaded)
       throws InterruptedException {
-    try (var stream = SpooledZone.of(loaded.version(), group.state().uploadDirectory())) {
+    try (var stream = SpooledZone.of(loaded.version(), group.state())) {
       if (!stream.isSmall()) {
         var request = job.header().getRequestId();
         job.tracker().replicating(stream.bytes(), () -> group.state().uploadedBytes(request));

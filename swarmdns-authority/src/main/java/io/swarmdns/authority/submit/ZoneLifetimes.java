@@ -2,6 +2,8 @@ package io.swarmdns.authority.submit;
 
 import io.swarmdns.authority.state.DeletedZoneKeys;
 import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.SettingKind;
+import io.swarmdns.authority.state.SettingKinds;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.SteeringSettings;
 import io.swarmdns.proto.Refused;
@@ -27,11 +29,7 @@ import java.util.function.Function;
 public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
   /// Whether the name has settings that depend on the existence of its zone.
   boolean hasSettings(ZoneId zone) {
-    var now = rootGroup.state().settings();
-    return now.zoneKeys(zone).isPresent()
-        || now.get(Kind.DELETED_ZONE_KEYS, zone.toString()).isPresent()
-        || now.get(Kind.ZONE_METADATA, zone.toString()).isPresent()
-        || !new SteeringSettings(now).ownedBy(zone).isEmpty();
+    return SettingKinds.dependingOn(rootGroup.state().settings(), zone).findAny().isPresent();
   }
 
   /// Prepares a name for a new zone. Returns the reason if the zone must not be created.
@@ -150,10 +148,12 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
     boolean isInUse =
         now.primarySource(zone).filter(from -> !from.getMember().getLeaving()).isPresent()
             || rootGroup.state().isFromFile(zone);
-    now.get(Kind.ZONE_METADATA, zone.toString())
-        .filter(_ -> !isInUse)
-        .ifPresent(metadata -> change.addExpected(metadata).addRemove(metadata.getKey()));
     if (!isInUse) {
+      SettingKinds.dependingOn(now, zone)
+          .filter(setting ->
+              SettingKinds.of(setting.getKey().getKind()).lifetime()
+                  == SettingKind.Lifetime.ENDS_WITH_ZONE)
+          .forEach(setting -> change.addExpected(setting).addRemove(setting.getKey()));
       change.mergeFrom(advance(now, zone, Lifetime.ZONE_EXISTS, Lifetime.ZONE_DELETED).build());
     }
     return ifNeeded(change.addAbsent(Settings.key(Kind.PLACED_ZONE, zone.toString())));

@@ -77,7 +77,7 @@ record ZoneMoveCopier(ZoneMove.MoveContext context) {
       return refused(Refused.Kind.NO_SUCH_ZONE, zone, "zone " + zone + " does not exist");
     }
     try (var held = lease.get();
-        var stream = SpooledZone.of(held.get(), here.get().state().uploadDirectory())) {
+        var stream = SpooledZone.of(held.get(), here.get().state())) {
       var creation = ZoneEdit.newBuilder().setCreate(ZoneText.getDefaultInstance());
       var edit = edit(author, zone, move, creation, "moved here from placement group " + from);
       edit.addAllHistory(recentHistory(here.get().state().history(zone).orElse(List.of())));

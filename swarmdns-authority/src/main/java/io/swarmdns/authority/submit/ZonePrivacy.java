@@ -135,6 +135,9 @@ public record ZonePrivacy(GroupContext group, SettingsWriter settings) {
     return created.stream()
         .filter(_ -> !edit.getFromPrimary() && edit.getFileAt().isEmpty())
         .filter(zone -> cluster().isPrivate(zone) && !privateZones(edit).contains(zone))
+        .filter(zone ->
+            !isPrivate(ZoneId.of(zone.origin()))
+                || edit.getChangeset().getZonesList().stream().noneMatch(ZoneEdit::hasOverlay))
         .toList();
   }
 
@@ -159,7 +162,8 @@ public record ZonePrivacy(GroupContext group, SettingsWriter settings) {
     return removed;
   }
 
-  private Optional<Refused> addSetting(String author, ZoneId zone) throws InterruptedException {
+  /// Declares a zone private, without marking it. Returns the reason for a failure.
+  public Optional<Refused> addSetting(String author, ZoneId zone) throws InterruptedException {
     var tooEarly = ZoneCreationChecks.levelRejection(cluster(), zone);
     return tooEarly.isPresent() || cluster().isPrivate(zone)
         ? tooEarly

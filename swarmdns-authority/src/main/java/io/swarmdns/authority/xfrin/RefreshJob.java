@@ -6,12 +6,13 @@ import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.TargetServer;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.authority.jobs.JobContext;
+import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.RecoverySerials;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.TransferSubmitter;
 import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.authority.xfrin.ZoneRefresh.Outcome;
+import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.PrimaryContact;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.system.ExceptionText;
@@ -154,7 +155,7 @@ record RefreshJob(
     boolean isRecovered =
         group.state().history(zone).orElse(List.of()).stream()
             .takeWhile(step -> step.getTimeMillis() >= contact.getConfirmedMillis())
-            .anyMatch(step -> step.getAuthor().equals(RecoverySerials.AUTHOR));
+            .anyMatch(step -> ChangeSources.of(step) == Source.RECOVERY);
     return contact.hasSerial() && !isRecovered
         ? OptionalInt.of(contact.getSerial())
         : OptionalInt.empty();

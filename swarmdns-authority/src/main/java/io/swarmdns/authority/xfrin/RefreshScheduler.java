@@ -6,6 +6,7 @@ import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.jobs.DeadlineQueue;
+import io.swarmdns.authority.jobs.GroupEvents;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.JobScheduler.Job;
@@ -40,7 +41,7 @@ import org.slf4j.LoggerFactory;
 /// zone is refreshed when an SOA timer expires, when a NOTIFY arrives, on request, and after a
 /// change of leadership. Results are stored in the cluster's settings, so a new leader can continue
 /// the schedule. Thread-safe.
-public final class RefreshScheduler {
+public final class RefreshScheduler implements GroupEvents.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(RefreshScheduler.class);
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -75,7 +76,6 @@ public final class RefreshScheduler {
   private final PrimaryReachability reachability;
 
   private final SoaExpiryMonitor expiry;
-  private Set<Integer> ledGroups = Set.of();
 
   /// Whether any secondary zone has been configured since this node started.
   private volatile boolean started;
@@ -137,6 +137,7 @@ public final class RefreshScheduler {
   /// Subscribes to settings changes. No job runs until a secondary zone is configured.
   public void start() {
     context.rootGroup().state().subscribeSettings((_, keys) -> onSettingsChanged(keys));
+    context.events().subscribe(this);
   }
 
   private void onSettingsChanged(Set<SettingKey> keys) {
@@ -204,7 +205,6 @@ public final class RefreshScheduler {
   /// clock, so that they remain valid for a new leader. The timers are therefore checked here and
   /// not by the job scheduler, which uses a monotonic clock.
   private synchronized Duration poll() {
-    checkLeadership();
     for (var zone : List.copyOf(changed)) {
       changed.remove(zone);
       if (!limiter.isInFlight(zone)) {
@@ -230,20 +230,20 @@ public final class RefreshScheduler {
   }
 
   /// Reschedules all zones after a change of leadership.
-  private void checkLeadership() {
-    var leading = context.ledGroups();
-    if (!leading.equals(ledGroups)) {
-      ledGroups = leading;
+  @Override
+  public synchronized void leadershipChanged() {
+    if (started) {
       schedule.clear();
       limiter.clear();
       var all = context.zonesWith(Kind.PRIMARY_SOURCE);
       inherited.addAll(all);
       changed.addAll(all);
+      poll.wake();
     }
   }
 
   private boolean isLed(ZoneId zone) {
-    return zones.group(zone).filter(ledGroups::contains).isPresent();
+    return zones.group(zone).filter(context.events()::leads).isPresent();
   }
 
   private void schedule(ZoneId zone, PrimaryContact contact) {

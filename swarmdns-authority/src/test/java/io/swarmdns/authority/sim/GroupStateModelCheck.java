@@ -18,6 +18,7 @@ import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.gossip.log.StubLog;
 import io.swarmdns.proto.ChangesetBatch;
 import io.swarmdns.proto.FinishedChangeset;
+import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
@@ -164,7 +165,7 @@ final class GroupStateModelCheck {
                 "",
                 ZoneScope.ALL,
                 "",
-                new EditSource.User(),
+                new EditSource.User(HistoryRecord.Source.CLIENT),
                 List.of(),
                 List.of(zone)));
     now += random.nextInt(3);

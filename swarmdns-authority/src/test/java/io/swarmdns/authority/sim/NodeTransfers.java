@@ -7,6 +7,7 @@ import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditPreview;
 import io.swarmdns.authority.edit.Editor;
+import io.swarmdns.authority.jobs.GroupEvents;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.ZoneLocks;
@@ -96,9 +97,12 @@ final class NodeTransfers {
     var sockets = new SimSockets(process, threads, outside::at);
     var client = new DnsClient(TransferLimits.DEFAULT, sockets, clock, random);
     var scheduler = new JobScheduler(() -> process.nowMicros() / MICROS_A_MILLI, timer, threads);
+    var events =
+        new GroupEvents(
+            state, number -> number == 0 ? Optional.of(parts) : Optional.empty(), scheduler);
     new NotifyService(
             state,
-            number -> number == 0 ? Optional.of(parts) : Optional.empty(),
+            events,
             new NotifyService.Network(
                 client,
                 name -> {
@@ -106,17 +110,15 @@ final class NodeTransfers {
                 },
                 _ -> false,
                 ServerAddress.DNS_PORT),
-            clock,
-            scheduler)
+            clock)
         .start();
     primaries =
         new RefreshScheduler(
             new JobContext(
                 node.name(),
                 parts,
-                number -> number == 0 ? Optional.of(parts) : Optional.empty(),
+                events,
                 new SettingsWriter(leader, state, new AwaitAppliedLog(log, threads), random),
-                scheduler,
                 new ZoneLocks(),
                 random),
             _ -> Optional.empty(),

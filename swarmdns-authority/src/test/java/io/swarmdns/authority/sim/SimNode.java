@@ -19,6 +19,7 @@ import io.swarmdns.gossip.log.LogListener;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogRole;
 import io.swarmdns.proto.AppliedReport;
+import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.NodeLive;
 import io.swarmdns.proto.SwarmProgress;
 import io.swarmdns.proto.UploadPart;
@@ -562,7 +563,7 @@ final class SimNode {
         "",
         ZoneScope.ALL,
         "",
-        new EditSource.User(),
+        new EditSource.User(HistoryRecord.Source.CLIENT),
         edit.preconditions().stream().map(InView::of).toList(),
         zones);
   }

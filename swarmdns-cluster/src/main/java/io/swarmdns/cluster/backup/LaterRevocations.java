@@ -1,5 +1,7 @@
 package io.swarmdns.cluster.backup;
 
+import io.swarmdns.authority.state.SettingKind;
+import io.swarmdns.authority.state.SettingKinds;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.proto.Grant;
@@ -46,14 +48,22 @@ public final class LaterRevocations {
   LaterRevocations(Settings restored, Settings newest) {
     this.restored = restored;
     this.newest = newest;
-    findGrants();
-    findExceptions();
-    findViews();
-    findTsigKeys();
-    findMetadata();
-    findAutoPrimaries();
-    findRecipients();
-    findPolicy();
+    for (var kind : SettingKinds.where(row -> row.restore() == SettingKind.Restore.REVOCABLE)) {
+      switch (kind) {
+        case GRANT -> {
+          findGrants();
+          findExceptions();
+        }
+        case VIEW -> findViews();
+        case TSIG_KEY -> findTsigKeys();
+        case ZONE_METADATA -> findMetadata();
+        case AUTO_PRIMARY -> findAutoPrimaries();
+        case BACKUP_RECIPIENT -> findRecipients();
+        case SWARM -> findPolicy();
+        default ->
+            throw new IllegalStateException("the revocations of " + kind + " are not defined");
+      }
+    }
   }
 
   public List<Revocation> list() {

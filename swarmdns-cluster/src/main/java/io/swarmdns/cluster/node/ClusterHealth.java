@@ -1,15 +1,16 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.authority.edit.PrimaryServerText;
 import io.swarmdns.authority.edit.StallDetector;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.cluster.status.ClusterSummary;
 import io.swarmdns.cluster.status.HealthSnapshot;
 import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.gossip.log.WriteDelay;
+import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,7 +121,7 @@ public record ClusterHealth(ClusterContext context, ClockSkewMonitor clocks) {
         .groups()
         .apply(context.state().settings().placedZone(zone).getGroup())
         .flatMap(group -> group.state().lastChange(zone))
-        .filter(change -> change.getAuthor().startsWith(PrimaryServerText.AUTHOR_PREFIX))
+        .filter(change -> ChangeSources.of(change) == Source.PRIMARY_SERVER)
         .isPresent();
   }
 

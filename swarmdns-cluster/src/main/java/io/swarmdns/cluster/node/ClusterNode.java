@@ -356,6 +356,11 @@ public final class ClusterNode implements AutoCloseable {
         random);
   }
 
+  /// Sets the action that runs after this node has opened or dropped a placement group.
+  public void onGroupsChanged(Runnable action) {
+    groups.onChange(action);
+  }
+
   private void onMembershipChanged() {
     ticker.markActive();
     groups.all().forEach(held -> held.waits().ifPresent(LiveWaits::check));

@@ -67,6 +67,7 @@ final class LocalGroups implements LocalCopies, AutoCloseable {
 
   private volatile @Nullable JoinContext joinContext;
   private volatile boolean closed;
+  private volatile Runnable listener = () -> {};
   private volatile boolean lagsWithoutLeader;
 
   /// The directories of the groups that this node is handing over to other nodes, in agreement with
@@ -168,6 +169,7 @@ final class LocalGroups implements LocalCopies, AutoCloseable {
       if (now != null) {
         now.join(group);
       }
+      listener.run();
     } catch (IOException | RuntimeException e) {
       LOG.error(
           "cannot open placement group {}: {}. Queries for its zones are relayed to other nodes",
@@ -357,6 +359,7 @@ final class LocalGroups implements LocalCopies, AutoCloseable {
   private void drop(LocalGroup group) {
     LOG.info("removing placement group {} from this node", group.number());
     groups.remove(group.number());
+    listener.run();
     group.close();
     group.clear();
   }
@@ -387,6 +390,10 @@ final class LocalGroups implements LocalCopies, AutoCloseable {
           "cannot delete the files of a placement group that this node no longer holds: {}",
           ExceptionText.of(e));
     }
+  }
+
+  void onChange(Runnable action) {
+    listener = action;
   }
 
   Optional<LocalGroup> get(int number) {

@@ -11,6 +11,7 @@ import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.Ownership;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -206,7 +207,7 @@ final class LostChangesReport implements CommittedChanges.EntrySink {
       rrsets.read(node);
       var owner = NodeNames.absolute(node, zone.origin());
       for (int i = 0; i < rrsets.count(); i++) {
-        if (!SourceRecord.isDerived(zone, owner, rrsets.type(i))) {
+        if (!Ownership.of(zone, owner, rrsets.type(i)).isDerived()) {
           rrset("", owner, rrsets.type(i), rrsets.data(i));
         }
       }

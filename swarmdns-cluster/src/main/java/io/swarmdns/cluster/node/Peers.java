@@ -202,7 +202,10 @@ public final class Peers {
       for (var warning : warnings) {
         if (builder.build().getSerializedSize() + warning.getSerializedSize()
             < METADATA_WITH_WARNINGS_MAX_BYTES) {
-          builder.addTroubles(warning);
+          builder.addTroubles(
+              settings.get().featureLevel() < FeatureLevel.ONE_LIFE_CYCLE
+                  ? warning.toBuilder().clearCode().build()
+                  : warning);
         }
       }
       return builder.build();

@@ -57,6 +57,8 @@ public record DnsRequestHandler(
   private static final String TRANSFER_DENIED = "transfer of {} denied for {}: {}";
   private static final String UPDATE_NOT_APPLIED = "UPDATE of {} from {} made no change ({}): {}";
 
+  private static final int UPDATE_ATTEMPTS_MAX = 5;
+
   /// The space reserved for a TSIG record with names of maximum length, and for an OPT record.
   private static final int TSIG_RESERVE_BYTES = 1_024;
 
@@ -251,7 +253,7 @@ public record DnsRequestHandler(
       case UPDATE -> {
         int rcode =
             handleUpdate(
-                requestedZone(request, client, requester),
+                () -> requestedZone(request, client, requester),
                 new UpdateHandler.UpdateRequest(plain, asReceived, requester));
         sink.send(request.response(rcode));
         yield Outcome.ANSWERED;
@@ -260,9 +262,16 @@ public record DnsRequestHandler(
     };
   }
 
-  private int handleUpdate(RequestedZone zone, UpdateHandler.UpdateRequest updateRequest)
+  private int handleUpdate(
+      Supplier<RequestedZone> resolve, UpdateHandler.UpdateRequest updateRequest)
       throws InterruptedException {
-    var result = updates.handle(updateRequest, zone);
+    RequestedZone zone;
+    UpdateHandler.Result result;
+    int attempts = 0;
+    do {
+      zone = resolve.get();
+      result = updates.handle(updateRequest, zone);
+    } while (result.equals(UpdateHandler.OUTDATED) && ++attempts < UPDATE_ATTEMPTS_MAX);
     metrics.countUpdate(result.rcode());
     if (!result.reason().isEmpty()) { // applied updates are logged by the audit logger
       logUnappliedUpdate(

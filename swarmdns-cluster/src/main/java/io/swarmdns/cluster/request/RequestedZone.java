@@ -3,6 +3,7 @@ package io.swarmdns.cluster.request;
 import io.swarmdns.authority.acl.Acl;
 import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.state.ViewSettings;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ServedZones;
@@ -19,7 +20,9 @@ import java.util.function.Predicate;
 /// @param exists if false, the handler must not access any zone or setting with this ID
 /// @param acl the ACL against which to check the request
 /// @param hidden the private zone that the request would refer to if the requester had a grant
-record RequestedZone(ZoneId id, boolean exists, Acl acl, Optional<ZoneId> hidden) {
+/// @param settingsIndex the position of the settings that selected the zone
+record RequestedZone(
+    ZoneId id, boolean exists, Acl acl, Optional<ZoneId> hidden, long settingsIndex) {
   /// @param local the address that received the request
   static RequestedZone find(
       ServedZones zones,
@@ -28,7 +31,7 @@ record RequestedZone(ZoneId id, boolean exists, Acl acl, Optional<ZoneId> hidden
       DnsRequest request,
       Requester requester,
       InetAddress local) {
-    var views = zones.views();
+    var views = ViewSettings.views(settings);
     var view = views.match(requester.address(), local, requester.key());
     Predicate<ZoneId> exists =
         zone ->
@@ -43,13 +46,14 @@ record RequestedZone(ZoneId id, boolean exists, Acl acl, Optional<ZoneId> hidden
             .resolve(view, request.name(), exists)
             .filter(zone -> !visible.equals(Optional.of(zone)));
     if (visible.isPresent()) {
-      return new RequestedZone(visible.get(), true, acl, hidden);
+      return new RequestedZone(visible.get(), true, acl, hidden, settings.order().applied());
     }
     var missing =
         views
             .resolve(view, request.name(), ZoneId::isInDefaultView)
             .orElseGet(() -> new ZoneId(request.name(), view));
-    return new RequestedZone(missing, false, acl.forMissingZones(), hidden);
+    return new RequestedZone(
+        missing, false, acl.forMissingZones(), hidden, settings.order().applied());
   }
 
   private static boolean isVisible(Acl acl, DnsRequest request, ZoneId zone, Requester requester) {

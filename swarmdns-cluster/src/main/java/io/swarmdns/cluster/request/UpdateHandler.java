@@ -66,6 +66,11 @@ public record UpdateHandler(
   /// @param reason the explanation for the log; empty if the zone was changed
   record Result(int rcode, String reason) {}
 
+  /// The leader had newer settings, which this node has applied by now. The caller selects the zone
+  /// again.
+  static final Result OUTDATED =
+      new Result(Rcode.SERVFAIL, "the views or grants have changed meanwhile");
+
   Result handle(UpdateRequest updateRequest, RequestedZone zone) throws InterruptedException {
     UpdateMessage update;
     try {
@@ -81,7 +86,7 @@ public record UpdateHandler(
     var group = localGroup(zone.id());
     return group.isEmpty()
         ? notHeld(zone.id())
-        : submit(updateRequest, update.inZone(zone.id()), group.get());
+        : submit(updateRequest, update.inZone(zone.id()), group.get(), zone.settingsIndex());
   }
 
   /// Returns the result for a zone that this node does not hold. If the zone exists in another
@@ -129,8 +134,8 @@ public record UpdateHandler(
         .check(update.inZone(zone.id()), requester);
   }
 
-  private static Result submit(
-      UpdateRequest updateRequest, UpdateMessage update, GroupContext group)
+  private Result submit(
+      UpdateRequest updateRequest, UpdateMessage update, GroupContext group, long settingsIndex)
       throws InterruptedException {
     ByteString requestId;
     try {
@@ -154,11 +159,17 @@ public record UpdateHandler(
             .addZonesAllowed(update.zone().toString())
             .setIncludePrivate(true)
             .setLive(true)
+            .setResolvedIndex(settingsIndex)
             .build();
     EditOutcome outcome;
     try {
       outcome = group.leader().submit(request).get();
-    } catch (ExecutionException | CompletionException e) {
+      if (outcome instanceof EditOutcome.Rejected(var refused)
+          && refused.getKind() == Refused.Kind.STALE) {
+        groups.apply(0).orElseThrow().catchUp();
+        return OUTDATED;
+      }
+    } catch (StatusRuntimeException | ExecutionException | CompletionException e) {
       return new Result(Rcode.SERVFAIL, ExceptionText.of(e));
     }
     return switch (outcome) {

@@ -93,6 +93,16 @@ public enum Metric {
       "group",
       "voters",
       "port"),
+  JOB_BACKLOG(
+      Kind.GAUGE,
+      "swarmdns_job_backlog",
+      "Runs of a background job that are due and have not started.",
+      "name"),
+  JOB_SUCCESS_AGE(
+      Kind.GAUGE,
+      "swarmdns_job_last_success_age_seconds",
+      "Time since the last successful run of a background job. Most jobs run only on demand.",
+      "name"),
   BACKUP_RECIPIENTS(
       Kind.GAUGE,
       "swarmdns_backup_recipients",

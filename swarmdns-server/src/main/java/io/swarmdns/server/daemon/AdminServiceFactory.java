@@ -9,6 +9,7 @@ import io.swarmdns.admin.rpc.LocalNodeInfo;
 import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.health.HealthView;
+import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.xfrin.ZoneComparer;
@@ -26,6 +27,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Builds the gRPC admin service from the components of a cluster node.
 ///
@@ -37,6 +39,7 @@ import java.util.List;
 record AdminServiceFactory(
     ClusterVaults backups,
     NotifyService secondaries,
+    Supplier<List<JobScheduler.JobStatus>> jobs,
     HealthView health,
     AddressGuard checkGuard,
     ServedZones served,
@@ -88,6 +91,7 @@ record AdminServiceFactory(
             context.files().dataDirectory(),
             backups::reachable,
             secondaries,
+            jobs,
             health,
             checkGuard,
             served,

@@ -18,6 +18,7 @@ import io.swarmdns.authority.dnssec.KnownDs;
 import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.dnssec.SigningScheduler;
 import io.swarmdns.authority.health.HealthView;
+import io.swarmdns.authority.jobs.GroupEvents;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.ZoneLocks;
@@ -43,6 +44,8 @@ import io.swarmdns.cluster.request.RequestForwarder;
 import io.swarmdns.cluster.request.TransferProxyService;
 import io.swarmdns.cluster.request.UpdateForwardHandler;
 import io.swarmdns.cluster.request.UpdateHandler;
+import io.swarmdns.cluster.status.Metric;
+import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.server.observe.SecondarySummary;
 import io.swarmdns.zone.store.ServedZones;
@@ -52,6 +55,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Runs a node's exchanges with other DNS servers: handles AXFR, IXFR, NOTIFY and UPDATE requests,
@@ -70,6 +74,7 @@ final class AuthorityServices {
   private final HealthView health;
 
   private volatile @Nullable DnsRequestHandler handler;
+  private volatile Supplier<List<JobScheduler.JobStatus>> jobStatus = List::of;
   private volatile Optional<RefreshScheduler> primaries = Optional.empty();
   private volatile Optional<NotifyService> secondaries = Optional.empty();
   private volatile Optional<SigningScheduler> signing = Optional.empty();
@@ -112,13 +117,16 @@ final class AuthorityServices {
   /// @return the service that sends NOTIFY messages to secondary servers
   NotifyService start(ClusterContext context) {
     var scheduler = new JobScheduler(context.timer(), context.workers());
+    jobStatus = scheduler::status;
+    var events = new GroupEvents(context.state(), context.groups(), scheduler);
+    node.onGroupsChanged(events::refresh);
+    events.refresh();
     var jobs =
         new JobContext(
             context.name(),
             context.rootGroup(),
-            context.groups(),
+            events,
             context.settingsWriter(),
-            scheduler,
             new ZoneLocks(),
             context.random());
     var client = dnsClient(context);
@@ -149,8 +157,7 @@ final class AuthorityServices {
             InetAddress::getAllByName,
             new ClusterDnsAddresses(context),
             ServerAddress.DNS_PORT);
-    var notifier =
-        new NotifyService(context.state(), context.groups(), network, context.clock(), scheduler);
+    var notifier = new NotifyService(context.state(), events, network, context.clock());
     if (node.answersQueries()) {
       notifier.holdUntil(queries.started());
     }
@@ -269,6 +276,18 @@ final class AuthorityServices {
                 "Until then, the name keeps its last targets (such problems: "
                     + problems.size()
                     + ")"));
+  }
+
+  List<JobScheduler.JobStatus> jobs() {
+    return jobStatus.get();
+  }
+
+  void collectJobMetrics(MetricSamples samples) {
+    for (var job : jobs()) {
+      samples.add(Metric.JOB_BACKLOG, job.backlog(), job.name());
+      job.sinceLastSuccess()
+          .ifPresent(age -> samples.addSeconds(Metric.JOB_SUCCESS_AGE, age, job.name()));
+    }
   }
 
   /// The zones from which this node answers queries.

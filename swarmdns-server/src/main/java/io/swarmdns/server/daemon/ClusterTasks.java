@@ -138,6 +138,7 @@ final class ClusterTasks {
               new AdminServiceFactory(
                       new ClusterVaults(context, vault, holders),
                       secondaries,
+                      servers::jobs,
                       pools.view(),
                       CheckRunners.guard(configuration, () -> Optional.of(context)),
                       servers.served(),

@@ -177,6 +177,8 @@ public final class Node implements AutoCloseable {
             () -> mode.tasks().flatMap(ClusterTasks::backupSummary),
             () -> mode.tasks().flatMap(ClusterTasks::backups).map(BackupScheduler::journals)));
     sources.add(
+        samples -> mode.tasks().ifPresent(tasks -> tasks.servers().collectJobMetrics(samples)));
+    sources.add(
         new TransferMetrics(
             () -> mode.tasks().flatMap(tasks -> tasks.servers().secondarySummary()),
             () ->

@@ -45,6 +45,7 @@ public final class WarningTracker {
   private static NodeTrouble message(Entry entry) {
     return NodeTrouble.newBuilder()
         .setText(entry.warning().text())
+        .setCode(entry.warning().kind())
         .setSinceMillis(entry.since().toEpochMilli())
         .build();
   }

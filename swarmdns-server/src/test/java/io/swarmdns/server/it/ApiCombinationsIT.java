@@ -216,11 +216,11 @@ final class ApiCombinationsIT {
         204,
         ApiClient.replace(SIGNED, "b", "A", "192.0.2.8")
             .replace("'ttl'", "'comments':[{'content':'old'}],'ttl'"));
-    var merged =
-        kim.expect(200, "PUT " + zone + "/import?merge a 9 A 192.0.2.10\nb 99 A 192.0.2.9");
-    assertTrue(merged.contains("b.signed.test. A keeps its comments"), merged);
+    kim.expect(200, "PUT " + zone + "/import?merge a 9 A 192.0.2.10\nb 99 A 192.0.2.9");
+
     var page = kim.expect(200, "GET " + zone + "/records?type=A&sort=-data&limit=2");
     assertTrue(page.matches("(?s).*'next'.*'a.signed.test.'.*'b.signed.test.'.*"), page);
+    assertTrue(page.contains("'old'"), page);
     assertFalse(page.contains("RRSIG") || page.contains("www."), page);
     assertValidates(SIGNED);
 

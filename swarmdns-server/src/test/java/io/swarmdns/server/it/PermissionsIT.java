@@ -205,6 +205,7 @@ class PermissionsIT {
             "DeleteKey",
             "SetHmacMd5",
             "PutView",
+            "PutViews",
             "DeleteView",
             "AddGrant",
             "RemoveGrants"));

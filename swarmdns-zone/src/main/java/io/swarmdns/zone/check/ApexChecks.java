@@ -47,7 +47,8 @@ final class ApexChecks {
           0,
           1,
           NO_NS,
-          "add an NS record for each name server of the zone; see RFC 1035 §5.2");
+          "add an NS record for each name server of the zone; see RFC 1035 §5.2",
+          true);
     }
     long parameters = apex.rrset(RrType.NSEC3PARAM);
     if (parameters != 0) {

@@ -32,8 +32,12 @@ final class Findings {
   }
 
   void error(DomainName owner, int type, int record, String message, String advice) {
-    boolean isServable =
-        type == RrType.CNAME || type == RrType.DNAME || message.equals(ApexChecks.NO_NS);
+    error(owner, type, record, message, advice, type == RrType.CNAME || type == RrType.DNAME);
+  }
+
+  /// @param isServable whether the zone can be served despite the error
+  void error(
+      DomainName owner, int type, int record, String message, String advice, boolean isServable) {
     if (isServable && allowsErrors.test(owner)) {
       var servers = type == 0 ? RdataRules.BIND : RdataRules.BIND_AND_KNOT;
       warning(owner, type, null, record, message + servers, advice);

@@ -1,7 +1,6 @@
 package io.swarmdns.zone.store;
 
 import static io.swarmdns.zone.store.AutomaticPtrs.MARK;
-import static io.swarmdns.zone.store.AutomaticPtrs.SOURCES;
 
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
@@ -11,21 +10,13 @@ import java.util.function.Consumer;
 /// Keeps [AutomaticPtrs] apart from authored records during one edit. A person's operations do not
 /// see automatic RRsets, and a PTR or CNAME record that they write takes the place of one. Only the
 /// cluster's own edits write marks.
-record AutomaticPtrEdit(ZoneVersion base, ZoneChange edit, List<EditOperation> operations) {
+record AutomaticPtrEdit(ZoneVersion base, List<EditOperation> operations) {
   /// Applies the edit to the draft.
   ///
   /// @param resolve applies the operations
   /// @throws EditRefused if an automatic RRset would replace authored records or publish a name
   void apply(ZoneDraft draft, Consumer<ZoneDraft> resolve) {
-    if (base.notes().isEmpty()) {
-      resolve.accept(draft);
-    } else if (edit instanceof ZoneChange.Update update
-        && update.unsigning() == ZoneChange.Unsigning.NOT_OURS) {
-      // A zone that has become a secondary zone has only the records of its primary server.
-      resolve.accept(draft);
-      AutomaticPtrs.owners(base).forEach(owner -> draft.replace(owner, MARK, null));
-      draft.replace(base.origin(), SOURCES, null);
-    } else if (operations.stream().anyMatch(AutomaticPtrEdit::writesMark)) {
+    if (base.notes().isEmpty() || operations.stream().anyMatch(AutomaticPtrEdit::writesMark)) {
       resolve.accept(draft);
     } else {
       var automatic = owners().stream().filter(owner -> AutomaticPtrs.isAt(base, owner)).toList();

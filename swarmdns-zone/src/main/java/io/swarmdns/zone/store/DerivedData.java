@@ -31,10 +31,7 @@ public final class DerivedData {
   public static NavigableMap<Integer, RRsetData> authored(
       ZoneVersion zone, DomainName owner, OwnerLookup lookup) {
     var rrsets = rrsets(zone, owner, lookup);
-    SourceRecord.at(zone, owner).ifPresent(source -> rrsets.keySet().removeIf(source::covers));
-    if (AutomaticPtrs.isAt(zone, owner)) {
-      rrsets.remove(RrType.PTR);
-    }
+    rrsets.keySet().removeIf(type -> Ownership.of(zone, owner, type).isDerived());
     rrsets.keySet().removeIf(type -> NoteKind.isNote(type) && !RrType.isPseudo(type));
     return rrsets;
   }
@@ -59,9 +56,7 @@ public final class DerivedData {
       boolean wasAutomatic = change.type() == RrType.PTR && unmarked.contains(change.owner());
       var from = wasAutomatic || isCovered(before, change) ? null : change.before();
       var to = isCovered(after, change) ? null : change.after();
-      boolean isDerivedNote =
-          NoteKind.isDerived(change.type()) || change.type() == AutomaticPtrs.MARK;
-      if (!isDerivedNote && !Objects.equals(from, to)) {
+      if (!NoteRule.ROLLED_BACK.excludes(change.type()) && !Objects.equals(from, to)) {
         authored.add(new RRsetChange(change.owner(), change.type(), from, to, change.byUpdate()));
       }
     }

@@ -1,12 +1,12 @@
 package io.swarmdns.zone.store;
 
 import io.swarmdns.zone.name.RrType;
-import java.util.Arrays;
 import java.util.List;
 
 /// The kinds of notes. A note is metadata that is attached to an RRset and never appears in DNS
 /// responses. Each note is itself stored as an RRset, with a type number above the 16-bit DNS
-/// range, so notes are edited, replicated and rolled back like ordinary records.
+/// range, so notes are edited, replicated and rolled back like ordinary records. [NoteRule] states
+/// how the other operations treat each kind.
 public enum NoteKind {
   /// Disabled records, which are stored but not served.
   DISABLED(1),
@@ -55,7 +55,7 @@ public enum NoteKind {
 
   /// Returns the kind of a note's type.
   static NoteKind of(int type) {
-    return Arrays.stream(values()).filter(kind -> kind.has(type)).findFirst().orElseThrow();
+    return values()[(type >>> TYPE_BITS) - 1];
   }
 
   public boolean has(int type) {

@@ -26,6 +26,9 @@ final class OverlayEdit {
   /// The names whose content may depend on the operations applied so far.
   private final Set<DomainName> affected = new LinkedHashSet<>();
 
+  /// The RRsets whose override marks the operations have decided.
+  private final Set<UpdatedRRsets.Key> marked = new HashSet<>();
+
   private OverlayRules rules;
 
   OverlayEdit(ZoneVersion base, ZoneVersion overlay, ZoneDraft draft, OwnerLookup lookup) {
@@ -41,7 +44,7 @@ final class OverlayEdit {
     return NoteKind.OVERRIDE.has(type(operation));
   }
 
-  private static int type(EditOperation operation) {
+  static int type(EditOperation operation) {
     return switch (operation) {
       case EditOperation.SetRRset set -> set.type();
       case EditOperation.AddRecords add -> add.type();
@@ -113,6 +116,7 @@ final class OverlayEdit {
         boolean isNeeded =
             differsFromBase(owner, written) || pins && draft.get(owner, written) != null;
         draft.put(owner, NoteKind.OVERRIDE.on(written), isNeeded ? OverlayRules.MARK : null);
+        marked.add(new UpdatedRRsets.Key(owner, written));
       }
     }
     if (RrType.isPseudo(type) && draft.get(owner, type) != null) {
@@ -191,6 +195,13 @@ final class OverlayEdit {
 
   /// Completes the edit that was passed to [#resolve].
   void finish(ZoneChange edit, IntUnaryOperator nextSerial) {
+    // The notes of deleted records have been removed only now, so an override may hide nothing.
+    for (var key : marked) {
+      if (draft.get(key.owner(), key.type()) == null && !differsFromBase(key.owner(), key.type())) {
+        draft.put(key.owner(), NoteKind.OVERRIDE.on(key.type()), null);
+      }
+    }
+    rules = new OverlayRules(base, overlay.notes().after(draft.changes()), draft::after, lookup);
     inherit(affected);
     var data =
         draft.changes().stream()

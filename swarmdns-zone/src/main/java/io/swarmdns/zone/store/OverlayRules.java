@@ -76,11 +76,7 @@ public final class OverlayRules {
 
   /// Returns whether the RRset or note is either inherited or overridden.
   boolean isInheritable(DomainName owner, int type) {
-    return !isDnssec(owner, type)
-        && type != AutomaticPtrs.SOURCES
-        && !NoteKind.PRIVATE.has(type)
-        && !NoteKind.OVERLAY.has(type)
-        && !NoteKind.OVERRIDE.has(type);
+    return !isDnssec(owner, type) && !NoteRule.INHERITED.excludes(type);
   }
 
   /// Returns the type of the RRset that an RRset or note follows.

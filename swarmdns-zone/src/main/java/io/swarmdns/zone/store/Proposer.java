@@ -266,9 +266,26 @@ final class Proposer {
     var draft = draft(base);
     var overlay = overlays.begin(base, draft, edit);
     var steering = new SteeringEdit(base, draft, edit);
-    var ptrs = new AutomaticPtrEdit(base, edit, steering.operations());
-    steering.apply(
-        each -> ptrs.apply(each, overlay.isEmpty() ? resolve : _ -> overlay.get().resolve(edit)));
+    Consumer<ZoneDraft> operations = overlay.isEmpty() ? resolve : _ -> overlay.get().resolve(edit);
+    boolean isTransfer =
+        edit instanceof ZoneChange.Update update
+            && update.unsigning() == ZoneChange.Unsigning.NOT_OURS;
+    if (isTransfer) {
+      operations.accept(draft);
+      base.notes()
+          .forEach((owner, type, _) -> {
+            if (NoteRule.KEPT_BY_TRANSFER.excludes(type)) {
+              draft.replace(owner, type, null);
+            }
+          });
+    } else {
+      steering.apply(
+          each -> new AutomaticPtrEdit(base, steering.operations()).apply(each, operations));
+    }
+    // The difference of an import, a rollback or a restore already includes the comments.
+    if (!base.notes().isEmpty() && (isTransfer || !(edit instanceof ZoneChange.Update))) {
+      CommentPairing.realign(draft, steering.operations());
+    }
     if (edit instanceof ZoneChange.Authored || edit instanceof ZoneChange.Dynamic) {
       Placeholders.removeIfSuperseded(draft);
     }

@@ -19,14 +19,6 @@ import java.util.stream.Stream;
 /// @param as the ID of the restored zone
 @Internal
 public record SavedZone(ZoneVersion zone, ZoneId as) {
-  /// Returns whether notes of this type are restored.
-  public static boolean isRestored(int type) {
-    return switch (NoteKind.of(type)) {
-      case DISABLED, COMMENTS, SPELLING, SOURCE, RESTRICTED, PRIVATE, OVERLAY, OVERRIDE -> true;
-      case PLAN, HEALTHY, VARIANT_SIGNATURES -> false;
-      case AUTOMATIC_PTR -> type == AutomaticPtrs.SOURCES;
-    };
-  }
 
   /// A copy is a separate zone. Forward zones apply only to the original zone name.
   private boolean keepsNote(int type) {
@@ -34,7 +26,8 @@ public record SavedZone(ZoneVersion zone, ZoneId as) {
       return as.equals(zone.id());
     }
 
-    return isRestored(type) && (type != AutomaticPtrs.SOURCES || as.origin().equals(zone.origin()));
+    return NoteRule.RESTORED.includes(type)
+        && (type != AutomaticPtrs.SOURCES || as.origin().equals(zone.origin()));
   }
 
   /// Builds the zone to restore. The caller owns one reference to the result.
@@ -52,7 +45,8 @@ public record SavedZone(ZoneVersion zone, ZoneId as) {
         rrsets.read(node);
         var kept = new TreeMap<Integer, RRsetData>();
         for (int i = 0; i < rrsets.count(); i++) {
-          if (!omits.test(owner, rrsets.type(i)) && !isDerived(owner, rrsets.type(i))) {
+          if (!omits.test(owner, rrsets.type(i))
+              && !Ownership.of(zone, owner, rrsets.type(i)).isDerived()) {
             kept.put(rrsets.type(i), rrsets.data(i));
           }
         }
@@ -63,7 +57,7 @@ public record SavedZone(ZoneVersion zone, ZoneId as) {
             builder.record(
                 name, name.length, type, rrset.getValue().ttlSeconds(), data, 0, data.length, 0);
           }
-          if (zone.updated().contains(owner, type)) {
+          if (Ownership.of(zone, owner, type) == Ownership.UPDATE_CLIENT) {
             updated = updated.with(moved.owner(owner), type);
           }
         }
@@ -78,11 +72,6 @@ public record SavedZone(ZoneVersion zone, ZoneId as) {
       version.rememberUpdated(updated);
       return version;
     }
-  }
-
-  private boolean isDerived(DomainName owner, int type) {
-    return SourceRecord.isDerived(zone, owner, type)
-        || type == RrType.PTR && AutomaticPtrs.isAt(zone, owner);
   }
 
   private ZoneNotes notes(MovedApex moved) {
@@ -111,8 +100,10 @@ public record SavedZone(ZoneVersion zone, ZoneId as) {
     return union(before.byOwner().keySet(), after.byOwner().keySet())
         .flatMap(owner ->
             union(before.at(owner).keySet(), after.at(owner).keySet())
-                .filter(
-                    type -> isRestored(type) && !RrType.isPseudo(type) && type != PrivacyMark.TYPE)
+                .filter(type ->
+                    NoteRule.RESTORED.includes(type)
+                        && !RrType.isPseudo(type)
+                        && type != PrivacyMark.TYPE)
                 .map(type ->
                     new RRsetChange(
                         owner, type, before.at(owner).get(type), after.at(owner).get(type))))

@@ -60,7 +60,7 @@ public record SourceRecord(DomainName owner, int type, RRsetData data, Reach rea
   /// Like [#in], but without the records that an overlay inherits together with their derived data.
   public static List<SourceRecord> ownIn(ZoneVersion zone) {
     return in(zone).stream()
-        .filter(source -> !OverlayRules.isInherited(zone, source.owner(), source.type()))
+        .filter(source -> Ownership.of(zone, source.owner(), source.type()) != Ownership.BASE_ZONE)
         .toList();
   }
 
@@ -75,9 +75,7 @@ public record SourceRecord(DomainName owner, int type, RRsetData data, Reach rea
 
   /// Returns whether an RRset or note is maintained by the cluster on behalf of a source record.
   public static boolean isDerived(ZoneVersion zone, DomainName owner, int type) {
-    return NoteKind.isDerived(type)
-        || DERIVED_TYPES.contains(type)
-            && at(zone, owner).filter(it -> it.covers(type)).isPresent();
+    return NoteKind.isDerived(type) || Ownership.of(zone, owner, type) == Ownership.SOURCE_RECORD;
   }
 
   /// Returns whether the name's records of this type are derived from this record. A LUA record

@@ -22,12 +22,7 @@ record SteeringEdit(ZoneVersion base, ZoneDraft draft, ZoneChange edit) {
   /// @param resolve applies the ordinary operations
   /// @throws EditRefused if a source record is invalid or conflicts with other records
   void apply(Consumer<ZoneDraft> resolve) {
-    if (edit instanceof ZoneChange.Update update
-        && update.unsigning() == ZoneChange.Unsigning.NOT_OURS) {
-      resolve.accept(draft);
-      removeAllSources();
-      return;
-    }
+
     if (edit instanceof ZoneChange.Dynamic) {
       operations().forEach(this::checkUpdate);
     }
@@ -93,15 +88,6 @@ record SteeringEdit(ZoneVersion base, ZoneDraft draft, ZoneChange edit) {
 
   private Optional<SourceRecord> formerSource(DomainName owner) {
     return SourceRecord.of(owner, draft.before(owner));
-  }
-
-  /// A zone that has become a secondary zone has only the records of its primary server.
-  private void removeAllSources() {
-    for (var source : SourceRecord.in(base)) {
-      base.notes().at(source.owner()).keySet().stream()
-          .filter(NoteKind::isSteering)
-          .forEach(type -> draft.replace(source.owner(), type, null));
-    }
   }
 
   private void checkUpdate(EditOperation operation) {

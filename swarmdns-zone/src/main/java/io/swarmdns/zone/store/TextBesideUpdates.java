@@ -17,6 +17,15 @@ public record TextBesideUpdates(ZoneVersion version, List<RRsetChange> left) {
   /// @param before the current zone, which the caller keeps alive during the call
   public static TextBesideUpdates of(ZoneVersion text, ZoneVersion before, NameHash hasher) {
     text.rememberNotes(merge(text.notes(), before.notes()));
+    var merged = withUpdates(text, before, hasher);
+    var version = merged.version;
+    version.rememberNotes(
+        CommentPairing.realigned(version.notes(), before, version, new OwnerLookup(hasher)));
+    return merged;
+  }
+
+  private static TextBesideUpdates withUpdates(
+      ZoneVersion text, ZoneVersion before, NameHash hasher) {
     if (before.updated().isEmpty()) {
       return new TextBesideUpdates(text, List.of());
     }
@@ -26,7 +35,7 @@ public record TextBesideUpdates(ZoneVersion version, List<RRsetChange> left) {
     var kept = UpdatedRRsets.NONE;
     for (var key : before.updated().all()) {
       var data = there.get(key.owner(), key.type());
-      if (data != null && !SourceRecord.isDerived(text, key.owner(), key.type())) {
+      if (data != null && !Ownership.of(text, key.owner(), key.type()).isDerived()) {
         kept = kept.with(key.owner(), key.type());
         draft.put(key.owner(), key.type(), data);
       }
@@ -47,16 +56,10 @@ public record TextBesideUpdates(ZoneVersion version, List<RRsetChange> left) {
 
   /// Combines the steering data of the zone file with the other notes of the current zone.
   private static ZoneNotes merge(ZoneNotes text, ZoneNotes current) {
-    var notes = current;
-    for (var name : current.byOwner().entrySet()) {
-      for (int type : name.getValue().keySet()) {
-        boolean isDropped = NoteKind.isSteering(type) || type == AutomaticPtrs.MARK;
-        notes = isDropped ? notes.with(name.getKey(), type, null) : notes;
-      }
-    }
+    var notes = current.filter(NoteRule.KEPT_BY_IMPORT::includes);
     for (var name : text.byOwner().entrySet()) {
       for (var note : name.getValue().entrySet()) {
-        if (NoteKind.isSteering(note.getKey())) {
+        if (NoteRule.IN_ZONE_FILE.includes(note.getKey())) {
           notes = notes.with(name.getKey(), note.getKey(), note.getValue());
         }
       }

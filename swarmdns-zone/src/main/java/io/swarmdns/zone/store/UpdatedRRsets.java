@@ -37,8 +37,10 @@ public record UpdatedRRsets(PSet<Key> all) {
     var now = all;
     for (var change : changes) {
       // SOA and RRSIG are not tracked, because every edit changes the SOA record, and signatures
-      // belong to the RRset that they cover.
-      if (change.type() != RrType.SOA && change.type() != RrType.RRSIG) {
+      // belong to the RRset that they cover, as notes do.
+      if (change.type() != RrType.SOA
+          && change.type() != RrType.RRSIG
+          && !NoteKind.isNote(change.type())) {
         var key = new Key(change.owner(), change.type());
         now = change.byUpdate() && change.after() != null ? now.plus(key) : now.minus(key);
       }

@@ -1,7 +1,9 @@
 package io.swarmdns.zone.store;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import java.util.List;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
@@ -35,6 +37,30 @@ public record ZoneNotes(TreePMap<DomainName, TreePMap<Integer, RRsetData>> byOwn
     return byOwner.tailMap(top, true).keySet().stream()
         .takeWhile(name -> name.isAtOrBelow(top))
         .toList();
+  }
+
+  @Internal
+  @FunctionalInterface
+  public interface Visitor {
+    void visit(DomainName owner, int type, RRsetData note);
+  }
+
+  @Internal
+  public void forEach(Visitor visitor) {
+    byOwner.forEach(
+        (owner, notes) -> notes.forEach((type, note) -> visitor.visit(owner, type, note)));
+  }
+
+  /// Returns the notes of the given types.
+  @Internal
+  public ZoneNotes filter(IntPredicate types) {
+    var kept = this;
+    for (var name : byOwner.entrySet()) {
+      for (int type : name.getValue().keySet()) {
+        kept = types.test(type) ? kept : kept.with(name.getKey(), type, null);
+      }
+    }
+    return kept;
   }
 
   /// Returns a copy with one note set or deleted.

@@ -8,10 +8,11 @@ import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
-import io.swarmdns.authority.state.Resigning;
+import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.DiffRequest;
 import io.swarmdns.proto.HistoryEntry;
+import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.HistoryRequest;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.PlanPiece;
@@ -100,7 +101,10 @@ public final class ChangeRoutes {
     var zone = call.admin().readZone(read.build()).next().getZone();
     var history = HistoryRequest.newBuilder().setOrigin(origin).setPageSize(1_000);
     return call.admin().getHistory(history.build()).getEntriesList().stream()
-        .filter(entry -> !entry.getAutomatic() && !entry.getAuthor().equals(Resigning.AUTHOR))
+        .filter(entry ->
+            !entry.getAutomatic()
+                && ChangeSources.of(entry.getSource(), entry.getAuthor(), entry.getComment())
+                    != Source.SIGNER)
         .map(HistoryEntry::getSerial)
         .findFirst()
         .orElse(zone.getSerial());

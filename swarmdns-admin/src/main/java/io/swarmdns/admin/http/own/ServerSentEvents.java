@@ -183,7 +183,13 @@ public final class ServerSentEvents {
       peerStatuses =
           cluster.workers().invokeAll(questions).stream()
               .filter(answer -> answer.state() == Future.State.SUCCESS)
-              .map(answer -> answer.resultNow().toBuilder().clearNodes().clearWarnings().build())
+              .map(answer ->
+                  answer.resultNow().toBuilder()
+                      .clearNodes()
+                      .clearWarnings()
+                      .clearWarningDetails()
+                      .clearJobs()
+                      .build())
               .toList();
     }
     return peerStatuses;

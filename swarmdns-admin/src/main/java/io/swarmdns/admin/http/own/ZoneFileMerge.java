@@ -3,9 +3,7 @@ package io.swarmdns.admin.http.own;
 import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.authority.edit.ChangesetParser;
-import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.Operations;
-import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.text.MergedRRsets;
@@ -17,10 +15,8 @@ import io.swarmdns.zone.text.TextSource;
 import io.swarmdns.zone.text.ZoneExportReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 
 /// The operations that replace the RRsets in a zone file and keep the rest of the zone.
 record ZoneFileMerge(Operations operations, List<TextProblem> warnings) {
@@ -46,35 +42,11 @@ record ZoneFileMerge(Operations operations, List<TextProblem> warnings) {
       var set = operations.addOperationsBuilder().getSetBuilder();
       set.setOwner(rrset.owner()).setType(rrset.type()).addAllRecords(rrset.records());
       rrset.ttlSeconds().ifPresent(set::setTtlSeconds);
-      if (changesCommentedRecords(call, rrset)) {
-        problems.warning(
-            FILE,
-            0,
-            "%s %s keeps its comments, which may no longer match its records"
-                .formatted(rrset.owner(), rrset.type()),
-            "check the comments after the merge");
-      }
     }
     if (operations.getOperationsCount() == 0) {
       throw ApiException.invalid("the file contains no records to merge");
     }
     return new ZoneFileMerge(
         operations.build(), ChangesetParser.texts(problems, Problem.Severity.WARNING));
-  }
-
-  /// Comments belong to a whole RRset, but clients pair them with its records by position.
-  private static boolean changesCommentedRecords(ApiCall call, MergedRRsets.RRset next) {
-    var request =
-        ReadZoneRequest.newBuilder()
-            .setOrigin(call.zone().toString())
-            .setOwner(next.owner())
-            .setType(next.type());
-    var found = new ArrayList<NotedRRset>();
-    call.admin()
-        .readZone(request.build())
-        .forEachRemaining(piece -> found.addAll(piece.getRrsetsList()));
-    return found.stream()
-        .filter(rrset -> rrset.getCommentsCount() > 0)
-        .anyMatch(rrset -> !Set.copyOf(rrset.getRecordsList()).equals(Set.copyOf(next.records())));
   }
 }

@@ -22,10 +22,11 @@ final class AutoPrimaryRoutes {
   static List<Route> routes() {
     return List.of(
         Route.of(
-            "GET autoprimaries",
-            ALL,
-            "Lists the autoprimaries: primary servers that may create secondary zones by NOTIFY",
-            AutoPrimaryRoutes::list),
+                "GET autoprimaries",
+                ALL,
+                "Lists the autoprimaries: primary servers that may create secondary zones by NOTIFY",
+                AutoPrimaryRoutes::list)
+            .catchingUp(),
         Route.of("POST autoprimaries 201", ALL, "Adds an autoprimary", AutoPrimaryRoutes::add),
         Route.of(
             "DELETE autoprimaries/{ip}/{nameserver} 204",
@@ -35,7 +36,6 @@ final class AutoPrimaryRoutes {
   }
 
   private static void list(ApiCall call) throws IOException {
-    call.catchUp();
     call.reply(
         call.settings().all(SettingKey.Kind.AUTO_PRIMARY).stream()
             .map(Setting::getAutoPrimary)

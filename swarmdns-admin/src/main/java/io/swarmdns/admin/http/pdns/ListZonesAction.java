@@ -40,7 +40,6 @@ final class ListZonesAction {
   }
 
   private void addAll() throws IOException {
-    call.catchUp();
     var placed = call.settings().placedZones().keySet();
     new ApiZonePager(call).forEach(ListZonesRequest.newBuilder().setCurrent(true), this::add);
     if (call.parameter("after").isEmpty() && call.parameter("limit").isEmpty()) {

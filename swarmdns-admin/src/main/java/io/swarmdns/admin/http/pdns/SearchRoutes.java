@@ -25,10 +25,11 @@ final class SearchRoutes {
   static List<Route> routes() {
     return List.of(
         Route.of(
-            "GET search-data?q&max&object_type",
-            ZONES,
-            "Searches zone names, records and comments, with the wildcards * and ?",
-            SearchRoutes::search));
+                "GET search-data?q&max&object_type",
+                ZONES,
+                "Searches zone names, records and comments, with the wildcards * and ?",
+                SearchRoutes::search)
+            .catchingUp());
   }
 
   private static void search(ApiCall call) throws IOException {
@@ -46,7 +47,6 @@ final class SearchRoutes {
               throw ApiException.invalid(
                   "object_type must be one of the following options: all, zone, record, comment");
         };
-    call.catchUp();
     // As in PowerDNS, the limit applies to zones, records and comments separately.
     call.reply(places.stream().flatMap(place -> search(call, place, max).stream()).toList());
   }

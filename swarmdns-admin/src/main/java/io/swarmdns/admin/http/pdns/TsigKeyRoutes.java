@@ -18,6 +18,7 @@ import io.swarmdns.proto.SharedKeyInfo;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The PowerDNS routes for TSIG keys. These are the same keys that `swarmctl key` manages.
 final class TsigKeyRoutes {
@@ -25,33 +26,37 @@ final class TsigKeyRoutes {
   private TsigKeyRoutes() {}
 
   static List<Route> routes() {
-    return List.of(
-        Route.of(
-            "GET tsigkeys", ALL, "Lists the TSIG keys without their secrets", TsigKeyRoutes::list),
-        Route.of(
-            "POST tsigkeys 201",
-            ALL,
-            "Creates a TSIG key with a generated or a given secret",
-            TsigKeyRoutes::create),
-        Route.of(
-            "GET tsigkeys/{id}",
-            ALL,
-            "Returns a TSIG key with its secret, and records the access in the audit log",
-            call -> call.reply(json(call.admin().showKey(keyRequest(call))))),
-        Route.of(
-            "PUT tsigkeys/{id}",
-            ALL,
-            "Changes the name, algorithm or secret of a TSIG key",
-            TsigKeyRoutes::change),
-        Route.of(
-            "DELETE tsigkeys/{id} 204",
-            ALL,
-            "Deletes a TSIG key that is not in use",
-            TsigKeyRoutes::delete));
+    return Stream.of(
+            Route.of(
+                "GET tsigkeys",
+                ALL,
+                "Lists the TSIG keys without their secrets",
+                TsigKeyRoutes::list),
+            Route.of(
+                "POST tsigkeys 201",
+                ALL,
+                "Creates a TSIG key with a generated or a given secret",
+                TsigKeyRoutes::create),
+            Route.of(
+                "GET tsigkeys/{id}",
+                ALL,
+                "Returns a TSIG key with its secret, and records the access in the audit log",
+                call -> call.reply(json(call.admin().showKey(keyRequest(call))))),
+            Route.of(
+                "PUT tsigkeys/{id}",
+                ALL,
+                "Changes the name, algorithm or secret of a TSIG key",
+                TsigKeyRoutes::change),
+            Route.of(
+                "DELETE tsigkeys/{id} 204",
+                ALL,
+                "Deletes a TSIG key that is not in use",
+                TsigKeyRoutes::delete))
+        .map(Route::catchingUp)
+        .toList();
   }
 
   private static KeyRequest keyRequest(ApiCall call) {
-    call.catchUp();
     var name = ApiNames.ofId(call.pathParameter("id")).toString();
     if (call.settings().get(SettingKey.Kind.TSIG_KEY, name).isEmpty()) {
       throw new ApiException(404, "TSIG key with name '" + withoutDot(name) + "' not found");
@@ -60,7 +65,6 @@ final class TsigKeyRoutes {
   }
 
   private static void list(ApiCall call) throws IOException {
-    call.catchUp();
     call.reply(
         call.admin().listKeys(ListKeysRequest.getDefaultInstance()).getKeysList().stream()
             .map(TsigKeyRoutes::json)
@@ -69,7 +73,6 @@ final class TsigKeyRoutes {
 
   private static void create(ApiCall call) throws IOException, InterruptedException {
     var fields = call.readJson();
-    call.catchUp();
     var name = ApiNames.of(fields.text("name")).toString();
     var algorithm = fields.text("algorithm", "");
     if (fields.text("key", "").isEmpty() && isUnknown(algorithm)) {

@@ -2,19 +2,18 @@ package io.swarmdns.admin.http.pdns;
 
 import static io.swarmdns.admin.http.Route.RequiredScope.ALL;
 
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.rpc.ApiKeys;
-import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.admin.view.ViewOrder;
-import io.swarmdns.admin.view.ViewValidator;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.AdminPolicy;
+import io.swarmdns.proto.PutViewsRequest;
 import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.View;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
@@ -22,7 +21,6 @@ import io.swarmdns.zone.text.Prefix;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
@@ -35,37 +33,43 @@ final class ViewRoutes {
   /// Clients such as Terraform send many changes at once, which would conflict with each other.
   private static final ReentrantLock CHANGES = new ReentrantLock();
 
+  private static final int ATTEMPTS_MAX = 5;
+
   private ViewRoutes() {}
 
   static List<Route> routes() {
-    return List.of(
-        Route.of("GET views", ALL, "Lists the views that have or refer to zones", ViewRoutes::list),
-        Route.of(
-            "GET views/{view}",
-            ALL,
-            "Lists a view's own zones and its references",
-            ViewRoutes::show),
-        Route.of(
-            "POST views/{view} 204",
-            ALL,
-            "Makes a view refer to a zone, and creates the view if necessary",
-            ViewRoutes::add),
-        Route.of(
-            "DELETE views/{view}/{id} 204",
-            ALL,
-            "Removes a view's reference to a zone",
-            ViewRoutes::remove),
-        Route.of("GET networks", ALL, "Lists the networks with their views", ViewRoutes::networks),
-        Route.of(
-            "GET networks/{ip}/{prefixlen}",
-            ALL,
-            "Returns the view of a network",
-            ViewRoutes::showNetwork),
-        Route.of(
-            "PUT networks/{ip}/{prefixlen} 204",
-            ALL,
-            "Assigns a network to a view, or removes the network if the view is empty",
-            ViewRoutes::assignNetwork));
+    return Stream.of(
+            Route.of(
+                "GET views", ALL, "Lists the views that have or refer to zones", ViewRoutes::list),
+            Route.of(
+                "GET views/{view}",
+                ALL,
+                "Lists a view's own zones and its references",
+                ViewRoutes::show),
+            Route.of(
+                "POST views/{view} 204",
+                ALL,
+                "Makes a view refer to a zone, and creates the view if necessary",
+                ViewRoutes::add),
+            Route.of(
+                "DELETE views/{view}/{id} 204",
+                ALL,
+                "Removes a view's reference to a zone",
+                ViewRoutes::remove),
+            Route.of(
+                "GET networks", ALL, "Lists the networks with their views", ViewRoutes::networks),
+            Route.of(
+                "GET networks/{ip}/{prefixlen}",
+                ALL,
+                "Returns the view of a network",
+                ViewRoutes::showNetwork),
+            Route.of(
+                "PUT networks/{ip}/{prefixlen} 204",
+                ALL,
+                "Assigns a network to a view, or removes the network if the view is empty",
+                ViewRoutes::assignNetwork))
+        .map(Route::catchingUp)
+        .toList();
   }
 
   /// Creates the view of a new zone if it is missing. The view matches no clients yet.
@@ -78,7 +82,6 @@ final class ViewRoutes {
   }
 
   private static void list(ApiCall call) throws IOException {
-    call.catchUp();
     var names = new TreeSet<String>();
     allZones(call).filter(zone -> !zone.isInDefaultView()).forEach(zone -> names.add(zone.view()));
     call.settings().views().stream()
@@ -95,7 +98,6 @@ final class ViewRoutes {
   }
 
   private static void show(ApiCall call) throws IOException {
-    call.catchUp();
     var name = call.pathParameter("view");
     var zones = new TreeSet<ZoneId>();
     call.settings()
@@ -177,7 +179,6 @@ final class ViewRoutes {
   }
 
   private static Map<Prefix, String> table(ApiCall call) {
-    call.catchUp();
     return new NetworkTable(call.settings().views()).entries();
   }
 
@@ -230,31 +231,25 @@ final class ViewRoutes {
   private static void change(ApiCall call, UnaryOperator<List<View>> update)
       throws InterruptedException {
     call.requireLevel(AdminPolicy.Level.OWNER, "changing views and networks");
-    call.catchUp();
     DnssecFields.requireUpgraded(call, "using views");
     CHANGES.lockInterruptibly();
     try {
-      call.cluster()
-          .settingsWriter()
-          .change(
-              ApiKeys.author(call.key()),
-              now -> {
-                var change = SettingsChange.newBuilder().addAllExpected(now.all(Kind.VIEW));
-                var views = update.apply(now.views());
-                ViewValidator.checkLimits(views);
-                for (var view : views) {
-                  var setting =
-                      SettingsChanges.setting(Kind.VIEW, view.getName()).setView(view).build();
-                  var before = now.get(Kind.VIEW, view.getName());
-                  if (before.isEmpty()) {
-                    change.addAbsent(setting.getKey());
-                  }
-                  if (!before.equals(Optional.of(setting))) {
-                    change.addSet(setting);
-                  }
-                }
-                return Optional.of(change).filter(_ -> change.getSetCount() > 0);
-              });
+      for (int attempt = 1; ; attempt++) {
+        var views = call.settings().views();
+        try {
+          call.admin()
+              .putViews(
+                  PutViewsRequest.newBuilder()
+                      .addAllExpected(views)
+                      .addAllViews(update.apply(views))
+                      .build());
+          return;
+        } catch (StatusRuntimeException e) {
+          if (e.getStatus().getCode() != Status.Code.ABORTED || attempt == ATTEMPTS_MAX) {
+            throw e;
+          }
+        }
+      }
     } finally {
       CHANGES.unlock();
     }

@@ -33,10 +33,11 @@ final class ZoneRoutes {
             "Changes RRsets of a zone atomically",
             call -> new PatchZoneAction(call).handle()),
         Route.of(
-            "GET zones?zone&dnssec&after&limit",
-            RECORDS,
-            "Lists all zones that the API key may access",
-            call -> new ListZonesAction(call).handle()),
+                "GET zones?zone&dnssec&after&limit",
+                RECORDS,
+                "Lists all zones that the API key may access",
+                call -> new ListZonesAction(call).handle())
+            .catchingUp(),
         Route.of("POST zones?rrsets 201", ZONES, "Creates a zone", CreateZoneAction::handle),
         Route.of(
             "GET zones/{zone}?rrsets&rrset_name&rrset_type&include_disabled",

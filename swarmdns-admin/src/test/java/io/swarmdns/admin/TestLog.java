@@ -1,5 +1,7 @@
 package io.swarmdns.admin;
 
+import com.google.protobuf.ByteString;
+import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.gossip.log.CommittedEntries;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogListener;
@@ -10,6 +12,7 @@ import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.gossip.log.MemberChange;
 import io.swarmdns.gossip.log.NotLeaderException;
 import io.swarmdns.gossip.log.ReplicatedLog;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,30 +24,90 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/// An in-memory log for a single node, which commits and applies each entry immediately. Tests can
-/// make the node lose its leadership.
-public final class OneNodeLog implements ReplicatedLog {
+/// One node's copy of an in-memory log, which commits each entry immediately. Tests can make the
+/// node lose its leader, or pause the copy.
+public final class TestLog implements ReplicatedLog {
   static final String PEER = "n1.1";
   private static final int ENTRY_BYTES_MAX = 1 << 20;
 
   private final LogStateMachine machine;
+  private final String node;
+  private final SharedEntries shared;
+  private final List<LogListener> listeners = new CopyOnWriteArrayList<>();
+  private boolean isPaused;
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("log").factory());
   private volatile Set<LogMember> members =
       Set.of(new LogMember(PEER, "127.0.0.1", 3, LogMember.Vote.VOTER));
-  private final List<CommittedEntries.Entry> entries = new CopyOnWriteArrayList<>();
+
   private volatile boolean leader = true;
   private volatile boolean remembersLeader;
   private volatile LogHealth health = new LogHealth.Ok();
   private volatile long index = -1;
 
-  OneNodeLog(LogStateMachine machine) {
+  TestLog(String node, LogStateMachine machine, SharedEntries shared) {
+    this.node = node;
     this.machine = machine;
+    this.shared = shared;
     machine.clear();
+  }
+
+  /// Restores the snapshot, applies the later entries, and follows the leader from then on.
+  synchronized void open() throws IOException {
+    var snapshot = shared.snapshot;
+    if (snapshot.isPresent()) {
+      machine.restore(
+          snapshot.get().bytes().newInput(), snapshot.get().index(), snapshot.get().term());
+      index = snapshot.get().index();
+    }
+    shared.copies.add(this);
+    applyEntries();
+  }
+
+  /// Replaces the snapshot of all copies with this node's state.
+  public synchronized void takeSnapshot() throws IOException {
+    try (var snapshot = machine.snapshot().orElseThrow();
+        var out = ByteString.newOutput()) {
+      snapshot.writeTo(out);
+      shared.snapshot =
+          Optional.of(new SharedEntries.Snapshot(shared.term, index, out.toByteString()));
+    }
+  }
+
+  public synchronized void pause() {
+    isPaused = true;
+  }
+
+  public synchronized void resume() {
+    isPaused = false;
+    applyEntries();
+  }
+
+  private synchronized void applyEntries() {
+    while (!isPaused && index + 1 < shared.entries.size()) {
+      var entry = shared.entries.get((int) index + 1);
+      machine.apply(entry.term(), entry.index(), entry.bytes());
+      index++;
+    }
+  }
+
+  private boolean leads() {
+    return leader && shared.leader().equals(node);
+  }
+
+  void announceLeader() {
+    for (var listener : listeners) {
+      listener.leadershipLost(shared.term - 1);
+      listener.leaderChanged();
+      if (leads()) {
+        listener.leadershipGained(shared.term);
+      }
+    }
   }
 
   public void leader(boolean now) {
     leader = now;
+    announceLeader();
   }
 
   /// Keeps reporting a leader that has gone silent, as a non-voting member does.
@@ -66,16 +129,16 @@ public final class OneNodeLog implements ReplicatedLog {
     if (entry.length < 1 || entry.length > ENTRY_BYTES_MAX) {
       throw new IllegalArgumentException("invalid log entry size: " + entry.length + " bytes");
     }
-    if (!leader) {
+    if (!leads()) {
       return CompletableFuture.failedFuture(new NotLeaderException(Optional.empty()));
     }
     return CompletableFuture.supplyAsync(
         () -> {
-          long at = entries.size();
-          // The entry is stored first, because applying it acknowledges the edit to the client.
-          entries.add(new CommittedEntries.Entry(1, at, entry));
-          machine.apply(1, at, entry);
-          index = at;
+          long at = shared.entries.size();
+          shared.entries.add(new CommittedEntries.Entry(shared.term, at, entry));
+          // The leader comes last, because applying the entry there acknowledges the edit.
+          shared.copies.stream().filter(copy -> copy != this).forEach(TestLog::applyEntries);
+          applyEntries();
           return at;
         },
         thread);
@@ -89,10 +152,10 @@ public final class OneNodeLog implements ReplicatedLog {
   @Override
   public LogStatus status() {
     return new LogStatus(
-        leader ? LogRole.LEADER : LogRole.FOLLOWER,
-        leader || remembersLeader ? Optional.of(PEER) : Optional.empty(),
+        leads() ? LogRole.LEADER : LogRole.FOLLOWER,
+        leader || remembersLeader ? Optional.of(PeerIds.of(shared.leader(), 1)) : Optional.empty(),
         leader ? OptionalLong.of(0) : OptionalLong.empty(),
-        1,
+        shared.term,
         index,
         index,
         -1,
@@ -103,7 +166,10 @@ public final class OneNodeLog implements ReplicatedLog {
 
   @Override
   public void subscribe(LogListener listener) {
-    thread.execute(() -> listener.leadershipGained(1));
+    listeners.add(listener);
+    if (leads()) {
+      listener.leadershipGained(shared.term);
+    }
   }
 
   @Override
@@ -127,13 +193,15 @@ public final class OneNodeLog implements ReplicatedLog {
   @Override
   public Optional<CommittedEntries> committedAfter(long after, long bytesMax) {
     // A sublist of the live list would become invalid at the next commit.
-    var all = List.copyOf(entries);
+    var all = List.copyOf(shared.entries);
     var found = all.subList((int) after + 1, all.size());
     return Optional.of(new CommittedEntries(after, all.size() - 1, found));
   }
 
   @Override
   public void close() {
+    shared.copies.remove(this);
+    pause();
     thread.shutdown();
   }
 }

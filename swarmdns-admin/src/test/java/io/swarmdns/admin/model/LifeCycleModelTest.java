@@ -1,0 +1,72 @@
+package io.swarmdns.admin.model;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.zone.store.NoteKind;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Combines the features of zones with the operations on them, and compares the cluster with a
+/// [Model] after each step.
+///
+/// The properties `model.first` and `model.seeds` select other seeds; see `scripts/soak model`.
+class LifeCycleModelTest {
+  private static final int SEEDS_IN_CI = 64;
+
+  /// A run often waits for other threads, so several runs share the processors.
+  private static final int PARALLEL_RUNS = 4;
+
+  /// Shortening a sequence takes many runs.
+  private static final int FAILURES_MAX = Integer.getInteger("model.failures", 1);
+
+  @Test
+  @Timeout(value = 4, unit = TimeUnit.HOURS)
+  void theClusterBehavesLikeTheModel(@TempDir Path directory) throws Exception {
+    long first = Long.getLong("model.first", 0);
+    int count = Integer.getInteger("model.seeds", SEEDS_IN_CI);
+    var authority = ClusterCa.found(InstantSource.system()).authority();
+    Set<Enum<?>> seen = ConcurrentHashMap.newKeySet();
+    var failures = new CopyOnWriteArrayList<Throwable>();
+    try (var runs = Executors.newFixedThreadPool(PARALLEL_RUNS)) {
+      LongStream.range(first, first + count)
+          .forEach(seed ->
+              runs.execute(() -> {
+                try {
+                  if (failures.size() < FAILURES_MAX) {
+                    new ModelRun(seed, directory, authority, seen).check();
+                  }
+                } catch (Exception | AssertionError e) {
+                  failures.add(e);
+                }
+              }));
+    }
+    assertAll(
+        failures.stream()
+            .map(failure ->
+                () -> {
+                  throw failure;
+                }));
+
+    var missing =
+        Stream.<Enum<?>[]>of(NoteKind.values(), Kind.values(), ModelOperation.values())
+            .flatMap(Arrays::stream)
+            .filter(each ->
+                !seen.contains(each) && each != Kind.KIND_UNSPECIFIED && each != Kind.UNRECOGNIZED)
+            .toList();
+    assertTrue(count < SEEDS_IN_CI || missing.isEmpty(), "no seed has generated " + missing);
+  }
+}

@@ -1,0 +1,242 @@
+package io.swarmdns.admin.model;
+
+import io.swarmdns.admin.model.ModelRRset.Key;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The authored records, notes and settings of a cluster. Everything derived is computed naively on
+/// request.
+final class Model {
+  static final String BASE = "a.test.";
+  static final String OTHER = "b.test.";
+  static final String IN_VIEW = BASE + ".office";
+  static final String REVERSE = "2.0.192.in-addr.arpa.";
+  static final List<String> ZONES = List.of(BASE, OTHER, IN_VIEW, REVERSE);
+  static final String OFFERED_CATALOG = "offered.test.";
+  static final String FOLLOWED_CATALOG = "followed.test.";
+  static final String MEMBER = "member.test.";
+
+  /// The owner of all ALIAS targets, which never has a source record itself.
+  static final String TARGET = "www";
+
+  static final String OFFICE_ADDRESS = "203.0.113.99";
+
+  final Map<String, ModelZone> zones = new TreeMap<>();
+  final Map<String, ModelZone> deleted = new TreeMap<>();
+
+  /// The names that may have the DNSSEC keys of several zones.
+  final Set<String> everDeletedWithKeys = new TreeSet<>();
+
+  /// The settings that no zone depends on.
+  final Map<SettingKey, Setting> settings = new HashMap<>();
+
+  /// The targets of the pool `web`.
+  Set<String> pool = Set.of("203.0.113.1", "203.0.113.2");
+
+  boolean offersCatalog;
+  boolean followsCatalog;
+  boolean hasMember;
+
+  /// The target whose health check fails.
+  String downTarget = "";
+
+  /// A kind of client, with its IPv4 address.
+  enum Client {
+    OUTSIDE(0xc6336401),
+    PARTNER(0xac100001),
+    GUEST(0x0a000001),
+    STAFF(0x0a010001);
+
+    final long address;
+
+    Client(int address) {
+      this.address = 0xffff_0000_0000L | Integer.toUnsignedLong(address);
+    }
+
+    static Client trustedFor(String zone) {
+      return zone.equals(IN_VIEW) ? STAFF : PARTNER;
+    }
+
+    boolean isInOffice() {
+      return this == GUEST || this == STAFF;
+    }
+
+    boolean hasGrant() {
+      return this == PARTNER || this == STAFF;
+    }
+  }
+
+  Model copy() {
+    var copy = new Model();
+    zones.forEach((id, zone) -> copy.zones.put(id, zone.copy()));
+    deleted.forEach((id, zone) -> copy.deleted.put(id, zone.copy()));
+    copy.settings.putAll(settings);
+    copy.pool = pool;
+    copy.everDeletedWithKeys.addAll(everDeletedWithKeys);
+    copy.offersCatalog = offersCatalog;
+    copy.followsCatalog = followsCatalog;
+    copy.hasMember = hasMember;
+    copy.downTarget = downTarget;
+    return copy;
+  }
+
+  static String origin(String id) {
+    return id.equals(IN_VIEW) ? BASE : id;
+  }
+
+  static List<String> owners(String id) {
+    return id.equals(REVERSE) ? List.of("1", "2", "3") : List.of(TARGET, "app", "db");
+  }
+
+  static List<String> plainTypes(String id) {
+    return List.of(id.equals(REVERSE) ? "PTR" : "A", "TXT");
+  }
+
+  static List<Key> keys(String id) {
+    return owners(id).stream()
+        .flatMap(owner ->
+            Stream.concat(plainTypes(id).stream(), Key.SOURCE_TYPES.stream())
+                .map(type -> new Key(owner, type)))
+        .filter(key -> !key.isSource() || !(id.equals(REVERSE) || key.owner().equals(TARGET)))
+        .toList();
+  }
+
+  ModelZone zone(String id) {
+    return Objects.requireNonNull(zones.get(id));
+  }
+
+  Optional<ModelZone> overlayOf(String id) {
+    return Optional.ofNullable(zones.get(IN_VIEW))
+        .filter(zone -> zone.isOverlay && id.equals(BASE));
+  }
+
+  boolean isSigned(String id) {
+    return zone(zone(id).isOverlay ? BASE : id).isSigned;
+  }
+
+  void makePrivate(String id) {
+    zone(id).isPrivate = true;
+    overlayOf(id).ifPresent(overlay -> overlay.isPrivate = true);
+  }
+
+  /// Returns an authored RRset, which an overlay may inherit.
+  ModelRRset get(String id, Key key) {
+    var zone = zone(id);
+    if (!zone.isOverlay || zone.rrsets.containsKey(key)) {
+      return zone.get(key);
+    }
+    boolean conflicts =
+        (zone.source(key.owner()).isPresent() && !key.type().equals("TXT"))
+            || (key.isSource() && zone.rrsets.containsKey(new Key(key.owner(), "A")));
+    return conflicts ? ModelRRset.NONE : zone(BASE).get(key).withUpdateMark(false);
+  }
+
+  /// Writes an RRset. Deleting an override that hides nothing leaves no trace.
+  void put(String id, Key key, ModelRRset rrset) {
+    var zone = zone(id);
+    boolean isNeeded =
+        zone.isOverlay
+            ? rrset.exists()
+                || !rrset.equals(zone(BASE).get(key))
+                || (key.type().equals("A") && zone(BASE).source(key.owner()).isPresent())
+            : !rrset.equals(ModelRRset.NONE);
+    if (isNeeded) {
+      zone.rrsets.put(key, rrset);
+    } else {
+      zone.rrsets.remove(key);
+    }
+  }
+
+  Optional<Key> source(String id, String owner) {
+    return keys(id).stream()
+        .filter(key -> key.owner().equals(owner) && key.isSource() && get(id, key).exists())
+        .findFirst();
+  }
+
+  /// Returns the zone that answers a client.
+  Optional<String> visibleZone(String origin, Client client) {
+    return closest(origin, client, id -> client.hasGrant() || !zone(id).isPrivate);
+  }
+
+  private Optional<String> closest(String origin, Client client, Predicate<String> isVisible) {
+    return (client.isInOffice() ? Stream.of(origin + ".office", origin) : Stream.of(origin))
+        .filter(zones::containsKey)
+        .filter(isVisible)
+        .findFirst();
+  }
+
+  /// Returns the records that a zone serves; empty for an ALIAS record that cannot be resolved,
+  /// which keeps its former addresses.
+  Optional<Set<String>> answer(String id, Key key, Client client) {
+    var source = source(id, key.owner()).filter(_ -> key.type().equals("A"));
+    if (source.isEmpty()) {
+      return Optional.of(
+          key.type().equals("PTR") && !get(id, key).exists()
+              ? automaticPtrs(key.owner())
+              : get(id, key).records());
+    }
+    if (source.get().type().equals("ALIAS")) {
+      return resolve(zone(id).rrsets.containsKey(source.get()) ? id : BASE, source.get());
+    }
+    var healthy =
+        pool.stream().filter(target -> !target.equals(downTarget)).collect(Collectors.toSet());
+    return Optional.of(
+        source.get().type().equals("STEER") && client.isInOffice()
+            ? Set.of(OFFICE_ADDRESS)
+            : healthy.isEmpty() ? pool : healthy);
+  }
+
+  private Optional<Set<String>> resolve(String id, Key alias) {
+    var origin = get(id, alias).records().iterator().next().substring(TARGET.length() + 1);
+    return closest(
+            origin, Client.trustedFor(id), target -> target.equals(id) || !zone(target).isPrivate)
+        .map(target -> get(target, new Key(TARGET, "A")).records())
+        .filter(addresses -> !addresses.isEmpty());
+  }
+
+  /// The leader may refuse a change that writes such a record.
+  boolean hasUnresolvedAlias(String id) {
+    return zones.containsKey(id)
+        && zone(id).rrsets.keySet().stream()
+            .anyMatch(key ->
+                key.type().equals("ALIAS") && get(id, key).exists() && resolve(id, key).isEmpty());
+  }
+
+  Set<String> automaticPtrs(String owner) {
+    return zone(REVERSE).ptrSources.stream()
+        .filter(id -> zones.containsKey(id) && (zone(REVERSE).isPrivate || !zone(id).isPrivate))
+        .flatMap(id ->
+            owners(id).stream()
+                .filter(host -> get(id, new Key(host, "A")).records().contains("192.0.2." + owner))
+                .map(host -> host + "." + id))
+        .collect(Collectors.toSet());
+  }
+
+  /// Returns whether a public reverse zone names a private forward zone, which the leader may
+  /// refuse.
+  boolean hasHiddenPtrSource(String id) {
+    return zones.containsKey(id)
+        && !zone(id).isPrivate
+        && zone(id).ptrSources.stream()
+            .map(source -> zones.getOrDefault(source, deleted.get(source)))
+            .anyMatch(source -> source != null && source.isPrivate);
+  }
+
+  Set<String> catalogMembers() {
+    return Stream.concat(
+            zones.keySet().stream().filter(id -> !id.equals(IN_VIEW) && !zone(id).isPrivate),
+            Stream.of(MEMBER).filter(_ -> hasMember))
+        .collect(Collectors.toSet());
+  }
+}

@@ -1,0 +1,314 @@
+package io.swarmdns.admin.model;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.admin.model.ModelRRset.Key;
+import io.swarmdns.authority.state.SteeringSettings;
+import io.swarmdns.proto.NotedRRset;
+import io.swarmdns.proto.RRsetComment;
+import io.swarmdns.proto.ReadZoneRequest;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.sign.DnssecValidator;
+import io.swarmdns.zone.sign.SignatureVerifier;
+import io.swarmdns.zone.store.AutomaticPtrs;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.VersionStamp;
+import io.swarmdns.zone.store.ZoneDigest;
+import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.RecordTypes;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.xbill.DNS.DNSKEYRecord;
+import org.xbill.DNS.DNSSEC;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
+
+/// Compares an idle cluster with the model.
+final class ModelChecks {
+  private final ModelCluster cluster;
+  private final Map<String, IxfrConsumer> consumers = new HashMap<>();
+  private final Map<String, VersionStamp> checked = new HashMap<>();
+  private final Set<List<?>> verified = new HashSet<>();
+
+  /// The kinds of notes and settings that have occurred.
+  final Set<Enum<?>> seen = new HashSet<>();
+
+  ModelChecks(ModelCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  void check(Model model) throws Exception {
+    checkReplicas();
+    checkSettings(model);
+    checked.keySet().retainAll(model.zones.keySet());
+    consumers
+        .keySet()
+        .removeIf(id -> !model.zones.containsKey(id) && !model.deleted.containsKey(id));
+    for (var id : Model.ZONES) {
+      var zone = model.zones.get(id);
+      assertEquals(
+          zone == null ? OptionalInt.empty() : OptionalInt.of(zone.group),
+          cluster.holder().node.context.locator().groupOf(ZoneId.parse(id)),
+          "the group of " + id);
+      if (zone != null) {
+        try (var held = cluster.lease(id)) {
+          checkContent(model, id, held.get());
+          checkTransfers(model, id, held.get());
+          zone.versions.put(held.get().serial(), zone.copy());
+        }
+      }
+    }
+    for (var client : Model.Client.values()) {
+      for (var origin : List.of(Model.BASE, Model.OTHER, Model.REVERSE)) {
+        checkAnswers(model, origin, client);
+      }
+    }
+    checkCatalogs(model);
+  }
+
+  /// Returns the serials and digests of all zones.
+  List<ByteString> digests() {
+    return cluster.holder().node.groups.values().stream()
+        .map(group -> group.state.position().digest())
+        .map(digest -> digest.isEmpty() ? ByteString.copyFrom(new byte[ZoneDigest.BYTES]) : digest)
+        .toList();
+  }
+
+  private void checkReplicas() {
+    cluster
+        .node("n1")
+        .node
+        .groups
+        .forEach((number, one) -> {
+          var other = cluster.holder().group(number);
+          assertEquals(
+              one.state.position(), other.state.position(), "the position of group " + number);
+          assertEquals(
+              one.state.settings(), other.state.settings(), "the settings of group " + number);
+          for (var zone : one.store.current().zones()) {
+            var copy = Objects.requireNonNull(other.store.current().get(zone.id())).current();
+            assertEquals(
+                zone.current().notes().byOwner(),
+                copy.notes().byOwner(),
+                "the replicated notes of " + zone.id());
+            assertEquals(
+                zone.current().updated(),
+                copy.updated(),
+                "the replicated UPDATE marks of " + zone.id());
+          }
+        });
+  }
+
+  private void checkSettings(Model model) {
+    var settings = cluster.settings();
+    settings.all().forEach(setting -> seen.add(setting.getKey().getKind()));
+    for (var sample : SettingSamples.ALL) {
+      var key = sample.setting().getKey();
+      assertEquals(
+          model.settings.get(key),
+          settings.get(key.getKind(), key.getName()).orElse(null),
+          key.getKind().name());
+    }
+    for (var id : Model.ZONES) {
+      var zone = model.zones.getOrDefault(id, new ModelZone());
+      assertEquals(
+          zone.hasMetadata,
+          settings.get(Kind.ZONE_METADATA, id).isPresent(),
+          "the metadata of " + id);
+      assertEquals(
+          zone.hasOwnPool,
+          new SteeringSettings(settings).resolve(Kind.POOL, id, "own").isPresent(),
+          "the pool of " + id);
+      assertEquals(
+          zone.isSecondary,
+          settings.get(Kind.PRIMARY_SOURCE, id).isPresent(),
+          "the primary server of " + id);
+    }
+  }
+
+  private List<NotedRRset> read(String id) {
+    var rrsets = new ArrayList<NotedRRset>();
+    cluster
+        .holder()
+        .node
+        .admin()
+        .readZone(ReadZoneRequest.newBuilder().setOrigin(id).build())
+        .forEachRemaining(piece -> rrsets.addAll(piece.getRrsetsList()));
+    return rrsets;
+  }
+
+  private void checkContent(Model model, String id, ZoneVersion version) {
+    var zone = model.zone(id);
+    var actual = new TreeMap<Key, ModelRRset>();
+    var overrides = new TreeSet<Key>();
+    var expected = new TreeMap<Key, ModelRRset>();
+    for (var rrset : read(id)) {
+      if (!Set.of("SOA", "NS").contains(rrset.getType())) {
+        actual.put(key(rrset.getOwner(), rrset.getType()), convert(rrset, version));
+      }
+    }
+    version
+        .notes()
+        .byOwner()
+        .forEach((owner, notes) ->
+            notes
+                .keySet()
+                .forEach(type -> {
+                  Arrays.stream(NoteKind.values())
+                      .filter(kind -> kind.has(type))
+                      .forEach(seen::add);
+                  if (NoteKind.OVERRIDE.has(type)) {
+                    overrides.add(
+                        key(owner.toString(), RecordTypes.name(NoteKind.recordType(type))));
+                  }
+                }));
+    Model.keys(id).forEach(key -> expected.put(key, model.get(id, key).shown()));
+    expected.values().removeIf(ModelRRset.NONE::equals);
+    assertEquals(expected, actual, "the content of " + id);
+    assertEquals(zone.isOverlay, version.isOverlay(), "the overlay mark of " + id);
+    assertEquals(
+        zone.isOverlay ? zone.rrsets.keySet() : Set.of(), overrides, "the overrides of " + id);
+    assertEquals(
+        zone.ptrSources,
+        AutomaticPtrs.sources(version).stream().map(ZoneId::toString).collect(Collectors.toSet()),
+        "the forward zones of " + id);
+  }
+
+  private static Key key(String owner, String type) {
+    return new Key(owner.substring(0, owner.indexOf('.')), type);
+  }
+
+  private static ModelRRset convert(NotedRRset rrset, ZoneVersion zone) {
+    int restriction = NoteKind.RESTRICTED.on(RecordTypes.parse(rrset.getType()).orElseThrow());
+    return new ModelRRset(
+        standard(rrset.getRecordsList()),
+        standard(rrset.getDisabledList()),
+        rrset.getCommentsList().stream().map(RRsetComment::getContent).toList(),
+        rrset.getRecordsList().contains(ModelRRset.SPELLED)
+            || rrset.getDisabledList().contains(ModelRRset.SPELLED),
+        zone.notes().at(DomainName.parse(rrset.getOwner())).containsKey(restriction),
+        rrset.getByUpdate());
+  }
+
+  private static Set<String> standard(List<String> records) {
+    return records.stream()
+        .map(text -> text.replace(ModelRRset.SPELLED, ModelRRset.STANDARD))
+        .collect(Collectors.toSet());
+  }
+
+  private void checkTransfers(Model model, String id, ZoneVersion version) throws IOException {
+    var zone = model.zone(id);
+    if (zone.versions.isEmpty() && zone.isSecondary) {
+      consumers.remove(id); // A new primary server can lower the serial.
+      checked.remove(id);
+    }
+    var consumer = consumers.computeIfAbsent(id, IxfrConsumer::new);
+    var stamp = VersionStamp.of(version);
+    if (!stamp.equals(checked.put(id, stamp))) {
+      consumer.refresh(cluster.holder());
+      if (version.isSigned()) {
+        var validator =
+            new DnssecValidator(
+                this::verifyOnce,
+                cluster.holder().node.context.clock().instant(),
+                Integer.MAX_VALUE);
+        assertEquals(List.of(), validator.validate(version).problems(), "the signatures of " + id);
+      }
+    }
+    assertEquals(model.isSigned(id), consumer.hasDnssec(), "the DNSSEC records of " + id);
+    for (var owner : Model.owners(id)) {
+      var name = owner + "." + Model.origin(id);
+      model
+          .answer(id, new Key(owner, "A"), Model.Client.PARTNER)
+          .ifPresent(expected ->
+              assertEquals(
+                  expected,
+                  consumer.addresses(name),
+                  "the transferred addresses of " + owner + " in " + id));
+    }
+  }
+
+  private boolean verifyOnce(byte[] key, byte[] message, byte[] signature) {
+    return !verified.add(Stream.of(key, message, signature).map(ByteString::copyFrom).toList())
+        || SignatureVerifier.STANDARD.verifies(key, message, signature);
+  }
+
+  private void checkAnswers(Model model, String origin, Model.Client client) throws Exception {
+    var id = model.visibleZone(origin, client);
+    // The first node must also hide the private zones that it does not hold.
+    var node =
+        id.filter(each -> model.zone(each).group == ModelCluster.LAST_GROUP).isPresent()
+                || client.hasGrant()
+            ? cluster.holder()
+            : cluster.node("n1");
+    if (id.isEmpty()) {
+      assertEquals(
+          Rcode.REFUSED,
+          cluster.holder().query(origin, Type.SOA, client).getRcode(),
+          origin + " for " + client);
+      return;
+    }
+    for (var key : Model.keys(origin).stream().filter(each -> !each.isSource()).toList()) {
+      var response = node.query(key.owner() + "." + origin, Type.value(key.type()), client);
+      var question = key + " in " + id.get() + " for " + client;
+      var rrsets = response.getSectionRRsets(Section.ANSWER);
+      var actual =
+          rrsets.stream()
+              .flatMap(rrset -> rrset.rrs().stream())
+              .map(Record::rdataToString)
+              .collect(Collectors.toSet());
+      assertTrue(response.getHeader().getFlag(Flags.AA), "authority of " + question);
+      model
+          .answer(id.get(), key, client)
+          .ifPresent(expected -> assertEquals(expected, actual, question));
+      for (var rrset : rrsets) {
+        assertEquals(
+            model.isSigned(id.get()), !rrset.sigs().isEmpty(), "the signature of " + question);
+        if (model.isSigned(id.get())
+            && model.source(id.get(), key.owner()).isPresent()
+            && verified.add(List.of(actual, rrset.sigs()))) {
+          var dnskey =
+              (DNSKEYRecord)
+                  node.query(origin, Type.DNSKEY, client).getSection(Section.ANSWER).getFirst();
+          DNSSEC.verify(
+              rrset, rrset.sigs().getFirst(), dnskey, node.node.context.clock().instant());
+        }
+      }
+    }
+  }
+
+  private void checkCatalogs(Model model) {
+    assertEquals(
+        model.hasMember,
+        cluster.holder().node.context.locator().groupOf(ZoneId.parse(Model.MEMBER)).isPresent(),
+        "the catalog's member");
+    if (model.offersCatalog) {
+      assertEquals(
+          model.catalogMembers(),
+          read(Model.OFFERED_CATALOG).stream()
+              .filter(rrset -> rrset.getType().equals("PTR"))
+              .map(rrset -> rrset.getRecords(0))
+              .collect(Collectors.toSet()),
+          "the offered catalog");
+    }
+  }
+}

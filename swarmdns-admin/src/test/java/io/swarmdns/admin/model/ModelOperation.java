@@ -1,0 +1,70 @@
+package io.swarmdns.admin.model;
+
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/// The operations that the model test draws, with their relative frequencies.
+@SuppressWarnings("ImmutableEnumChecker") // The actions are static methods.
+enum ModelOperation {
+  EDIT(6, RecordOperations::edit),
+  PATCH(8, RecordOperations::patch),
+  UPDATE(4, RecordOperations::update),
+  MERGE(2, RecordOperations::merge),
+  DELETE_NAME(2, RecordOperations::deleteName),
+  STEER(4, RecordOperations::steer),
+  RENAME(3, RecordOperations::rename),
+  RESET_OVERRIDES(1, RecordOperations::resetOverrides),
+  SET_PTR_SOURCES(2, RecordOperations::setPtrSources),
+  ROLL_BACK(4, RecordOperations::rollBack),
+  UNDO(1, RecordOperations::undo),
+  CREATE(2, ZoneOperations::create),
+  IMPORT_FILE(4, ZoneOperations::importFile),
+  EXPORT_AND_IMPORT(1, ZoneOperations::exportAndImport),
+  TRANSFER(2, ZoneOperations::transfer),
+  RELEASE(2, ZoneOperations::release),
+  DELETE(3, ZoneOperations::delete),
+  UNDELETE(4, ZoneOperations::undelete),
+  MOVE(3, ZoneOperations::move),
+  TOGGLE_PRIVACY(3, ZoneOperations::togglePrivacy),
+  TOGGLE_SIGNING(3, ZoneOperations::toggleSigning),
+  ADD_OWN_SETTINGS(1, ZoneOperations::addOwnSettings),
+  CHANGE_POOL(1, ClusterOperations::changePool),
+  FAIL_TARGET(1, ClusterOperations::failTarget),
+  TOGGLE_SETTINGS(2, ClusterOperations::toggleSettings),
+  OFFER_CATALOG(1, ClusterOperations::offerCatalog),
+  FOLLOW_CATALOG(1, ClusterOperations::followCatalog),
+  SNAPSHOT(2, ClusterOperations::snapshot),
+  COMPACT(1, ClusterOperations::compact),
+  RESTART(2, ClusterOperations::restart),
+  CHANGE_LEADER(2, ClusterOperations::changeLeader),
+  CLEAN_UP(1, ClusterOperations::cleanUp),
+  RELEASE_WITH_LAG(1, ClusterOperations::releaseWithLag),
+  BACK_UP(3, RestoreOperations::backUp),
+  RESTORE_ZONE(4, RestoreOperations::restoreZone),
+  RESTORE_LOST_GROUP(1, RestoreOperations::restoreLostGroup),
+  RESTORE_CLUSTER(2, RestoreOperations::restoreCluster);
+
+  private final int weight;
+  final Action action;
+
+  @FunctionalInterface
+  interface Action {
+    void run(Step step) throws Exception;
+  }
+
+  ModelOperation(int weight, Action action) {
+    this.weight = weight;
+    this.action = action;
+  }
+
+  /// Lists each operation according to its frequency, but omits some at random, so that the others
+  /// meet more often (swarm testing, Groce et al. 2012).
+  static List<ModelOperation> mixture(RandomGenerator random) {
+    return Arrays.stream(values())
+        .filter(_ -> random.nextInt(3) > 0)
+        .flatMap(each -> Collections.nCopies(each.weight, each).stream())
+        .toList();
+  }
+}

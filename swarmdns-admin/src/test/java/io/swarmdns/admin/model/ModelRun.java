@@ -1,0 +1,111 @@
+package io.swarmdns.admin.model;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.swarmdns.authority.state.SizeThresholds;
+import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.system.FileTrees;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/// The sequence of operations that one seed selects.
+///
+/// @param seen receives the kinds of notes and settings that occur, and the operations that succeed
+record ModelRun(long seed, Path directory, ClusterCa authority, Set<Enum<?>> seen) {
+  private static final int STEPS = 30;
+
+  private record Draw(ModelOperation operation, long seed) {}
+
+  private record Failure(List<Draw> draws, String trace, Throwable cause) {}
+
+  /// Fails with the seed and a shortened sequence.
+  void check() throws Exception {
+    var random = new SplittableRandom(seed);
+    var mixture = ModelOperation.mixture(random);
+    var draws = new ArrayList<Draw>();
+    for (int i = -Model.ZONES.size(); i < STEPS; i++) {
+      draws.add(
+          new Draw(
+              i < 0 ? ModelOperation.CREATE : mixture.get(random.nextInt(mixture.size())),
+              random.nextLong()));
+    }
+    var failure = run(draws);
+    if (failure.isPresent()) {
+      var shortest = shorten(failure.get());
+      throw new AssertionError(
+          "seed %d with %s:%s%n%s"
+              .formatted(seed, thresholds(), shortest.trace(), shortest.cause()),
+          shortest.cause());
+    }
+  }
+
+  /// Removes ever smaller runs of steps, as long as the rest still fails.
+  private Failure shorten(Failure failure) throws Exception {
+    var shortest = failure;
+    for (int length = failure.draws().size() / 3; length > 0; length /= 2) {
+      for (int end = shortest.draws().size() - 1;
+          end > 0;
+          end = Math.min(end - length, shortest.draws().size() - 1)) {
+        var draws = new ArrayList<>(shortest.draws());
+        draws.subList(Math.max(0, end - length), end).clear();
+        shortest = run(draws).orElse(shortest);
+      }
+    }
+    return shortest;
+  }
+
+  /// The low bits of the seed select the code paths for large zones.
+  private SizeThresholds thresholds() {
+    var usual = SizeThresholds.DEFAULT;
+    return new SizeThresholds(
+        (seed & 1) == 0 ? usual.inlineBytes() : 0,
+        (seed & 2) == 0 ? usual.differingRRsets() : 1,
+        (seed & 4) == 0 ? usual.signedRecords() : 0,
+        (seed & 8) == 0 ? usual.outdatedNames() : 0);
+  }
+
+  private Optional<Failure> run(List<Draw> draws) throws Exception {
+    var files = Files.createTempDirectory(directory, "seed");
+    var trace = new StringBuilder();
+    var done = new ArrayList<Draw>();
+    try (var cluster = new ModelCluster(files, authority, thresholds())) {
+      var checks = new ModelChecks(cluster);
+      var backups = new ArrayList<ModelBackup>();
+      var first = new Step(cluster, new Model(), backups, seed, new StringBuilder());
+      ClusterOperations.setUp(first);
+      var model = first.model;
+      for (var draw : draws) {
+        done.add(draw);
+        trace.append("\n  ").append(draw.operation());
+        model =
+            run(draw.operation(), new Step(cluster, model, backups, draw.seed(), trace), checks);
+        checks.check(model);
+      }
+      seen.addAll(checks.seen);
+      return Optional.empty();
+    } catch (Exception | AssertionError e) {
+      return Optional.of(new Failure(done, trace.toString(), e));
+    } finally {
+      FileTrees.delete(files);
+    }
+  }
+
+  private Model run(ModelOperation operation, Step step, ModelChecks checks) throws Exception {
+    var digests = checks.digests();
+    try {
+      operation.action.run(step);
+    } catch (Step.NoChange _) {
+      step.cluster.runJobs();
+      assertEquals(digests, checks.digests(), "a refused operation has changed a zone");
+      return step.before;
+    }
+    seen.add(operation);
+    step.cluster.settle(step.model.downTarget);
+    return step.model;
+  }
+}

@@ -1,0 +1,69 @@
+package io.swarmdns.admin.model;
+
+import io.swarmdns.admin.model.ModelRRset.Key;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// The authored data and the settings of one zone.
+final class ModelZone {
+  /// The group of a deleted zone whose content was lost with its placement group.
+  static final int LOST_GROUP = -1;
+
+  /// In an overlay, only the overrides; an override without records hides an RRset.
+  final Map<Key, ModelRRset> rrsets = new TreeMap<>();
+
+  Set<String> ptrSources = Set.of();
+  int group;
+  boolean isOverlay;
+  boolean isPrivate;
+  boolean isSigned;
+  boolean isSecondary;
+  boolean hasMetadata;
+  boolean hasOwnPool;
+
+  /// The earlier states of the zone, by serial.
+  final Map<Integer, ModelZone> versions = new TreeMap<>();
+
+  ModelZone copy() {
+    var copy = new ModelZone();
+    copy.copyContent(this);
+    copy.group = group;
+    copy.isOverlay = isOverlay;
+    copy.isPrivate = isPrivate;
+    copy.isSigned = isSigned;
+    copy.isSecondary = isSecondary;
+    copy.hasMetadata = hasMetadata;
+    copy.hasOwnPool = hasOwnPool;
+    copy.versions.putAll(versions);
+    return copy;
+  }
+
+  void copyContent(ModelZone other) {
+    rrsets.clear();
+    rrsets.putAll(other.rrsets);
+    ptrSources = other.ptrSources;
+  }
+
+  ModelRRset get(Key key) {
+    return rrsets.getOrDefault(key, ModelRRset.NONE);
+  }
+
+  Optional<Key> source(String owner) {
+    return Key.SOURCE_TYPES.stream()
+        .map(type -> new Key(owner, type))
+        .filter(key -> get(key).exists())
+        .findFirst();
+  }
+
+  /// Returns whether a source record stands beside addresses or another source record.
+  boolean hasConflict() {
+    var owners =
+        rrsets.keySet().stream()
+            .filter(key -> get(key).exists() && (key.isSource() || key.type().equals("A")))
+            .map(Key::owner)
+            .toList();
+    return Set.copyOf(owners).size() < owners.size();
+  }
+}

@@ -1,0 +1,321 @@
+package io.swarmdns.admin.model;
+
+import io.swarmdns.admin.model.ModelRRset.Key;
+import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.proto.EditProgress;
+import io.swarmdns.zone.name.ZoneId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Type;
+import org.xbill.DNS.Update;
+
+/// The operations that change single RRsets.
+final class RecordOperations {
+  private RecordOperations() {}
+
+  private static String rrset(Key key, Collection<String> records) {
+    return "owner: '%s' type: '%s' ttl_seconds: 60 records: %s"
+        .formatted(key.owner(), key.type(), Step.list(records));
+  }
+
+  private static EditProgress submit(Step step, String id, List<String> operations) {
+    return step.edit(
+        id,
+        "operations {operations: "
+            + operations.stream().map(each -> "{" + each + "}").toList()
+            + "}");
+  }
+
+  /// Prefers RRsets that exist, so that operations meet each other's results.
+  private static Key key(Step step, String id, Predicate<Key> isEligible) {
+    var keys = Model.keys(id).stream().filter(isEligible).toList();
+    var first = step.pick(keys);
+    var second = step.pick(keys);
+    var key = step.model.get(id, first).equals(ModelRRset.NONE) ? second : first;
+    // Whether such an override hides anything depends on the addresses that the ALIAS record has
+    // kept.
+    step.skipIf(
+        step.model.zone(id).isOverlay
+            && step.model.answer(Model.BASE, key, Model.Client.STAFF).isEmpty());
+    return key;
+  }
+
+  private static Set<String> plus(Set<String> records, Set<String> added) {
+    return Stream.concat(records.stream(), added.stream()).collect(Collectors.toSet());
+  }
+
+  private static Set<String> minus(Set<String> records, Set<String> removed) {
+    return records.stream().filter(each -> !removed.contains(each)).collect(Collectors.toSet());
+  }
+
+  private static void putIfChanged(Step step, String id, Key key, ModelRRset next) {
+    if (!next.equals(step.before.get(id, key))) {
+      step.model.put(id, key, next);
+    }
+  }
+
+  private static String set(Step step, String id, Key key) {
+    var records = step.records(key);
+    step.model.put(id, key, step.model.get(id, key).withRecords(records).withRestriction(false));
+    return "set {" + rrset(key, records) + "}";
+  }
+
+  static EditProgress edit(Step step) {
+    var id = step.zoneToEdit(_ -> true);
+    var key = key(step, id, each -> !each.isSource());
+    var old = step.model.get(id, key);
+    var records = step.records(key);
+    var operation =
+        switch (step.random.nextInt(3)) {
+          case 0 -> set(step, id, key);
+          case 1 -> {
+            step.model.put(id, key, old.withRecords(plus(old.records(), records)));
+            yield "add {" + rrset(key, records) + "}";
+          }
+          default -> {
+            putIfChanged(step, id, key, old.withRecords(minus(old.records(), records)));
+            yield "remove_records {" + rrset(key, records) + "}";
+          }
+        };
+    return submit(step, id, List.of(operation));
+  }
+
+  /// Sets several RRsets at once, as the merge of a zone file does.
+  static void merge(Step step) {
+    var id = step.zoneToEdit(_ -> true);
+    var operations = new ArrayList<String>();
+    for (var owner : step.some(Model.owners(id))) {
+      operations.add(set(step, id, key(step, id, key -> key.owner().equals(owner))));
+    }
+    submit(step, id, operations);
+  }
+
+  static void deleteName(Step step) {
+    var id = step.zoneToEdit(_ -> true);
+    submit(
+        step,
+        id,
+        List.of(
+            deleteName(
+                step,
+                id,
+                key(step, id, key -> key.type().equals(Model.plainTypes(id).getFirst())).owner())));
+  }
+
+  private static String deleteName(Step step, String id, String owner) {
+    keysAt(id, owner)
+        .forEach(
+            key -> putIfChanged(step, id, key, step.before.get(id, key).withRecords(Set.of())));
+    return "remove_name: '" + owner + "'";
+  }
+
+  private static List<Key> keysAt(String id, String owner) {
+    return Model.keys(id).stream().filter(key -> key.owner().equals(owner)).toList();
+  }
+
+  /// Replaces a name with a POOL, STEER or ALIAS record, sometimes with a zone-scoped credential.
+  static void steer(Step step) {
+    var id = step.zoneToEdit(_ -> true);
+    var key = key(step, id, Key::isSource);
+    step.skipIf(step.model.zone(id).isOverlay && step.model.hasUnresolvedAlias(Model.BASE));
+    var operations = List.of(deleteName(step, id, key.owner()), set(step, id, key));
+    if (step.oneIn(3)) {
+      step.note("scoped");
+      step.at.caller = new Caller.KeyHolder("scoped");
+      step.model.put(id, key, step.model.get(id, key).withRestriction(true));
+    }
+    try {
+      submit(step, id, operations);
+    } finally {
+      step.at.caller = new Caller.LocalOwner();
+    }
+  }
+
+  /// Sends the request of `swarmctl record rename`.
+  static void rename(Step step) {
+    var id = step.zoneToEdit(_ -> true);
+    Predicate<String> hasRecords =
+        owner -> keysAt(id, owner).stream().anyMatch(key -> step.model.get(id, key).exists());
+    var from = step.pick(Model.owners(id), hasRecords);
+    var to = step.pick(Model.owners(id), hasRecords.negate());
+    step.skipIf(
+        (to.equals(Model.TARGET) && step.model.source(id, from).isPresent())
+            || (step.model.zone(id).isOverlay && step.model.hasUnresolvedAlias(Model.BASE)));
+    var operations =
+        new ArrayList<>(List.of("remove_name: '%s' move_notes_to: '%s'".formatted(from, to)));
+    for (var key : keysAt(id, from)) {
+      var moved = step.before.get(id, key);
+      var target = new Key(to, key.type());
+      if (!moved.equals(ModelRRset.NONE)) {
+        step.skipIf(!step.before.get(id, target).equals(ModelRRset.NONE));
+        step.model.put(id, key, ModelRRset.NONE);
+        step.model.put(id, target, moved.withUpdateMark(false));
+      }
+      if (moved.exists()) {
+        operations.add("set {" + rrset(target, moved.records()) + "}");
+      }
+    }
+    submit(step, id, operations);
+  }
+
+  /// Sends the operation into which the HTTP API translates a PATCH.
+  static void patch(Step step) {
+    var id = step.zoneToEdit(_ -> true);
+    var key = key(step, id, each -> !each.isSource());
+    var old = step.model.get(id, key);
+    var rows = step.records(key);
+    var off = step.oneIn(2) ? Set.of(step.pick(List.copyOf(rows))) : Set.<String>of();
+    var on = minus(rows, off);
+    var mode = step.pick(List.of("REPLACE", "REPLACE", "REPLACE", "EXTEND", "PRUNE"));
+    boolean replaces = mode.equals("REPLACE");
+    boolean isSpelled = replaces && on.contains(ModelRRset.STANDARD) && step.oneIn(2);
+    boolean hasComments = replaces && !step.oneIn(4);
+    var comments =
+        rows.stream()
+            .limit(step.oneIn(4) ? 1 : rows.size())
+            .map(_ -> "c" + step.random.nextInt(100))
+            .toList();
+    var next =
+        switch (mode) {
+          case "EXTEND" ->
+              old.withRows(
+                      minus(plus(old.records(), on), off), minus(plus(old.disabled(), off), on))
+                  .withComments(old.comments());
+          case "PRUNE" ->
+              old.withRows(minus(old.records(), rows), minus(old.disabled(), rows))
+                  .withComments(old.comments());
+          default ->
+              new ModelRRset(
+                  on,
+                  off,
+                  hasComments ? comments : old.comments(),
+                  isSpelled,
+                  false,
+                  old.withRecords(on).byUpdate());
+        };
+    if (!mode.equals("PRUNE") || !next.equals(old)) {
+      step.model.put(id, key, next);
+    }
+    var texts =
+        on.stream()
+            .map(text -> isSpelled ? text.replace(ModelRRset.STANDARD, ModelRRset.SPELLED) : text)
+            .toList();
+    submit(
+        step,
+        id,
+        List.of(
+            "patch {records: %s replace_comments: %s rrset {%s disabled: %s comments: %s}}"
+                .formatted(
+                    mode,
+                    hasComments,
+                    rrset(key, texts),
+                    Step.list(off),
+                    comments.stream().map("{content: '%s'}"::formatted).toList())));
+  }
+
+  static void update(Step step) throws IOException {
+    var id = step.zone(zone -> !zone.isSecondary);
+    var key = key(step, id, each -> !each.isSource());
+    var old = step.model.get(id, key);
+    var records = step.records(key);
+    boolean adds = !step.oneIn(3);
+    var origin = Name.fromString(Model.origin(id));
+    var update = new Update(origin);
+    for (var text : records) {
+      var each =
+          Record.fromString(
+              Name.fromString(key.owner(), origin),
+              Type.value(key.type()),
+              DClass.IN,
+              60,
+              text,
+              origin);
+      if (adds) {
+        update.add(each);
+      } else {
+        update.delete(each);
+      }
+    }
+    var next = adds ? plus(old.records(), records) : minus(old.records(), records);
+    if (!next.equals(old.records())) {
+      step.model.put(id, key, old.withRecords(next).withUpdateMark(true));
+    } else if (adds) {
+      step.model.put(id, key, old);
+    }
+    step.mustRefuseIf(key.type().equals("A") && step.before.source(id, key.owner()).isPresent());
+    step.note(id + (adds ? " add " : " delete ") + key + " " + records);
+    var node =
+        step.model.zone(id).group == ModelCluster.LAST_GROUP
+            ? step.cluster.holder()
+            : step.cluster.node(step.at.name);
+    int rcode = node.request(update, Model.Client.trustedFor(id)).getRcode();
+    if (rcode != Rcode.NOERROR) {
+      step.refused(Rcode.string(rcode));
+    }
+    step.accepted();
+  }
+
+  static void resetOverrides(Step step) {
+    var id = step.zone(zone -> zone.isOverlay);
+    var owner = step.pick(Model.owners(id));
+    keysAt(id, owner).forEach(step.model.zone(id).rrsets::remove);
+    submit(step, id, List.of("reset {owner: '" + owner + "'}"));
+  }
+
+  static void setPtrSources(Step step) {
+    step.skipIf(!step.model.zones.containsKey(Model.REVERSE));
+    var zone = step.model.zone(Model.REVERSE);
+    zone.ptrSources = step.oneIn(5) ? Set.of() : step.some(List.of(Model.BASE, Model.OTHER));
+    step.mustRefuseIf(zone.isSecondary);
+    submit(step, Model.REVERSE, List.of("ptr_sources {zones: " + Step.list(zone.ptrSources) + "}"));
+  }
+
+  static void rollBack(Step step) {
+    var id = step.zoneToEdit(zone -> zone.versions.size() > 1);
+    var zone = step.model.zone(id);
+    var serials = List.copyOf(zone.versions.keySet());
+    int serial = step.pick(serials.subList(0, serials.size() - 1));
+    var earlier = Objects.requireNonNull(zone.versions.get(serial));
+    var history =
+        step.cluster.holder().group(zone.group).state.history(ZoneId.parse(id)).orElseThrow();
+    boolean wasReplaced =
+        history.stream()
+            .takeWhile(change -> change.getAfter().getSerial() != serial)
+            .anyMatch(change -> !change.hasChanges());
+    revert(step, id, earlier);
+    step.mayRefuseIf(
+        wasReplaced || (zone.isOverlay && zone.rrsets.equals(step.before.zone(id).rrsets)));
+    step.edit(id, "roll_back_to: " + serial);
+  }
+
+  /// Undoes an edit after the jobs have reacted to it.
+  static void undo(Step step) throws InterruptedException {
+    var changed = edit(step).getCommitted().getZonesList();
+    step.skipIf(changed.isEmpty());
+    var id = changed.getFirst().getOrigin();
+    step.cluster.settle(step.model.downTarget);
+    revert(step, id, step.before.zone(id));
+    step.edit(id, "undo: " + changed.getFirst().getSerial());
+  }
+
+  /// A person's change ends the ownership of an UPDATE client, even if it restores that client's
+  /// records.
+  private static void revert(Step step, String id, ModelZone earlier) {
+    var zone = step.model.zone(id);
+    var later = zone.copy();
+    zone.copyContent(earlier);
+    zone.rrsets.replaceAll((key, rrset) ->
+        rrset.withUpdateMark(later.get(key).withRecords(rrset.records()).byUpdate()));
+  }
+}

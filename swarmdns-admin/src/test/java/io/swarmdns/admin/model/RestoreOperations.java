@@ -1,0 +1,215 @@
+package io.swarmdns.admin.model;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.admin.backup.SavedZoneStreams;
+import io.swarmdns.authority.state.RestoreOptions;
+import io.swarmdns.authority.state.RestoredDeletions;
+import io.swarmdns.authority.state.RestoredGroup;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.state.SnapshotStreams;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.zone.name.ZoneId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// The restores of one zone, of a lost placement group and of the whole cluster.
+final class RestoreOperations {
+  private static final int SERIAL_STEP = 1_000;
+
+  private RestoreOperations() {}
+
+  static void backUp(Step step) throws IOException {
+    step.backups.add(ModelBackup.take(step));
+  }
+
+  static void restoreZone(Step step) throws Exception {
+    var backup = step.pick(step.backups);
+    var id = step.pick(Model.ZONES, backup.model().zones::containsKey);
+    var saved = backup.model().zone(id);
+    var as = id.equals(Model.BASE) && step.oneIn(4) ? Model.OTHER : id;
+    var model = step.model;
+    var predecessor = Optional.ofNullable(model.deleted.remove(as));
+    step.skipIf(saved.isOverlay && !model.zones.containsKey(Model.BASE));
+    if (!model.zones.containsKey(as)) {
+      var created = new ModelZone();
+      created.isOverlay = saved.isOverlay;
+      created.group = saved.isOverlay ? model.zone(Model.BASE).group : saved.group;
+      predecessor.ifPresent(last -> {
+        created.isPrivate = last.isPrivate;
+        created.isSigned = last.isSigned && as.equals(id);
+        created.hasOwnPool = last.hasOwnPool && as.equals(id);
+      });
+      model.zones.put(as, created);
+    }
+    var zone = model.zone(as);
+    step.skipIf(zone.isOverlay && !saved.isOverlay);
+    step.mustRefuseIf(zone.isSecondary || zone.isOverlay != saved.isOverlay);
+    zone.copyContent(saved);
+    zone.rrsets.replaceAll((key, rrset) ->
+        key.type().equals("ALIAS") && !as.equals(id)
+            ? rrset.withRecords(Set.of(Model.TARGET + "." + as))
+            : rrset);
+    if (saved.isPrivate
+        || wasLastPrivate(step.before, id)
+        || (zone.isOverlay && model.zone(Model.BASE).isPrivate)) {
+      model.makePrivate(as);
+    }
+    step.note(id + " as " + as + " from backup " + step.backups.indexOf(backup));
+    try (var group = backup.open(saved.group, Set.of(ZoneId.parse(id)));
+        var version = group.lease(ZoneId.parse(id)).orElseThrow()) {
+      var stream =
+          new SavedZoneStreams(ZoneId.parse(as), step.cluster.settings())
+              .of(version.get(), backup.settings());
+      step.judge(
+          as,
+          step.at.importStream(
+              step.at.header(as).setRestoreKeys(as.equals(id)).setGroup(zone.group), stream));
+    }
+  }
+
+  private static Optional<ModelZone> last(Model model, String id) {
+    return Optional.ofNullable(model.zones.getOrDefault(id, model.deleted.get(id)));
+  }
+
+  private static boolean wasLastPrivate(Model model, String id) {
+    return last(model, id).filter(zone -> zone.isPrivate).isPresent();
+  }
+
+  /// Follows `swarmctl group recover --from-backup`.
+  static void restoreLostGroup(Step step) throws Exception {
+    var lost =
+        Model.ZONES.stream()
+            .filter(id ->
+                step.model.zones.containsKey(id)
+                    && step.model.zone(id).group == ModelCluster.LAST_GROUP)
+            .toList();
+    step.skipIf(lost.isEmpty());
+    // A secondary zone may be transferred again first, and then has no notes.
+    step.skipIf(
+        lost.stream()
+            .map(step.model::zone)
+            .filter(zone -> zone.isSecondary)
+            .flatMap(zone -> zone.rrsets.values().stream())
+            .anyMatch(rrset -> !rrset.equals(ModelRRset.NONE.withRecords(rrset.records()))));
+    var backup = ModelBackup.take(step);
+    step.cluster.loseLastGroup();
+    var at = step.cluster.node(step.at.name).node;
+    at.context
+        .settings()
+        .change(
+            "test",
+            _ ->
+                Optional.of(
+                    SettingsChange.newBuilder()
+                        .addAllRemove(
+                            lost.stream().map(id -> Settings.key(Kind.PLACED_ZONE, id)).toList())));
+    step.model.deleted.values().stream()
+        .filter(zone -> zone.group == ModelCluster.LAST_GROUP)
+        .forEach(zone -> zone.group = ModelZone.LOST_GROUP);
+    for (var id : lost) {
+      step.model.zone(id).versions.clear();
+      step.cluster.runJobs();
+      try (var group = backup.open(ModelCluster.LAST_GROUP, Set.of(ZoneId.parse(id)));
+          var version = group.lease(ZoneId.parse(id)).orElseThrow()) {
+        var stream =
+            new SavedZoneStreams(ZoneId.parse(id), step.cluster.settings())
+                .ofLost(version.get(), version.get().serial() + SERIAL_STEP, backup.settings());
+        var outcome =
+            at.importStream(
+                at.header(id).setLost(true).setRestoreKeys(true).setGroup(ModelCluster.LAST_GROUP),
+                stream);
+        assertTrue(outcome.hasCommitted(), outcome::toString);
+      }
+    }
+  }
+
+  /// Restores the newest state or an earlier one. Privacy and DNSSEC keys keep their newest state.
+  static void restoreCluster(Step step) throws Exception {
+    var backup =
+        step.oneIn(2)
+            ? ModelBackup.take(step)
+            : step.pick(
+                step.backups,
+                each ->
+                    !each.model().followsCatalog
+                        && each.model().zones.values().stream()
+                            .noneMatch(zone -> zone.isSecondary));
+    // The model does not track which of several zones of one name had which keys.
+    step.skipIf(
+        step.backups.contains(backup)
+            && step.before.everDeletedWithKeys.stream()
+                .anyMatch(id -> last(step.before, id).filter(zone -> zone.isSigned).isEmpty()));
+    step.note("backup " + step.backups.indexOf(backup));
+    step.cluster.replace(merge(backup, step.cluster));
+    step.backups.clear();
+    step.at = step.cluster.node("n1").node;
+    step.cluster.settle(backup.model().downTarget);
+    ClusterOperations.cleanUp(step); // Marks the zones that have become private after the backup.
+
+    var model = backup.model().copy();
+    step.model = model;
+    model.everDeletedWithKeys.addAll(step.before.everDeletedWithKeys);
+    for (var id : Model.ZONES) {
+      last(model, id)
+          .ifPresent(zone -> {
+            zone.group = Math.min(zone.group, 0);
+            zone.isPrivate |= wasLastPrivate(step.before, id);
+            zone.isSigned = last(step.before, id).filter(newest -> newest.isSigned).isPresent();
+          });
+    }
+    model
+        .overlayOf(Model.BASE)
+        .ifPresent(overlay -> overlay.isPrivate |= model.zone(Model.BASE).isPrivate);
+    for (var sample : SettingSamples.ALL) {
+      var key = sample.setting().getKey();
+      model.settings.compute(
+          key,
+          (_, saved) ->
+              switch (sample.restored()) {
+                case AS_SAVED -> saved;
+                case NEWEST -> step.before.settings.get(key);
+                case NEVER -> null;
+              });
+    }
+  }
+
+  private static ByteString merge(ModelBackup backup, ModelCluster cluster) throws IOException {
+    var groups = new ArrayList<RestoredGroup>();
+    long nowMillis = cluster.holder().node.context.clock().millis();
+    for (int group : backup.logs().keySet()) {
+      groups.add(backup.open(group, Set.of()));
+    }
+    var zones =
+        groups.stream().flatMap(group -> group.zones().stream()).collect(Collectors.toSet());
+    int raised = (int) cluster.nextPrimarySerial();
+    try (var deleted = new RestoredDeletions(groups, zones, nowMillis);
+        var out = ByteString.newOutput()) {
+      var options =
+          new RestoreOptions(
+              (_, serial) -> Math.max(raised, serial + SERIAL_STEP),
+              nowMillis,
+              "restore",
+              "",
+              List.of(),
+              setting -> setting);
+      SnapshotStreams.merge(
+          groups.stream().map(group -> new SnapshotStreams.Source(group, group.zones())).toList(),
+          deleted,
+          groups.getFirst().settings(),
+          cluster.settings(),
+          options,
+          1,
+          out);
+      return out.toByteString();
+    } finally {
+      groups.forEach(RestoredGroup::close);
+    }
+  }
+}

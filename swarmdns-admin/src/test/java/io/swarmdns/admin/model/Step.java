@@ -1,0 +1,189 @@
+package io.swarmdns.admin.model;
+
+import static io.swarmdns.admin.model.ModelCluster.parse;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.Message;
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.TestNode;
+import io.swarmdns.admin.model.ModelRRset.Key;
+import io.swarmdns.proto.AdminGrpc;
+import io.swarmdns.proto.EditProgress;
+import io.swarmdns.proto.EditRequest;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.ZoneEdit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+
+/// One operation in progress: its random choices, the node that it calls, and the model that it
+/// changes.
+///
+/// An operation first changes [#model], and then calls the cluster. A call that is refused ends the
+/// step, and the changed model is dropped.
+final class Step {
+  final ModelCluster cluster;
+  final Random random;
+  final Model before;
+  final List<ModelBackup> backups;
+  Model model;
+  TestNode at;
+  private final StringBuilder trace;
+  private Optional<String> focus = Optional.empty();
+  private boolean mustBeRefused;
+  private boolean mayBeRefused;
+
+  /// Ends a step that changes nothing.
+  static final class NoChange extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
+
+  Step(
+      ModelCluster cluster,
+      Model before,
+      List<ModelBackup> backups,
+      long seed,
+      StringBuilder trace) {
+    this.cluster = cluster;
+    this.before = before;
+    this.backups = backups;
+    this.trace = trace;
+    random = new Random(seed);
+    model = before.copy();
+    at = cluster.node(pick(ModelCluster.NODES)).node;
+    note("at " + at.name);
+  }
+
+  void note(Object detail) {
+    trace.append(' ').append(detail.toString().replace('\n', ';'));
+  }
+
+  boolean oneIn(int count) {
+    return random.nextInt(count) == 0;
+  }
+
+  <T> T pick(List<T> all) {
+    return pick(all, _ -> true);
+  }
+
+  /// The choice rarely changes when earlier steps are removed, which keeps a shortened sequence
+  /// failing.
+  <T> T pick(List<T> all, Predicate<T> isEligible) {
+    var shuffled = new ArrayList<>(all);
+    Collections.shuffle(shuffled, random);
+    return shuffled.stream().filter(isEligible).findFirst().orElseThrow(NoChange::new);
+  }
+
+  Set<String> some(List<String> all) {
+    var chosen = new TreeSet<>(Set.of(pick(all)));
+    all.stream().filter(_ -> oneIn(2)).forEach(chosen::add);
+    return chosen;
+  }
+
+  /// Selects an existing zone. All operations of one step use the same zone.
+  String zone(Predicate<ModelZone> isEligible) {
+    focus =
+        Optional.of(
+            pick(
+                focus.map(List::of).orElse(Model.ZONES),
+                id -> model.zones.containsKey(id) && isEligible.test(model.zone(id))));
+    return focus.get();
+  }
+
+  /// Selects a zone for a change of records, which a secondary zone must refuse.
+  String zoneToEdit(Predicate<ModelZone> isEligible) {
+    boolean allowsSecondary = oneIn(4);
+    var id = zone(isEligible.and(zone -> allowsSecondary || !zone.isSecondary));
+    mustRefuseIf(model.zone(id).isSecondary);
+    return id;
+  }
+
+  Set<String> records(Key key) {
+    return switch (key.type()) {
+      case "A" -> some(List.of("192.0.2.1", "192.0.2.2", "192.0.2.3"));
+      case "TXT" -> some(List.of(ModelRRset.STANDARD, "\"two\""));
+      case "PTR" -> some(List.of("one.example.", "two.example."));
+      case "POOL" -> Set.of("web");
+      case "STEER" -> Set.of("geo");
+      case "ALIAS" -> Set.of(Model.TARGET + "." + pick(List.of(Model.BASE, Model.OTHER)));
+      default -> throw new IllegalArgumentException(key.type());
+    };
+  }
+
+  void skipIf(boolean condition) {
+    if (condition) {
+      throw new NoChange();
+    }
+  }
+
+  void mustRefuseIf(boolean condition) {
+    mustBeRefused |= condition;
+  }
+
+  void mayRefuseIf(boolean condition) {
+    mayBeRefused |= condition;
+  }
+
+  /// Calls the admin service with a request in the text format of protobuf.
+  <Q extends Message> void call(
+      BiConsumer<AdminGrpc.AdminBlockingStub, Q> method, Class<Q> type, String request) {
+    note(request);
+    try {
+      method.accept(at.admin(), parse(type, request));
+    } catch (StatusRuntimeException e) {
+      refused(e.getStatus());
+    }
+    accepted();
+  }
+
+  /// @param edit the fields of a `ZoneEdit` other than the origin
+  EditProgress edit(String id, String edit) {
+    note(id + " " + edit);
+    var request = EditRequest.newBuilder();
+    request
+        .getChangesetBuilder()
+        .setRequestId(at.requestId())
+        .addZones(parse(ZoneEdit.class, edit).toBuilder().setOrigin(id));
+    var replies = new ArrayList<EditProgress>();
+    at.admin().edit(request.build()).forEachRemaining(replies::add);
+    return judge(id, replies.getLast());
+  }
+
+  EditProgress judge(String id, EditProgress outcome) {
+    mustRefuseIf(model.zones.containsKey(id) && model.zone(id).hasConflict());
+    mayRefuseIf(
+        outcome.getRefused().getKind() == Refused.Kind.INVALID
+            && (model.hasUnresolvedAlias(id) || model.hasHiddenPtrSource(id)));
+    if (!outcome.hasCommitted()) {
+      refused(outcome);
+    }
+    accepted();
+    return outcome;
+  }
+
+  void refused(Object reason) {
+    note("(refused)");
+    assertTrue(mustBeRefused || mayBeRefused, () -> "refused: " + reason);
+    throw new NoChange();
+  }
+
+  void accepted() {
+    assertFalse(mustBeRefused, "the request was not refused");
+  }
+
+  /// Formats a repeated field in the text format of protobuf.
+  static String list(Collection<String> texts) {
+    return texts.stream()
+        .map(text -> "'" + text.replace("\\", "\\\\").replace("\n", "\\n") + "'")
+        .toList()
+        .toString();
+  }
+}

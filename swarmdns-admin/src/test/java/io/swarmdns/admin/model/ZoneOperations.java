@@ -1,0 +1,295 @@
+package io.swarmdns.admin.model;
+
+import io.grpc.Status;
+import io.swarmdns.admin.model.ModelRRset.Key;
+import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
+import io.swarmdns.proto.EndSigningRequest;
+import io.swarmdns.proto.ExportRequest;
+import io.swarmdns.proto.FollowPrimariesRequest;
+import io.swarmdns.proto.MetadataChange;
+import io.swarmdns.proto.MoveZoneRequest;
+import io.swarmdns.proto.PutPoolRequest;
+import io.swarmdns.proto.SignZoneRequest;
+import io.swarmdns.proto.ZonePrivacyRequest;
+import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.text.RecordTypes;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+
+/// The operations that create, replace, move or delete a zone, or change its settings.
+final class ZoneOperations {
+  private ZoneOperations() {}
+
+  static String apex(long serial) {
+    return "@ 60 SOA ns.example. hostmaster.example. %d 72000 3600 1209600 60\n@ 60 NS ns.example.\n"
+        .formatted(serial);
+  }
+
+  /// Draws the content of a zone file, which keeps about half of the present RRsets.
+  private static ModelZone file(Step step, String id, Predicate<Key> isAllowed) {
+    var file = new ModelZone();
+    for (var key : Model.keys(id)) {
+      var records = step.records(key);
+      boolean isNew = step.oneIn(key.isSource() ? 8 : 3);
+      boolean isKept = step.oneIn(2);
+      var old = step.model.get(id, key);
+      if (isAllowed.test(key) && (isNew || (isKept && old.exists()))) {
+        file.rrsets.put(key, ModelRRset.NONE.withRecords(isNew ? records : old.records()));
+        if (file.hasConflict()) {
+          file.rrsets.remove(key);
+        }
+      }
+    }
+    return file;
+  }
+
+  private static String text(Step step, ModelZone file, long serial) {
+    var text = new StringBuilder();
+    file.rrsets.forEach((key, rrset) ->
+        rrset
+            .records()
+            .forEach(
+                data -> text.append("%s 60 %s %s\n".formatted(key.owner(), key.type(), data))));
+    step.note("serial " + serial + " " + file.rrsets);
+    return apex(serial) + text;
+  }
+
+  static void create(Step step) throws Exception {
+    var id =
+        step.pick(
+            Model.ZONES,
+            each ->
+                !step.model.zones.containsKey(each)
+                    && (!each.equals(Model.IN_VIEW) || step.model.zones.containsKey(Model.BASE)));
+    var zone = new ModelZone();
+    zone.isPrivate = step.oneIn(6);
+    zone.group = step.random.nextInt(ModelCluster.LAST_GROUP + 1);
+    zone.isOverlay = id.equals(Model.IN_VIEW) && !step.oneIn(4);
+    step.model.zones.put(id, zone);
+    step.model.deleted.remove(id);
+    var privacy = "private: " + zone.isPrivate;
+    if (zone.isOverlay) {
+      zone.group = step.model.zone(Model.BASE).group;
+      zone.isPrivate |= step.model.zone(Model.BASE).isPrivate;
+      step.edit(id, "overlay: true " + privacy);
+      return;
+    }
+    zone.copyContent(file(step, id, _ -> true));
+    var text = text(step, zone, 1);
+    if (step.oneIn(2)) {
+      step.edit(
+          id,
+          "create {text: '%s'} group: %d %s"
+              .formatted(text.replace("\n", "\\n"), zone.group, privacy));
+    } else {
+      step.note(id + " group: " + zone.group + " " + privacy);
+      step.judge(
+          id,
+          step.at
+              .importText(step.at.header(id).setGroup(zone.group).setPrivate(zone.isPrivate), text)
+              .getLast());
+    }
+  }
+
+  /// An import keeps the notes, and the RRsets of UPDATE clients.
+  static void importFile(Step step) throws Exception {
+    var id = step.zoneToEdit(zone -> !zone.isOverlay);
+    var file = file(step, id, _ -> true);
+    step.note(id);
+    for (var key : Model.keys(id)) {
+      var old = step.model.get(id, key);
+      var records = file.get(key).records();
+      if (!old.byUpdate() || (key.type().equals("A") && file.source(key.owner()).isPresent())) {
+        step.model.put(
+            id,
+            key,
+            old.withRecords(records)
+                .withRestriction(old.isRestricted() && records.equals(old.records())));
+      }
+    }
+    step.judge(id, step.at.importText(step.at.header(id), text(step, file, 1)).getLast());
+  }
+
+  /// Importing a zone's own export changes nothing.
+  static void exportAndImport(Step step) throws Exception {
+    var id = step.zoneToEdit(_ -> true);
+    var text = new StringBuilder();
+    step.note(id);
+    step.at
+        .admin()
+        .exportZone(ExportRequest.newBuilder().setOrigin(id).build())
+        .forEachRemaining(piece -> text.append(piece.getText()));
+    step.judge(id, step.at.importText(step.at.header(id), text.toString()).getLast());
+  }
+
+  /// Makes a zone a secondary zone, or refreshes one. The serial of a first transfer may be lower
+  /// than the zone's.
+  static void transfer(Step step) throws Exception {
+    var id =
+        step.pick(
+            Model.ZONES, each -> step.model.zones.containsKey(each) && !each.equals(Model.IN_VIEW));
+    var zone = step.model.zone(id);
+    var file = file(step, id, key -> !key.isSource());
+    long serial = !zone.isSecondary && step.oneIn(3) ? 1 : step.cluster.nextPrimarySerial();
+    step.cluster.primary.serve(id, text(step, file, serial));
+    if (zone.isSecondary) {
+      step.call(AdminBlockingStub::refreshZone, ZoneRequest.class, "origin: '" + id + "'");
+    } else {
+      step.call(
+          AdminBlockingStub::followPrimaries,
+          FollowPrimariesRequest.class,
+          "origin: '%s' addresses: '%s'".formatted(id, step.cluster.primary.address()));
+    }
+    Model.keys(id)
+        .forEach(
+            key -> step.model.put(id, key, zone.get(key).withRecords(file.get(key).records())));
+    // An RRset that the transfer does not change may keep its UPDATE mark.
+    step.cluster.settle(step.model.downTarget);
+    try (var held = step.cluster.lease(id)) {
+      zone.rrsets.replaceAll((key, rrset) ->
+          rrset.withUpdateMark(
+              rrset.byUpdate()
+                  && held.get()
+                      .updated()
+                      .contains(
+                          DomainName.parse(key.owner() + "." + id),
+                          RecordTypes.parse(key.type()).orElseThrow())));
+    }
+    zone.isSecondary = true;
+    zone.ptrSources = Set.of();
+    if (serial == 1) {
+      zone.versions.clear();
+    }
+  }
+
+  static void release(Step step) {
+    var id = step.zone(zone -> zone.isSecondary);
+    step.model.zone(id).isSecondary = false;
+    step.call(AdminBlockingStub::releaseZone, ZoneRequest.class, "origin: '" + id + "'");
+  }
+
+  static void delete(Step step) {
+    var id = step.zoneToEdit(_ -> true);
+    step.mustRefuseIf(step.model.overlayOf(id).isPresent());
+    step.model.zone(id).hasMetadata = false;
+    if (step.model.zone(id).isSigned) {
+      step.model.everDeletedWithKeys.add(id);
+    }
+    step.model.deleted.put(id, step.model.zone(id));
+    step.model.zones.remove(id);
+    step.edit(id, "remove: true");
+  }
+
+  static void undelete(Step step) {
+    var id = step.pick(Model.ZONES, step.model.deleted::containsKey);
+    var zone = Objects.requireNonNull(step.model.deleted.remove(id));
+    step.skipIf(zone.group == ModelZone.LOST_GROUP);
+    if (zone.isOverlay) {
+      step.skipIf(!step.model.zones.containsKey(Model.BASE));
+      step.mustRefuseIf(step.model.zone(Model.BASE).group != zone.group);
+      zone.isPrivate |= step.model.zone(Model.BASE).isPrivate;
+    }
+    step.model.zones.put(id, zone);
+    step.edit(id, "undelete: true group: " + zone.group);
+  }
+
+  /// Moves a zone. Sometimes another client makes it private before its overlay has followed.
+  static void move(Step step) {
+    var id = step.zone(_ -> true);
+    var zone = step.model.zone(id);
+    zone.group = (zone.group + 1 + step.random.nextInt(2)) % (ModelCluster.LAST_GROUP + 1);
+    step.mustRefuseIf(zone.isOverlay);
+    step.model.overlayOf(id).ifPresent(overlay -> overlay.group = zone.group);
+    var isPending = new AtomicBoolean(step.oneIn(4));
+    step.cluster
+        .nodes()
+        .forEach(each ->
+            each.node.sleeper =
+                _ -> {
+                  if (isPending.getAndSet(false)) {
+                    step.model.makePrivate(id);
+                    step.call(
+                        AdminBlockingStub::setZonePrivacy,
+                        ZonePrivacyRequest.class,
+                        "origin: '" + id + "' private: true");
+                    step.model
+                        .overlayOf(id)
+                        .ifPresent(_ -> {
+                          if (!step.cluster
+                              .holder()
+                              .node
+                              .context
+                              .served()
+                              .isPrivate(ZoneId.parse(Model.IN_VIEW))) {
+                            throw Status.ABORTED
+                                .withDescription("the overlay is still public")
+                                .asRuntimeException();
+                          }
+                        });
+                  }
+                });
+    step.call(
+        AdminBlockingStub::moveZone,
+        MoveZoneRequest.class,
+        "origin: '%s' group: %d".formatted(id, zone.group));
+  }
+
+  static void togglePrivacy(Step step) {
+    var id = step.zone(_ -> true);
+    var zone = step.model.zone(id);
+    if (zone.isPrivate) {
+      zone.isPrivate = false;
+      step.mustRefuseIf(zone.isOverlay && step.model.zone(Model.BASE).isPrivate);
+      step.mustRefuseIf(
+          id.equals(Model.REVERSE)
+              && Model.keys(id).stream()
+                  .anyMatch(key ->
+                      !step.model
+                          .answer(id, key, Model.Client.STAFF)
+                          .equals(step.before.answer(id, key, Model.Client.STAFF))));
+    } else {
+      step.model.makePrivate(id);
+    }
+    step.call(
+        AdminBlockingStub::setZonePrivacy,
+        ZonePrivacyRequest.class,
+        "origin: '%s' private: %s".formatted(id, zone.isPrivate));
+  }
+
+  static void toggleSigning(Step step) {
+    var id = step.zone(each -> !each.isOverlay);
+    var zone = step.model.zone(id);
+    zone.isSigned = !zone.isSigned;
+    if (zone.isSigned) {
+      step.call(
+          AdminBlockingStub::signZone,
+          SignZoneRequest.class,
+          "origin: '%s' policy: '%s'".formatted(id, step.pick(List.of("", "hashed"))));
+    } else {
+      step.call(
+          AdminBlockingStub::endSigning,
+          EndSigningRequest.class,
+          "origin: '" + id + "' at_once: true");
+    }
+  }
+
+  /// Adds the settings that must end with the zone.
+  static void addOwnSettings(Step step) {
+    var id = step.zone(_ -> true);
+    step.model.zone(id).hasMetadata = true;
+    step.model.zone(id).hasOwnPool = true;
+    step.call(
+        AdminBlockingStub::changeMetadata,
+        MetadataChange.class,
+        "origin: '" + id + "' entries {kind: 'X-TEAM' values: 'web'}");
+    step.call(
+        AdminBlockingStub::putPool,
+        PutPoolRequest.class,
+        "pool {name: 'own' zone: '" + id + "' targets {address: '203.0.113.9'}}");
+  }
+}

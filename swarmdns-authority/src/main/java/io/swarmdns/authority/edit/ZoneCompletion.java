@@ -1,0 +1,86 @@
+package io.swarmdns.authority.edit;
+
+import io.swarmdns.authority.edit.ZoneEditRequest.FullZone;
+import io.swarmdns.authority.state.AutomaticChanges;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.SubmitRequest;
+import io.swarmdns.zone.steer.HealthCheck.Reach;
+import io.swarmdns.zone.store.NoteRule;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.util.function.Predicate;
+
+/// Turns each whole zone of a request into the version that is stored. Runs on the leader, and
+/// blocks while a zone is signed.
+public record ZoneCompletion(GroupState state, SubmitRequest request) {
+  /// Takes over the edit's zone versions. A version that needs no change stays the same object.
+  ///
+  /// @throws IllegalStateException if this node has no access to the signing keys
+  /// @throws ChangesetRefused if a zone would not be signed as its sender expects
+  public EditRequest complete(EditRequest edit) throws ChangesetRefused {
+    if (isComplete() || edit.zones().stream().noneMatch(FullZone.class::isInstance)) {
+      return edit;
+    }
+    refuseIf(
+        edit,
+        this::hasUnexpectedKeys,
+        Refused.Kind.MOVING,
+        "the DNSSEC keys of a deleted zone of this name are being reassigned: retry in a moment");
+    var reach = edit.scope().all() ? Reach.ANY : Reach.PUBLIC_ONLY;
+    var completed =
+        new PrivacyRules(state)
+            .markWholeZones(request, edit)
+            .withVersions(this::withKeptNotes)
+            .withVersions(zone -> AutomaticChanges.carryOver(state, request, zone, reach));
+    completed = new OverlayRequests(state).complete(request, completed).withVersions(state::signed);
+    refuseIf(
+        completed,
+        zone -> request.getFromBackup() && !zone.isSigned() && state.isSignedHere(zone.keyOwner()),
+        Refused.Kind.INVALID,
+        "the restored zone cannot be signed, because the HSM failed; see swarmctl status");
+    return completed;
+  }
+
+  /// A zone from another placement group or from the signer is stored unchanged.
+  private boolean isComplete() {
+    return !request.getMove().isEmpty() || request.hasSigning();
+  }
+
+  /// Returns whether the completion signs the zone or reads a base zone, which takes too long for
+  /// the editor's thread.
+  public boolean isSlow(ZoneVersion zone) {
+    return !isComplete()
+        && (state.isSignedHere(zone.id()) || zone.isOverlay() || state.isOverlay(zone.id()));
+  }
+
+  /// An import has merged the notes already, in order to compute its plan.
+  private ZoneVersion withKeptNotes(ZoneVersion zone) {
+    try (var current = request.getFromPrimary() ? state.lease(zone.id()).orElse(null) : null) {
+      return current == null
+          ? zone
+          : NoteRule.KEPT_BY_TRANSFER.carryOver(current.get(), zone, state.hasher());
+    }
+  }
+
+  /// The sender assigns or detaches a deleted zone's keys before it creates the zone. If the sender
+  /// runs an earlier release, this node may not have applied that entry yet.
+  private boolean hasUnexpectedKeys(ZoneVersion zone) {
+    var keys = state.deletedZoneKeys(zone.id());
+    return state.featureLevel() >= FeatureLevel.DNSSEC_SAFETY
+        && !state.has(zone.id())
+        && !keys.belongToSecondaryZone()
+        && keys.areAssigned() != request.getRestoresKeys();
+  }
+
+  private static void refuseIf(
+      EditRequest edit, Predicate<ZoneVersion> isRefused, Refused.Kind kind, String problem)
+      throws ChangesetRefused {
+    for (var change : edit.zones()) {
+      if (change instanceof FullZone whole && isRefused.test(whole.version())) {
+        edit.release();
+        throw new ChangesetRefused(kind, whole.zone(), problem);
+      }
+    }
+  }
+}
