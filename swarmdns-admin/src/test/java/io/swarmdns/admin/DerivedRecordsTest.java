@@ -247,7 +247,7 @@ class DerivedRecordsTest {
 
   @Test
   void sourceRecordsRequireTheirFeatureLevel() throws Exception {
-    setLevel(FeatureLevel.DNSSEC_SAFETY - 1);
+    setLevel(FeatureLevel.STEERING - 1);
     assertRefused(Refused.Kind.INVALID, edit(node, setAlias("a.")));
     for (var zone : List.of(name, "new." + name)) {
       var reply = node.importText(node.header(zone), ZONE + "x 300 ALIAS a.\n").getLast();

@@ -22,8 +22,8 @@ import io.grpc.stub.ClientCalls;
 import io.swarmdns.admin.rpc.GossipNodeState;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.MetadataEntries;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.AdminPolicy;
@@ -141,7 +141,7 @@ class HiddenZonesTest {
         admin.changeMetadata(
             MetadataChange.newBuilder()
                 .setOrigin(zone)
-                .addEntries(ZoneMetadataView.entry("X-NOTE", List.of(DATA_MARKER)))
+                .addEntries(MetadataEntries.entry("X-NOTE", List.of(DATA_MARKER)))
                 .build());
     var pool = PutPoolRequest.newBuilder();
     pool.getPoolBuilder()

@@ -167,7 +167,7 @@ class SecondaryExpiryTest {
     node.set(
         Setting.newBuilder()
             .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
-            .setFeatureLevel(FeatureLevel.DNSSEC_SAFETY)
+            .setFeatureLevel(FeatureLevel.ZONE_FACTS)
             .build());
 
     serial = 102;

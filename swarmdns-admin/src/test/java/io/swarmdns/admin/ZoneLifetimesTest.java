@@ -16,8 +16,8 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.MetadataEntries;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.ApiKey;
@@ -114,14 +114,14 @@ class ZoneLifetimesTest {
     setLevel(FeatureLevel.RECOVERY);
     var keys = createSignAndDelete(0);
     assertEquals(keys, keys());
-    n1.set(ZoneMetadataView.setting(ID, Map.of(ZoneMetadataView.ACCOUNT, List.of("kim"))));
+    n1.set(MetadataEntries.setting(ID, Map.of(MetadataEntries.ACCOUNT, List.of("kim"))));
     setLevel(FeatureLevel.CURRENT);
     return keys;
   }
 
   private void assertNoSettings() {
     assertEquals(List.of(), keys());
-    assertEquals(Map.of(), ZoneMetadataView.of(n1.state.settings(), NAME).all());
+    assertEquals(Map.of(), MetadataEntries.of(n1.state.settings(), NAME).all());
   }
 
   private EditRequest request(ZoneEdit.Builder zone) {

@@ -17,8 +17,8 @@ import io.swarmdns.admin.zone.MetadataHandler;
 import io.swarmdns.authority.catalog.CatalogScheduler;
 import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.MetadataEntries;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.authority.tsig.TsigAlgorithm;
 import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.proto.AdminPolicy.Level;
@@ -56,7 +56,7 @@ class ZoneMetadataTest {
   @BeforeEach
   void start() throws Exception {
     node = SecondaryTestNodes.start(directory);
-    setFeatureLevel(FeatureLevel.DNSSEC_SAFETY);
+    setFeatureLevel(FeatureLevel.ACCESS_OPTIONS);
     assertCommitted(edit(node, createZone("a."), createZone("b.")));
   }
 
@@ -76,7 +76,7 @@ class ZoneMetadataTest {
   private static MetadataChange change(String zone, String kind, String... values) {
     return MetadataChange.newBuilder()
         .setOrigin(zone)
-        .addEntries(ZoneMetadataView.entry(kind, List.of(values)))
+        .addEntries(MetadataEntries.entry(kind, List.of(values)))
         .build();
   }
 

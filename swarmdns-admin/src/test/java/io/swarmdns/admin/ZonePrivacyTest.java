@@ -19,7 +19,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.GroupView;
+import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.authority.submit.TransferSubmitter;
 import io.swarmdns.authority.submit.ZoneNameRegistry;
@@ -341,7 +341,7 @@ class ZonePrivacyTest {
             ZONE.length(),
             () -> new ByteArrayInputStream(ZONE.getBytes(StandardCharsets.UTF_8)));
     var version = node.context.loader().load(source, file, _ -> {}).version().orElseThrow();
-    node.state.setZoneFiles(new GroupView.ZoneFiles("n1", file::equals));
+    node.state.setZoneFiles(new GroupContents.ZoneFiles("n1", file::equals));
     node.store.commitInTurn(List.of(new ZoneChange.Replace(version)));
     assertFails(
         Status.Code.FAILED_PRECONDITION,

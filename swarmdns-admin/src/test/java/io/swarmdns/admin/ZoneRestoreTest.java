@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
-import io.swarmdns.authority.state.ZoneMetadataView;
+import io.swarmdns.authority.state.MetadataEntries;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.ApiKey;
@@ -278,11 +278,11 @@ class ZoneRestoreTest {
 
   @Test
   void aLostZoneKeepsItsMetadata() throws Exception {
-    node.set(ZoneMetadataView.setting(ZoneId.parse("lost."), Map.of("X-A", List.of("a"))));
+    node.set(MetadataEntries.setting(ZoneId.parse("lost."), Map.of("X-A", List.of("a"))));
     assertCommitted(
         node.importStream(
             node.header("lost.").setLost(true).setGroup(1), save(BASE, "lost.", _ -> {})));
-    assertEquals(List.of("a"), ZoneMetadataView.of(node.state.settings(), "lost.").values("X-A"));
+    assertEquals(List.of("a"), MetadataEntries.of(node.state.settings(), "lost.").values("X-A"));
   }
 
   @Test

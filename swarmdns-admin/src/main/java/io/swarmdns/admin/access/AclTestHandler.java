@@ -5,8 +5,8 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.acl.Acl;
 import io.swarmdns.authority.acl.Acl.Decision;
 import io.swarmdns.authority.acl.Requester;
+import io.swarmdns.authority.state.MetadataEntries;
 import io.swarmdns.authority.state.ViewSettings;
-import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.proto.RightDecision;
@@ -119,9 +119,9 @@ public record AclTestHandler(AdminContext context) {
   private boolean needsOtherNode(ZoneId zone) {
     var now = context.clusterSettings();
     return context.groups().apply(now.placedZone(zone).getGroup()).isEmpty()
-        && ZoneMetadataView.of(now, zone.toString())
-            .values(ZoneMetadataView.TRANSFER_NETWORKS)
-            .contains(ZoneMetadataView.AUTO_NS);
+        && MetadataEntries.of(now, zone.toString())
+            .values(MetadataEntries.TRANSFER_NETWORKS)
+            .contains(MetadataEntries.AUTO_NS);
   }
 
   private RightDecision testRecords(RightRequest request, ZoneId target, Requester requester) {

@@ -89,7 +89,7 @@ public record BootstrapEnrolment(AdminContext context, BootstrapPlan plan, Enrol
       // be enrolled before it.
       return Optional.of(new Deferred("the contacted cluster member is still starting"));
     }
-    if (plan.isRemovable(node) && now.featureLevel() < FeatureLevel.DNSSEC_SAFETY) {
+    if (plan.isRemovable(node) && now.featureLevel() < FeatureLevel.NON_VOTERS) {
       return Optional.of(
           new Deferred(
               "some members do not support non-voting primary nodes; upgrade all members first"));

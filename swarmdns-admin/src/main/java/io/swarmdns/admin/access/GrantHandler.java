@@ -9,8 +9,8 @@ import io.swarmdns.admin.rpc.ZoneListCheck;
 import io.swarmdns.authority.acl.MetadataAcl;
 import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.MetadataEntries;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
@@ -62,7 +62,7 @@ public record GrantHandler(AdminContext context) {
 
   private static int featureLevel(Grant grant) {
     if (grant.getIncludePrivate() || grant.getVerbsList().contains(Verb.QUERY)) {
-      return FeatureLevel.DNSSEC_SAFETY;
+      return FeatureLevel.VIEWS;
     }
     return grant.getVerbsList().contains(Verb.UPDATE)
         ? FeatureLevel.UPDATES
@@ -186,7 +186,7 @@ public record GrantHandler(AdminContext context) {
             .map(setting ->
                 new MetadataAcl(
                     ZoneId.parse(setting.getKey().getName()),
-                    new ZoneMetadataView(setting.getZoneMetadata())))
+                    new MetadataEntries(setting.getZoneMetadata())))
             .flatMap(MetadataAcl::grants)
             .toList();
     var reply = ListGrantsReply.newBuilder().addAllGrants(numbered());

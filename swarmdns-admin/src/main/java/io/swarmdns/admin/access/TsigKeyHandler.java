@@ -97,7 +97,7 @@ public record TsigKeyHandler(AdminContext context) {
           var existing =
               now.all(Kind.TSIG_KEY).stream().filter(TsigKeyHandler::isHmacMd5).findFirst();
           if (request.getAllowed()) {
-            SettingsWriter.requireLevel(now, FeatureLevel.DNSSEC_SAFETY);
+            SettingsWriter.requireLevel(now, FeatureLevel.ACCESS_OPTIONS);
           } else if (existing.isPresent()) {
             throw Arguments.failedPrecondition(
                 "TSIG key "

@@ -50,13 +50,13 @@ public record BackupHandler(AdminContext context) {
     var groups = new TreeSet<>(now.groups().keySet());
     groups.addAll(withZones);
     for (int group : groups) {
-      var saved = now.savedGroup(group);
+      var saved = now.backups().savedGroup(group);
       var late = overdue(now, group);
       // A group without zones has nothing to back up, so it is normally omitted.
       if (saved.isPresent() || late.isPresent() || withZones.contains(group)) {
         var info = SavedGroupInfo.newBuilder().setGroup(group);
         saved.ifPresent(info::setSaved);
-        now.savedJournal(group).ifPresent(info::setJournal);
+        now.backups().savedJournal(group).ifPresent(info::setJournal);
         late.ifPresent(info::setUnsaved);
         reply.addGroups(info);
       }
@@ -73,9 +73,11 @@ public record BackupHandler(AdminContext context) {
     if (now.all(Kind.BACKUP_RECIPIENT).isEmpty()) {
       return Optional.empty();
     }
-    return now.unsavedGroup(group)
+    return now.backups()
+        .unsavedGroup(group)
         .or(() ->
-            now.backupDueMillis(group)
+            now.backups()
+                .backupDueMillis(group)
                 .filter(due -> due + OVERDUE_MILLIS_MIN < context.clock().millis())
                 .map(due -> Unsaved.newBuilder().setSinceMillis(due).build()));
   }

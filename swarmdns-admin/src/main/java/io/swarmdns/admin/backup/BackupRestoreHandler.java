@@ -106,7 +106,7 @@ public final class BackupRestoreHandler {
 
   private SignerKeys signer() {
     var own = context.nodeInfo().backupSigner().get();
-    return own.or(context.clusterSettings()::backupSigner)
+    return own.or(context.clusterSettings().backups()::backupSigner)
         .orElseThrow(() -> Arguments.failedPrecondition("the cluster has no backups yet"));
   }
 

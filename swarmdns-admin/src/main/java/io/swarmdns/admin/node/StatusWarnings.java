@@ -7,17 +7,14 @@ import io.swarmdns.authority.dnssec.SigningReport;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.cluster.backup.ForkWarning;
 import io.swarmdns.gossip.identity.ClockSkew;
 import io.swarmdns.gossip.log.LogHealth;
-import io.swarmdns.proto.BackupDrill;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.NodeStatus.Liveness;
 import io.swarmdns.proto.NodeStatus.Vote;
 import io.swarmdns.proto.Phase;
-import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.SwarmStatus;
 import java.time.Duration;
@@ -40,9 +37,6 @@ final class StatusWarnings {
 
   /// The notice period is long, because the root key may have to be retrieved from offline storage.
   static final Duration ISSUER_EXPIRY_NOTICE = Duration.ofDays(365);
-
-  /// Allows time for a running backup to finish before it is reported as overdue.
-  private static final Duration BACKUP_OVERDUE_MIN = Duration.ofMinutes(10);
 
   private static final int COUNT_MAX = 100;
 
@@ -90,11 +84,7 @@ final class StatusWarnings {
     ofGeoDatabases(status).ifPresent(text -> add("geo-databases", text));
     checkIssuer();
     checkAdministrators();
-    checkBackups();
-    settings
-        .get(Kind.BACKUP_DRILL, Settings.SINGLETON)
-        .flatMap(last -> ofDrill(last.getBackupDrill()))
-        .ifPresent(warnings::add);
+    warnings.addAll(BackupWarnings.of(settings, isStandalone, now));
     quorums.forEach(quorum ->
         quorum
             .warning()
@@ -108,7 +98,11 @@ final class StatusWarnings {
   }
 
   private void add(String code, String text) {
-    warnings.add(StatusWarning.newBuilder().setCode(code).setText(text).build());
+    warnings.add(coded(code, text));
+  }
+
+  static StatusWarning coded(String code, String text) {
+    return StatusWarning.newBuilder().setCode(code).setText(text).build();
   }
 
   private void addAll(String code, List<String> texts) {
@@ -203,7 +197,7 @@ final class StatusWarnings {
     warnings.addAll(byText.values());
   }
 
-  private static StatusWarning ofNode(String code, String node, long sinceMillis, String text) {
+  static StatusWarning ofNode(String code, String node, long sinceMillis, String text) {
     return StatusWarning.newBuilder()
         .setCode(code)
         .addNodes(node)
@@ -390,56 +384,6 @@ final class StatusWarnings {
             add(
                 "vote-handover",
                 "node " + name + " is still handing over its votes; wait before you scale down"));
-  }
-
-  private void checkBackups() {
-    if (!isStandalone && settings.all(Kind.BACKUP_RECIPIENT).isEmpty()) {
-      add(
-          "no-backups",
-          "backups are not set up; run swarmctl backup"
-              + " keygen, then swarmctl backup recipients add");
-    }
-    settings
-        .savedGroups()
-        .forEach((group, saved) ->
-            ForkWarning.of(group, saved.getFork(), now)
-                .ifPresent(text -> add("backup-fork", text)));
-    for (var unsaved : settings.unsaved()) {
-      warnings.add(
-          ofNode(
-              "backup-failed",
-              unsaved.getNode(),
-              unsaved.getSinceMillis(),
-              unsaved.getWhat()
-                  + " is not backed up ("
-                  + unsaved.getWhy()
-                  + "). Fix the cause, then run swarmctl backup now"));
-    }
-    settings
-        .backupOverdue(now)
-        .filter(late -> late.compareTo(BACKUP_OVERDUE_MIN) > 0)
-        .ifPresent(late ->
-            add(
-                "backup-overdue",
-                "a backup is "
-                    + late.toMinutes()
-                    + " minutes overdue; swarmctl backup list shows the placement group and the reason"));
-  }
-
-  /// Warns if the drill failed, or restored data that differs from the live zones.
-  static Optional<StatusWarning> ofDrill(BackupDrill drill) {
-    if (drill.getFailure().isEmpty() && drill.getDifferingCount() == 0) {
-      return Optional.empty();
-    }
-    var difference = "the restored data differs for placement groups " + drill.getDifferingList();
-    return Optional.of(
-        ofNode(
-            "drill-failed",
-            drill.getNode(),
-            drill.getTimeMillis(),
-            "the last restore drill failed ("
-                + drill.getFailure().lines().findFirst().orElse(difference)
-                + "). Fix the cause, then run swarmctl backup drill again"));
   }
 
   private void checkRegions(List<NodeStatus> voters, List<GroupQuorum> quorums) {

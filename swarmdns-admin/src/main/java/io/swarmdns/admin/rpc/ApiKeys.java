@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.authority.acl.ApiKeyScope;
 import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.SettingsView;
+import io.swarmdns.authority.state.SettingsLookup;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.identity.CertifiedSubject;
@@ -48,8 +48,8 @@ public record ApiKeys(SettingsWriter settings, SecureRandom random, InstantSourc
   private static final Duration LINK_LIFETIME = Duration.ofMinutes(10);
   private static final Duration SESSION_LIFETIME = Duration.ofHours(12);
 
-  private static final SettingsView<Map<ByteString, ApiKey>> BY_HASH =
-      new SettingsView<>(
+  private static final SettingsLookup<Map<ByteString, ApiKey>> BY_HASH =
+      new SettingsLookup<>(
           Kind.API_KEY,
           all ->
               all.stream()
@@ -66,7 +66,7 @@ public record ApiKeys(SettingsWriter settings, SecureRandom random, InstantSourc
   /// Finds the key that a secret belongs to, even if the key has expired or was revoked; see
   /// [#isExpiredOrRevoked].
   public Optional<ApiKey> find(String secret) {
-    return Optional.ofNullable(settings.state().settings().view(BY_HASH).get(hash(secret)));
+    return Optional.ofNullable(settings.state().settings().lookup(BY_HASH).get(hash(secret)));
   }
 
   public boolean isExpiredOrRevoked(ApiKey key) {
@@ -195,7 +195,7 @@ public record ApiKeys(SettingsWriter settings, SecureRandom random, InstantSourc
                     + key.getName()
                     + " already exists; revoke it first, or choose another name");
           }
-          var there = now.view(BY_HASH).values();
+          var there = now.lookup(BY_HASH).values();
           if (there.size() >= KEYS_MAX) {
             throw Arguments.failedPrecondition(
                 "the limit of "

@@ -119,7 +119,7 @@ public final class Arguments {
   public static void requireSupportedScope(
       Settings now, List<String> zones, boolean includesPrivate) {
     if (includesPrivate || zones.stream().anyMatch(text -> !zone(text).isInDefaultView())) {
-      SettingsWriter.requireLevel(now, FeatureLevel.DNSSEC_SAFETY);
+      SettingsWriter.requireLevel(now, FeatureLevel.VIEWS);
     }
   }
 

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.rpc;
 
 import io.swarmdns.authority.edit.ZoneScope;
-import io.swarmdns.authority.state.GroupView;
+import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.submit.ZoneLocator;
@@ -81,7 +81,7 @@ public record HistoryAccess(long createdMillis, ZoneScope scope) {
   }
 
   /// Whether the caller must not use the zone version that has the given serial.
-  public boolean hides(GroupView state, ZoneId zone, int serial) {
+  public boolean hides(GroupContents state, ZoneId zone, int serial) {
     return !equals(ALL)
         && state.history(zone).orElse(List.of()).stream()
             .filter(record -> hides(zone, record) || record.getAfter().getSerial() == serial)
@@ -91,7 +91,7 @@ public record HistoryAccess(long createdMillis, ZoneScope scope) {
   }
 
   /// Returns the visible history records, newest first, or empty if there are none.
-  public Optional<List<HistoryRecord>> history(GroupView state, ZoneId zone) {
+  public Optional<List<HistoryRecord>> history(GroupContents state, ZoneId zone) {
     return equals(ALL)
         ? state.history(zone)
         : state.history(zone).map(all -> visible(zone, all)).filter(visible -> !visible.isEmpty());
@@ -109,7 +109,7 @@ public record HistoryAccess(long createdMillis, ZoneScope scope) {
   }
 
   /// Returns a rejection if the changeset rolls back to, or undoes, a hidden version.
-  public Optional<Refused> rejection(GroupView state, Changeset changeset) {
+  public Optional<Refused> rejection(GroupContents state, Changeset changeset) {
     return changeset.getZonesList().stream()
         .filter(edit -> edit.hasRollBackTo() || edit.hasUndo())
         .flatMap(edit -> {

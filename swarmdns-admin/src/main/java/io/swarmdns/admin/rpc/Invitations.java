@@ -43,7 +43,7 @@ record Invitations(ApiKeys keys) {
       throw Arguments.invalid(
           "an invitation can be restricted to zones, but not to names or types");
     }
-    SettingsWriter.requireLevel(keys.settings().state().settings(), FeatureLevel.DNSSEC_SAFETY);
+    SettingsWriter.requireLevel(keys.settings().state().settings(), FeatureLevel.ACCESS_OPTIONS);
     // The suffix prevents an invited person from passing as an administrator in zone histories.
     link.setCreatedBy(wanted.getName() + " (invited)")
         .setInvitedBy(inviter.author())

@@ -18,7 +18,7 @@ public final class ZoneListCheck {
     for (var text : zones) {
       var zone = ZoneId.parse(text);
       if (!zone.isInDefaultView()) {
-        SettingsWriter.requireLevel(now, FeatureLevel.DNSSEC_SAFETY);
+        SettingsWriter.requireLevel(now, FeatureLevel.VIEWS);
         Arguments.existing(now, Kind.VIEW, zone.view(), "view", "view list");
       }
     }

@@ -153,7 +153,7 @@ public record SteeringHandler(AdminContext context, SteeringUsesHandler uses) {
   public ApplySteeringReply apply(Actor actor, ApplySteeringRequest request)
       throws InterruptedException {
     if (request.getDryRun()) {
-      context.requireLevel(FeatureLevel.DNSSEC_SAFETY);
+      context.requireLevel(FeatureLevel.STEERING);
       return new SteeringChange(actor, context.clusterSettings(), uses, request).reply();
     }
     return commit(actor, _ -> request.toBuilder());
@@ -162,7 +162,7 @@ public record SteeringHandler(AdminContext context, SteeringUsesHandler uses) {
   private ApplySteeringReply commit(
       Actor actor, Function<SteeringSettings, ApplySteeringRequest.Builder> request)
       throws InterruptedException {
-    context.requireLevel(FeatureLevel.DNSSEC_SAFETY);
+    context.requireLevel(FeatureLevel.STEERING);
     var reply = new AtomicReference<>(ApplySteeringReply.getDefaultInstance());
     context.changeIfNeeded(
         actor,

@@ -77,11 +77,11 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
         id,
         "this cluster already consumes the catalog from a primary server");
     if (request.getByMetadata()) {
-      context.requireLevel(FeatureLevel.DNSSEC_SAFETY);
+      context.requireLevel(FeatureLevel.ACCESS_OPTIONS);
       requireConvertible(id, request);
     }
     if (request.getIncludePrivate()) {
-      context.requireLevel(FeatureLevel.DNSSEC_SAFETY);
+      context.requireLevel(FeatureLevel.VIEWS);
     }
     ZoneListCheck.requireViews(context.clusterSettings(), List.of(id.toString()));
     var offered =

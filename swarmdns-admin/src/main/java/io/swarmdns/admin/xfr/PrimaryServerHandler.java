@@ -74,7 +74,7 @@ public record PrimaryServerHandler(AdminContext context) {
       throw Arguments.invalid("the field 'private' applies only to a new zone");
     }
     if (request.getPrivate()) {
-      context.requireLevel(FeatureLevel.DNSSEC_SAFETY);
+      context.requireLevel(FeatureLevel.VIEWS);
     }
     var refused = ZoneCreationChecks.viewRejection(context.clusterSettings(), zone);
     if (refused.isPresent()) {

@@ -137,7 +137,7 @@ public record SecondaryServerHandler(AdminContext context, GroupHandlerRegistry 
         now,
         secondary.getKeyOverridesCount() == 0 && !secondary.getIncludePrivate()
             ? FeatureLevel.TRANSFERS
-            : FeatureLevel.DNSSEC_SAFETY);
+            : FeatureLevel.ACCESS_OPTIONS);
     ZoneListCheck.requireViews(now, secondary.getZonesList());
     requireZoneLimit(Math.max(secondary.getZonesCount(), secondary.getKeyOverridesCount()));
     for (var key : NotifyOptions.keys(secondary).toList()) {

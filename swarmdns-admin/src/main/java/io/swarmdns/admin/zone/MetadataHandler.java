@@ -1,15 +1,15 @@
 package io.swarmdns.admin.zone;
 
-import static io.swarmdns.authority.state.ZoneMetadataView.ALSO_NOTIFY;
-import static io.swarmdns.authority.state.ZoneMetadataView.AUTO_NS;
-import static io.swarmdns.authority.state.ZoneMetadataView.CATALOG;
-import static io.swarmdns.authority.state.ZoneMetadataView.KIND;
-import static io.swarmdns.authority.state.ZoneMetadataView.MASTERS;
-import static io.swarmdns.authority.state.ZoneMetadataView.PRIMARY_KEYS;
-import static io.swarmdns.authority.state.ZoneMetadataView.TRANSFER_KEYS;
-import static io.swarmdns.authority.state.ZoneMetadataView.TRANSFER_NETWORKS;
-import static io.swarmdns.authority.state.ZoneMetadataView.UPDATE_KEYS;
-import static io.swarmdns.authority.state.ZoneMetadataView.UPDATE_NETWORKS;
+import static io.swarmdns.authority.state.MetadataEntries.ALSO_NOTIFY;
+import static io.swarmdns.authority.state.MetadataEntries.AUTO_NS;
+import static io.swarmdns.authority.state.MetadataEntries.CATALOG;
+import static io.swarmdns.authority.state.MetadataEntries.KIND;
+import static io.swarmdns.authority.state.MetadataEntries.MASTERS;
+import static io.swarmdns.authority.state.MetadataEntries.PRIMARY_KEYS;
+import static io.swarmdns.authority.state.MetadataEntries.TRANSFER_KEYS;
+import static io.swarmdns.authority.state.MetadataEntries.TRANSFER_NETWORKS;
+import static io.swarmdns.authority.state.MetadataEntries.UPDATE_KEYS;
+import static io.swarmdns.authority.state.MetadataEntries.UPDATE_NETWORKS;
 
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
@@ -19,8 +19,8 @@ import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.dnssec.CdsMetadata;
 import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.MetadataEntries;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.Done;
@@ -48,12 +48,12 @@ public record MetadataHandler(AdminContext context) {
         actor,
         now -> {
           SettingsWriter.requireLevel(now, FeatureLevel.HTTP);
-          var before = ZoneMetadataView.of(now, zone.toString());
+          var before = MetadataEntries.of(now, zone.toString());
           var after = applyChange(now, request.getWhole() ? Map.of() : before.all(), request);
           if (after.equals(before.all())) {
             return Optional.empty();
           }
-          var next = new ZoneMetadataView(ZoneMetadataView.setting(zone, after).getZoneMetadata());
+          var next = new MetadataEntries(MetadataEntries.setting(zone, after).getZoneMetadata());
 
           checkPermissions(actor, before, next);
           if (addsPrimaries(now.primarySource(zone), before, next)) {
@@ -70,8 +70,7 @@ public record MetadataHandler(AdminContext context) {
 
   /// Metadata that allows requests or sends NOTIFY requires the same level as adding a grant or a
   /// secondary server.
-  private static void checkPermissions(
-      Actor actor, ZoneMetadataView before, ZoneMetadataView after) {
+  private static void checkPermissions(Actor actor, MetadataEntries before, MetadataEntries after) {
     boolean adds =
         !before.keys(TRANSFER_KEYS).containsAll(after.keys(TRANSFER_KEYS))
             || Stream.of(TRANSFER_NETWORKS, ALSO_NOTIFY)
@@ -91,7 +90,7 @@ public record MetadataHandler(AdminContext context) {
   /// Whether the zone would follow other primary servers, or start to follow any, once an owner
   /// sets the remaining fields. The values that are in effect for a secondary zone do not count.
   private static boolean addsPrimaries(
-      Optional<PrimarySource> source, ZoneMetadataView before, ZoneMetadataView after) {
+      Optional<PrimarySource> source, MetadataEntries before, MetadataEntries after) {
     var kinds = new ArrayList<>(List.of("Master", before.value(KIND, "")));
     var masters = new ArrayList<>(before.values(MASTERS));
     var keys = new ArrayList<>(before.values(PRIMARY_KEYS));
@@ -107,11 +106,11 @@ public record MetadataHandler(AdminContext context) {
         || !keys.containsAll(after.values(PRIMARY_KEYS));
   }
 
-  private static void checkLimits(Settings now, ZoneId zone, ZoneMetadataView after) {
+  private static void checkLimits(Settings now, ZoneId zone, MetadataEntries after) {
     if (after.values(TRANSFER_NETWORKS).contains(AUTO_NS)
         || Stream.of(UPDATE_NETWORKS, UPDATE_KEYS, ALSO_NOTIFY, CATALOG)
             .anyMatch(kind -> !after.values(kind).isEmpty())) {
-      SettingsWriter.requireLevel(now, FeatureLevel.DNSSEC_SAFETY);
+      SettingsWriter.requireLevel(now, FeatureLevel.ACCESS_OPTIONS);
     }
     if (after.values(ALSO_NOTIFY).size() > ALSO_NOTIFY_MAX) {
       throw Arguments.invalid(
@@ -126,7 +125,7 @@ public record MetadataHandler(AdminContext context) {
 
   private SettingsChange.Builder writeChange(
       Settings now, ZoneId zone, Map<String, List<String>> all) {
-    var setting = ZoneMetadataView.setting(zone, all);
+    var setting = MetadataEntries.setting(zone, all);
     if (setting.getSerializedSize() > BYTES_MAX) {
       throw Arguments.invalid("the zone's metadata exceeds the limit of 16 KiB");
     }
@@ -179,7 +178,7 @@ public record MetadataHandler(AdminContext context) {
     var name = Arguments.tsigKey(now, value).getKey().getName();
     // Older nodes compare the stored text with the key's absolute name.
     boolean keepsSpelling =
-        now.featureLevel() >= FeatureLevel.DNSSEC_SAFETY
+        now.featureLevel() >= FeatureLevel.ACCESS_OPTIONS
             && (name.equalsIgnoreCase(value) || name.equalsIgnoreCase(value + "."));
     return keepsSpelling ? value : name;
   }

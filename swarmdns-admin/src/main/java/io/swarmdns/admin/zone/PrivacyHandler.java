@@ -27,7 +27,7 @@ public record PrivacyHandler(AdminContext context, GroupHandlerRegistry groups) 
   private static final long LIVE_TIMEOUT_MILLIS = 3_000;
 
   public ZonePrivacyReply set(Actor actor, ZonePrivacyRequest request) throws InterruptedException {
-    context.requireLevel(FeatureLevel.DNSSEC_SAFETY);
+    context.requireLevel(FeatureLevel.VIEWS);
     var reply = ZonePrivacyReply.newBuilder();
     if (request.getCheckOnly()) {
       return request.getOrigin().isEmpty()

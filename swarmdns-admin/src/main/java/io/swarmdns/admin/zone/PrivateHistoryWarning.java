@@ -1,6 +1,6 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.authority.state.GroupView;
+import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.HistoryRecord;
@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Warns when a rollback or an undo publishes records from the time when a zone was private.
-record PrivateHistoryWarning(GroupView state, Settings cluster) {
+record PrivateHistoryWarning(GroupContents state, Settings cluster) {
 
   /// Call this before the edit is committed.
   Optional<String> of(ZoneEdit edit) {

@@ -12,7 +12,7 @@ final class DrillWarningTest {
 
   @Test
   void aGoodDrillCausesNoWarning() {
-    assertEquals(Optional.empty(), StatusWarnings.ofDrill(drill.build()));
+    assertEquals(Optional.empty(), BackupWarnings.ofDrill(drill.build()));
   }
 
   @Test
@@ -21,13 +21,13 @@ final class DrillWarningTest {
         Optional.of(
             "at n1 since 1970-01-01T00:00:00Z: the last restore drill failed (no zstd)."
                 + " Fix the cause, then run swarmctl backup drill again"),
-        StatusWarnings.ofDrill(drill.setFailure("no zstd\n\tat Main.main").build())
+        BackupWarnings.ofDrill(drill.setFailure("no zstd\n\tat Main.main").build())
             .map(StatusWarnings::sentence));
   }
 
   @Test
   void theWarningNamesTheDifferingGroups() {
-    var warning = StatusWarnings.ofDrill(drill.addDiffering(2).build()).orElseThrow().getText();
+    var warning = BackupWarnings.ofDrill(drill.addDiffering(2).build()).orElseThrow().getText();
     assertTrue(warning.contains("differs for placement groups [2]"), warning);
   }
 }

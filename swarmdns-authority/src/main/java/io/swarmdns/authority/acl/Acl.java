@@ -1,8 +1,8 @@
 package io.swarmdns.authority.acl;
 
+import io.swarmdns.authority.state.MetadataEntries;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.SettingsView;
-import io.swarmdns.authority.state.ZoneMetadataView;
+import io.swarmdns.authority.state.SettingsLookup;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -30,8 +30,8 @@ public final class Acl {
 
   private static final int NEAR_MISSES_MAX = 5;
 
-  private static final SettingsView<Map<Verb, AclRuleTable>> RULES =
-      new SettingsView<>(Kind.GRANT, Acl::tables);
+  private static final SettingsLookup<Map<Verb, AclRuleTable>> RULES =
+      new SettingsLookup<>(Kind.GRANT, Acl::tables);
 
   private final Map<Verb, AclRuleTable> tables;
 
@@ -57,7 +57,7 @@ public final class Acl {
       Settings settings,
       Predicate<ZoneId> isPrivate,
       Function<ZoneId, List<InetAddress>> nameServers) {
-    this(settings.view(RULES), settings, isPrivate, nameServers);
+    this(settings.lookup(RULES), settings, isPrivate, nameServers);
   }
 
   private Acl(
@@ -122,7 +122,7 @@ public final class Acl {
     var allows = " allows " + requester + " to " + verbText(verb) + " " + request.describeTarget();
     var hint =
         needsKey
-            ? ", and the zone's metadata requires a key from " + ZoneMetadataView.UPDATE_KEYS
+            ? ", and the zone's metadata requires a key from " + MetadataEntries.UPDATE_KEYS
             : "";
     return metadata
         .allowingKinds(verb, requester, nameServers)

@@ -1,13 +1,13 @@
 package io.swarmdns.authority.acl;
 
-import static io.swarmdns.authority.state.ZoneMetadataView.AUTO_NS;
-import static io.swarmdns.authority.state.ZoneMetadataView.TRANSFER_KEYS;
-import static io.swarmdns.authority.state.ZoneMetadataView.TRANSFER_NETWORKS;
-import static io.swarmdns.authority.state.ZoneMetadataView.UPDATE_KEYS;
-import static io.swarmdns.authority.state.ZoneMetadataView.UPDATE_NETWORKS;
+import static io.swarmdns.authority.state.MetadataEntries.AUTO_NS;
+import static io.swarmdns.authority.state.MetadataEntries.TRANSFER_KEYS;
+import static io.swarmdns.authority.state.MetadataEntries.TRANSFER_NETWORKS;
+import static io.swarmdns.authority.state.MetadataEntries.UPDATE_KEYS;
+import static io.swarmdns.authority.state.MetadataEntries.UPDATE_NETWORKS;
 
+import io.swarmdns.authority.state.MetadataEntries;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.zone.name.DomainName;
@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 
 /// The permissions in the metadata of one zone. As in PowerDNS, a transfer needs a listed address
 /// or a listed TSIG key, whereas an UPDATE must satisfy both lists if both are set.
-public record MetadataAcl(ZoneId zone, ZoneMetadataView metadata) {
+public record MetadataAcl(ZoneId zone, MetadataEntries metadata) {
   static MetadataAcl of(Settings settings, ZoneId zone) {
-    return new MetadataAcl(zone, ZoneMetadataView.of(settings, zone.toString()));
+    return new MetadataAcl(zone, MetadataEntries.of(settings, zone.toString()));
   }
 
   /// Returns the metadata kinds that allow a request, or empty if the metadata does not allow it.

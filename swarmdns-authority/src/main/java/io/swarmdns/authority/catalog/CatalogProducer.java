@@ -4,8 +4,8 @@ import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.authority.catalog.CatalogContent.Valid;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.placement.GroupPlacement;
+import io.swarmdns.authority.state.MetadataEntries;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.Operation;
@@ -118,8 +118,8 @@ final class CatalogProducer {
                 && cluster.get(Kind.FOLLOWED_CATALOG, zone.toString()).isEmpty();
     Predicate<ZoneId> byMetadata =
         zone ->
-            ZoneMetadataView.of(cluster, zone.toString())
-                .values(ZoneMetadataView.CATALOG)
+            MetadataEntries.of(cluster, zone.toString())
+                .values(MetadataEntries.CATALOG)
                 .contains(offered.getKey().getName());
     var isChosen = options.getByMetadata() ? byMetadata : byName.or(byMetadata);
     // Metadata cannot add a private zone, because the catalog's consumers are not that zone's

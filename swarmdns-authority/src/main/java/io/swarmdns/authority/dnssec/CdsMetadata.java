@@ -2,8 +2,8 @@ package io.swarmdns.authority.dnssec;
 
 import io.grpc.Status;
 import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.MetadataEntries;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.SignedZone;
@@ -31,7 +31,7 @@ public record CdsMetadata(List<String> cds, List<String> cdnskey) {
   }
 
   static CdsMetadata stored(Settings cluster, ZoneId zone) {
-    return of(ZoneMetadataView.of(cluster, zone.toString()).all());
+    return of(MetadataEntries.of(cluster, zone.toString()).all());
   }
 
   /// Returns the metadata that the signer follows. Older versions stored any value without effect.

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.edit;
 
 import io.swarmdns.authority.state.AliasStep;
-import io.swarmdns.authority.state.GroupView;
+import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.ViewSettings;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.authority.state.ZoneTargetLookup;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// Rejects an edit that writes an ALIAS record that is part of a loop, or that exceeds the quota of
 /// restricted authors. The check sees the edit's result and the committed zones on this node. Other
 /// loops are detected when the ALIAS is resolved.
-record AliasChecks(GroupView state, EditRequest request, Proposal proposal) {
+record AliasChecks(GroupContents state, EditRequest request, Proposal proposal) {
   /// The limit for the distinct targets that restricted authors can have in one zone. The leader
   /// queries each target periodically.
   private static final int RESTRICTED_TARGETS_MAX = 200;

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.edit;
 
 import io.swarmdns.authority.state.AutomaticChanges;
-import io.swarmdns.authority.state.GroupView;
+import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.ZoneHistory;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.HistoryRecord;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /// Computes the inverse of one change in a zone's history, so that the change can be undone while
 /// later changes are kept.
-record ChangeUndo(GroupView state, ZoneId zone) {
+record ChangeUndo(GroupContents state, ZoneId zone) {
 
   /// Returns the RRset changes that undo one change.
   ///

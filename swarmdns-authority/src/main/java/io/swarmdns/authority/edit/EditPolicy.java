@@ -2,7 +2,7 @@ package io.swarmdns.authority.edit;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.GroupView;
+import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.proto.Refused.Kind;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -14,7 +14,7 @@ import io.swarmdns.zone.store.ZoneVersion;
 /// Decides whether a zone accepts an edit from a given source. Edits are restricted in three cases:
 /// the zone's data comes from a zone file or a primary server, the whole zone is being signed, or
 /// the zone is moving to another placement group.
-record EditPolicy(GroupView state) {
+record EditPolicy(GroupContents state) {
   /// Checks that the request is allowed to edit the zone.
   ///
   /// @throws ChangesetRefused if the edit is not permitted
@@ -85,7 +85,7 @@ record EditPolicy(GroupView state) {
   }
 
   private void checkSteering(ZoneEditRequest edit) throws ChangesetRefused {
-    boolean isTooEarly = state.featureLevel() < FeatureLevel.DNSSEC_SAFETY;
+    boolean isTooEarly = state.featureLevel() < FeatureLevel.STEERING;
     if ((isTooEarly || state.isOfferedCatalog(edit.zone())) && writesSources(edit)) {
       throw new ChangesetRefused(
           Kind.INVALID,

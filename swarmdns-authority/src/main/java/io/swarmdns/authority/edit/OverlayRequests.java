@@ -1,7 +1,7 @@
 package io.swarmdns.authority.edit;
 
 import io.swarmdns.authority.edit.ZoneEditRequest.FullZone;
-import io.swarmdns.authority.state.GroupView;
+import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.proto.Refused.Kind;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.zone.name.ZoneId;
@@ -10,7 +10,7 @@ import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.ZoneVersion;
 
 /// Completes and checks the requests that create an overlay zone or replace one as a whole.
-public record OverlayRequests(GroupView state) {
+public record OverlayRequests(GroupContents state) {
 
   /// Returns a copy of the edit in which each overlay is built from the current base zone. A new
   /// overlay supplies only its overrides, so an undeleted overlay does not bring back old records

@@ -1,6 +1,6 @@
 package io.swarmdns.authority.edit;
 
-import io.swarmdns.authority.state.GroupView;
+import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// Keeps private zones private on the leader. Zone files and transfers cannot contain the
 /// [PrivacyMark], so the leader adds the mark to each whole zone that needs it. The leader then
 /// checks the result of every edit, because a zone's privacy can change while an edit is prepared.
-public record PrivacyRules(GroupView state) {
+public record PrivacyRules(GroupContents state) {
   /// Returns a copy of the edit in which each whole zone that must be private has the mark.
   public EditRequest markWholeZones(SubmitRequest request, EditRequest edit) {
     return edit.withVersions(

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.edit;
 
 import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.GroupView;
+import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.input.ReverseNames;
 import io.swarmdns.zone.name.ZoneId;
@@ -12,10 +12,10 @@ import java.util.Optional;
 
 /// Checks an edit that makes a reverse zone follow forward zones. Privacy can change later, so the
 /// job that writes the PTR records checks the forward zones again.
-record PtrSourceChecks(GroupView state, ZoneId zone) {
+record PtrSourceChecks(GroupContents state, ZoneId zone) {
   private static final int SOURCES_MAX = 1_000;
 
-  static void check(GroupView state, ZoneEditRequest edit) throws ChangesetRefused {
+  static void check(GroupContents state, ZoneEditRequest edit) throws ChangesetRefused {
     if (edit instanceof ZoneEditRequest.Incremental(var zone, var operations, _)) {
       for (var operation : operations) {
         if (operation instanceof EditOperation.SetRRset set
@@ -31,7 +31,7 @@ record PtrSourceChecks(GroupView state, ZoneId zone) {
   }
 
   private Optional<String> problem(List<ZoneId> sources) {
-    if (state.featureLevel() < FeatureLevel.DNSSEC_SAFETY) {
+    if (state.featureLevel() < FeatureLevel.STEERING) {
       return Optional.of(
           "automatic PTR records are not supported by every node: upgrade all nodes first");
     }

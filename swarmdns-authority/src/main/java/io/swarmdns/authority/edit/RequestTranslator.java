@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.AutomaticChanges;
 import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.GroupView;
+import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.Resigning;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.FinishedChangeset;
@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Translates edit requests into changes for the zone store, and the store's results into messages
 /// for the replicated log.
-record RequestTranslator(GroupView state, EditPolicy policy) {
-  RequestTranslator(GroupView state) {
+record RequestTranslator(GroupContents state, EditPolicy policy) {
+  RequestTranslator(GroupContents state) {
     this(state, new EditPolicy(state));
   }
 

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.edit;
 
 import io.swarmdns.authority.health.Verdict;
-import io.swarmdns.authority.state.GroupView;
+import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.SourcePlans;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.RrType;
@@ -17,12 +17,12 @@ import java.util.stream.Stream;
 /// the record, so that the name is steered from that version on. Rejects records that name an
 /// unknown pool or policy. Each instance handles one change of one zone.
 final class SteeringDerivations {
-  private final GroupView state;
+  private final GroupContents state;
   private final ZoneEditRequest edit;
   private final SourcePlans plans;
   private final StoredPlans stored;
 
-  SteeringDerivations(GroupView state, ZoneEditRequest edit) {
+  SteeringDerivations(GroupContents state, ZoneEditRequest edit) {
     this.state = state;
     this.edit = edit;
     plans = new SourcePlans(state.clusterSettings(), edit.zone());

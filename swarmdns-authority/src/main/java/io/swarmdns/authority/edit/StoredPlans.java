@@ -1,6 +1,6 @@
 package io.swarmdns.authority.edit;
 
-import io.swarmdns.authority.state.GroupView;
+import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.SourcePlans;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.zone.name.DomainName;
@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 /// the name's current copy, and a rollback or undo can also use the copies in the zone's history.
 /// Each instance handles one change of one zone.
 final class StoredPlans {
-  private final GroupView state;
+  private final GroupContents state;
   private final ZoneEditRequest edit;
 
   /// For each name, the notes that the records of the history replaced, newest first.
   private @Nullable Map<DomainName, List<Map<Integer, RRsetData>>> formerNotes;
 
-  StoredPlans(GroupView state, ZoneEditRequest edit) {
+  StoredPlans(GroupContents state, ZoneEditRequest edit) {
     this.state = state;
     this.edit = edit;
   }

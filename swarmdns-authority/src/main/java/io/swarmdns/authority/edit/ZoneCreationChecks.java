@@ -29,7 +29,7 @@ public final class ZoneCreationChecks {
 
   /// Returns a rejection if an older node could publish the records of a private zone or a view.
   public static Optional<Refused> levelRejection(Settings cluster, ZoneId zone) {
-    return cluster.featureLevel() >= FeatureLevel.DNSSEC_SAFETY
+    return cluster.featureLevel() >= FeatureLevel.VIEWS
         ? Optional.empty()
         : rejection(
             zone,

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.leader;
 
 import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.state.GroupView;
+import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.SettingsOrder;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Refused;
@@ -25,14 +25,14 @@ public final class SettingsBarrier {
   private static final Executor AFTER_PAUSE =
       CompletableFuture.delayedExecutor(2, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
 
-  private final GroupView state;
+  private final GroupContents state;
 
   /// The last unsuccessful wait. While group 0 has no leader, further edits must not wait again.
   private volatile Miss miss = new Miss(0, 0);
 
   private record Miss(long applied, long awaited) {}
 
-  public SettingsBarrier(GroupView state) {
+  public SettingsBarrier(GroupContents state) {
     this.state = state;
   }
 

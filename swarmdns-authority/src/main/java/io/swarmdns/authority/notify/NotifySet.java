@@ -2,8 +2,8 @@ package io.swarmdns.authority.notify;
 
 import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.authority.client.ServerAddress;
+import io.swarmdns.authority.state.MetadataEntries;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;
@@ -71,11 +71,11 @@ public record NotifySet(
   /// Returns the servers in a zone's ALSO-NOTIFY metadata. As in PowerDNS, their messages are
   /// signed with the zone's first TSIG-ALLOW-AXFR key.
   public static List<SecondaryServer> alsoNotify(Settings settings, ZoneId zone) {
-    var metadata = ZoneMetadataView.of(settings, zone.toString());
+    var metadata = MetadataEntries.of(settings, zone.toString());
     var key =
-        metadata.values(ZoneMetadataView.TRANSFER_KEYS).stream().findFirst().map(DomainName::parse);
+        metadata.values(MetadataEntries.TRANSFER_KEYS).stream().findFirst().map(DomainName::parse);
     var options = new NotifyOptions(key, List.of(zone), Map.of(), /* includesPrivate= */ false);
-    return metadata.values(ZoneMetadataView.ALSO_NOTIFY).stream()
+    return metadata.values(MetadataEntries.ALSO_NOTIFY).stream()
         .map(address -> new SecondaryServer(ServerAddress.parse(address), options))
         .distinct()
         .toList();

@@ -29,7 +29,7 @@ public final class AutomaticChanges {
   private AutomaticChanges() {}
 
   /// Whether the cluster raises the zone's serial on its own, to sign or to update derived data.
-  public static boolean occurIn(GroupView state, ZoneId id) {
+  public static boolean occurIn(GroupContents state, ZoneId id) {
     var zone = state.store.current().get(id);
     return state.isSignedHere(id)
         || zone != null
@@ -43,7 +43,7 @@ public final class AutomaticChanges {
   /// @param text the new content; the caller's reference is exchanged for one to the result
   /// @param reach the reach of the source records that are new or changed
   public static ZoneVersion carryOver(
-      GroupView state, SubmitRequest request, ZoneVersion text, Reach reach) {
+      GroupContents state, SubmitRequest request, ZoneVersion text, Reach reach) {
     try (var zone = state.store.lease(text.id()).orElse(null)) {
       var current = Optional.ofNullable(zone).map(Lease::get);
       var next = DerivedData.carryOver(text, current, reach, state.store.hasher());
@@ -65,7 +65,7 @@ public final class AutomaticChanges {
   /// Skips the records that cannot be resolved. Either the edit is rejected because of them, or
   /// they keep their stored plans and the leader's job reports them.
   private static List<Derivation> derive(
-      GroupView state, ZoneVersion next, Optional<ZoneVersion> current) {
+      GroupContents state, ZoneVersion next, Optional<ZoneVersion> current) {
     var plans = new SourcePlans(state.clusterSettings(), next.id());
     var derivations = new ArrayList<Derivation>();
     for (var source : SourceRecord.in(next)) {

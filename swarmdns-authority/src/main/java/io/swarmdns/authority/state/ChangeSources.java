@@ -18,8 +18,8 @@ public final class ChangeSources {
       return stored;
     }
     return switch (author) {
-      case Resigning.AUTHOR -> Source.SIGNER;
-      case RecoverySerials.AUTHOR -> Source.RECOVERY;
+      case "signer" -> Source.SIGNER;
+      case "recovery" -> Source.RECOVERY;
       case String name when name.startsWith("primary ") -> Source.PRIMARY_SERVER;
       case String name when name.startsWith("catalog ") -> Source.CATALOG;
       default -> comment.equals("undeleted") ? Source.UNDELETE : stored;

@@ -80,7 +80,7 @@ final class ChangesetApplier {
     zones.expire(entry.getTimeMillis());
     end(); // clean up, in case the previous entry failed
     keepsDeleted = entry.getFormat() >= FeatureLevel.DELETED_ZONES_KEPT;
-    recordsSummaries = entry.getFormat() >= FeatureLevel.DNSSEC_SAFETY;
+    recordsSummaries = entry.getFormat() >= FeatureLevel.ZONE_FACTS;
     if (recordsSummaries) {
       for (var changeset : entry.getChangesets().getChangesetsList()) {
         changeset.getZonesList().forEach(this::scanReplacedVersion);

@@ -25,7 +25,7 @@ public record DeletedZoneSerials(Settings cluster) {
   /// Returns the last serials that a name had in groups other than the given one.
   ///
   /// @param others the other groups that this node holds
-  public IntStream outside(int group, ZoneId zone, Stream<? extends GroupView> others) {
+  public IntStream outside(int group, ZoneId zone, Stream<? extends GroupContents> others) {
     var stored =
         cluster.get(Kind.DELETED_ZONE_SERIAL, zone.toString()).stream()
             .map(Setting::getDeletedZoneSerial)
@@ -38,7 +38,7 @@ public record DeletedZoneSerials(Settings cluster) {
   /// Returns the setting that stores a zone's last serial; empty if older nodes do not support it.
   public Optional<Setting> setting(int group, DeletedZone deleted) {
     return Optional.of(setting(group, deleted, deleted.serial()))
-        .filter(_ -> cluster.featureLevel() >= FeatureLevel.DNSSEC_SAFETY);
+        .filter(_ -> cluster.featureLevel() >= FeatureLevel.ZONE_FACTS);
   }
 
   static Setting setting(int group, DeletedZone deleted, int serial) {

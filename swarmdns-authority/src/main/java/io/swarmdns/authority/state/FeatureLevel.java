@@ -41,8 +41,24 @@ public final class FeatureLevel {
 
   /// From this level on, the signing state of a zone can hold explicit DNSKEY flags and the
   /// parent's DS records, and the keys of a deleted zone are kept apart from those of a new zone.
-  /// Zones can also be steered, private, or in a view, and primary nodes can be non-voting.
   public static final int DNSSEC_SAFETY = 10;
+
+  /// From this level on, zones can be private or in a view.
+  public static final int VIEWS = 10;
+
+  /// From this level on, zones can have steered names, ALIAS records and automatic PTR records.
+  public static final int STEERING = 10;
+
+  /// From this level on, primary nodes can be non-voting.
+  public static final int NON_VOTERS = 10;
+
+  /// From this level on, zone metadata controls updates, NOTIFY and catalogs. Invitations, HMAC-MD5
+  /// and a secondary server's keys for single zones are also available.
+  public static final int ACCESS_OPTIONS = 10;
+
+  /// From this level on, the cluster stores summaries of changes, the serials of deleted zones, and
+  /// the expiry times that primary servers report.
+  public static final int ZONE_FACTS = 10;
 
   /// From this level on, backups name the history of the log that they belong to, and single zones
   /// are restored from zone streams.

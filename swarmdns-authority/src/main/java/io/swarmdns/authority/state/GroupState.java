@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 /// every node.
 ///
 /// The log calls the methods of [LogStateMachine] one at a time. All other methods are thread-safe.
-public final class GroupState extends GroupView implements LogStateMachine {
+public final class GroupState extends GroupContents implements LogStateMachine {
   /// The maximum number of deleted zones that are kept for undeletion.
   public static final int UNDELETABLE_ZONES_MAX = DeletedZoneStore.ZONES_MAX;
 

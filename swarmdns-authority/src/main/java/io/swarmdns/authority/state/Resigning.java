@@ -22,7 +22,7 @@ public final class Resigning {
 
   /// Returns the zone's current serial if the zone has only been re-signed since the given serial.
   /// Otherwise returns the given serial.
-  public static int equivalentSerial(GroupView state, ZoneId zone, int serial) {
+  public static int equivalentSerial(GroupContents state, ZoneId zone, int serial) {
     if (!AutomaticChanges.occurIn(state, zone)) {
       return serial;
     }
@@ -39,7 +39,7 @@ public final class Resigning {
     return serial;
   }
 
-  private static boolean isSigning(GroupView state, HistoryRecord step, ZoneId zone) {
+  private static boolean isSigning(GroupContents state, HistoryRecord step, ZoneId zone) {
     if (ChangeSources.of(step) != Source.SIGNER || !step.hasBefore()) {
       return false;
     }

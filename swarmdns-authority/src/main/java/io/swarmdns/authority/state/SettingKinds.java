@@ -145,7 +145,7 @@ public final class SettingKinds {
               .audit("autoprimary %s added", "autoprimary %s removed")
               .exported();
       case VIEW ->
-          new SettingKind(Restore.REVOCABLE, FeatureLevel.DNSSEC_SAFETY)
+          new SettingKind(Restore.REVOCABLE, FeatureLevel.VIEWS)
               .affects(Effect.ACCESS)
               .refersTo(
                   withName("view %s"),
@@ -154,7 +154,7 @@ public final class SettingKinds {
               .audit(SettingTexts::view, "view %s deleted")
               .exported();
       case PRIVATE_ZONE ->
-          new SettingKind(Restore.SAVED_OR_NEWEST, FeatureLevel.DNSSEC_SAFETY)
+          new SettingKind(Restore.SAVED_OR_NEWEST, FeatureLevel.VIEWS)
               .named(SettingKinds::isZone)
               .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
               .affects(Effect.ACCESS)
@@ -169,7 +169,7 @@ public final class SettingKinds {
                   (_, now) ->
                       SettingTexts.zone(
                           now,
-                          "has the metadata " + new ZoneMetadataView(now.getZoneMetadata()).all()),
+                          "has the metadata " + new MetadataEntries(now.getZoneMetadata()).all()),
                   "zone %s has no metadata any longer")
               .exported();
       case FOLLOWED_ZONE ->
@@ -232,7 +232,7 @@ public final class SettingKinds {
               .exported();
       case KEY_SEAL -> new SettingKind(Restore.NEWEST, FeatureLevel.SIGNING);
       case POOL, STEERING_POLICY ->
-          new SettingKind(Restore.AS_SAVED, FeatureLevel.DNSSEC_SAFETY)
+          new SettingKind(Restore.AS_SAVED, FeatureLevel.STEERING)
               .ownedBy(SteeringSettings::zone, Lifetime.RETAINED)
               .affects(Effect.EDITS)
               .audit(
@@ -258,7 +258,7 @@ public final class SettingKinds {
   }
 
   private static Stream<String> metadataKeys(Setting setting) {
-    return Stream.of(ZoneMetadataView.TRANSFER_KEYS, ZoneMetadataView.UPDATE_KEYS)
-        .flatMap(kind -> new ZoneMetadataView(setting.getZoneMetadata()).keys(kind).stream());
+    return Stream.of(MetadataEntries.TRANSFER_KEYS, MetadataEntries.UPDATE_KEYS)
+        .flatMap(kind -> new MetadataEntries(setting.getZoneMetadata()).keys(kind).stream());
   }
 }

@@ -10,23 +10,16 @@ import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.PrimaryContact;
 import io.swarmdns.proto.PrimarySource;
-import io.swarmdns.proto.SavedGroup;
-import io.swarmdns.proto.SavedJournal;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SignedZone;
-import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.proto.SigningPolicy;
-import io.swarmdns.proto.Succession;
-import io.swarmdns.proto.Successions;
 import io.swarmdns.proto.SwarmPolicy;
-import io.swarmdns.proto.Unsaved;
 import io.swarmdns.proto.View;
 import io.swarmdns.proto.ZoneDefaults;
 import io.swarmdns.zone.name.ZoneId;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
@@ -56,18 +49,14 @@ public final class Settings {
       new Settings(
           TreePMap.empty(keyOrder()),
           HashTreePMap.empty(),
-          new SettingsView.Cache(),
+          new SettingsLookup.Cache(),
           SettingsOrder.startingAt(0));
 
-  private static final SettingsView<Map<String, EnrolledNode>> NODES =
-      new SettingsView<>(Kind.NODE, Settings::nodesByName);
+  private static final SettingsLookup<Map<String, EnrolledNode>> NODES =
+      new SettingsLookup<>(Kind.NODE, Settings::nodesByName);
 
   /// The name used for a kind of setting that has only one instance.
   public static final String SINGLETON = "";
-
-  /// The name of the setting that links the backup signing keys of former clusters to this cluster,
-  /// after a restore.
-  private static final String FORMER = "former";
 
   private static final int WANTED_VOTERS = 3;
   private static final int COPIES = 3;
@@ -79,17 +68,17 @@ public final class Settings {
   /// The zone placements, indexed by zone name because every edit looks up its zones here.
   private final PMap<ZoneId, PlacedZone> placedZones;
 
-  private final SettingsView.Cache views;
+  private final SettingsLookup.Cache lookups;
   private final SettingsOrder order;
 
   private Settings(
       TreePMap<SettingKey, Setting> byKey,
       PMap<ZoneId, PlacedZone> placedZones,
-      SettingsView.Cache views,
+      SettingsLookup.Cache lookups,
       SettingsOrder order) {
     this.byKey = byKey;
     this.placedZones = placedZones;
-    this.views = views;
+    this.lookups = lookups;
     this.order = order;
   }
 
@@ -98,7 +87,7 @@ public final class Settings {
   }
 
   Settings withOrder(SettingsOrder next) {
-    return new Settings(byKey, placedZones, views, next);
+    return new Settings(byKey, placedZones, lookups, next);
   }
 
   private static Comparator<SettingKey> keyOrder() {
@@ -143,15 +132,15 @@ public final class Settings {
         .stream();
   }
 
-  /// Returns the value that a view derives from these settings. The value is computed on first use
-  /// and cached.
-  public <T> T view(SettingsView<T> view) {
-    return views.get(view, this);
+  /// Returns the value that a lookup derives from these settings. The value is computed on first
+  /// use and cached.
+  public <T> T lookup(SettingsLookup<T> lookup) {
+    return lookups.get(lookup, this);
   }
 
   /// Returns the enrolled nodes, sorted by name.
   public Map<String, EnrolledNode> nodes() {
-    return view(NODES);
+    return lookup(NODES);
   }
 
   private static Map<String, EnrolledNode> nodesByName(List<Setting> settings) {
@@ -301,77 +290,15 @@ public final class Settings {
     return policy().getBackupsAsked();
   }
 
-  /// Returns the newest backup of a placement group, or empty if there is none.
-  public Optional<SavedGroup> savedGroup(int number) {
-    return get(Kind.SAVED_GROUP, Integer.toString(number)).map(Setting::getSavedGroup);
+  public BackupProgress backups() {
+    return new BackupProgress(this);
   }
 
-  /// If a placement group's backup is failing, returns the reason and the time at which the backup
-  /// became due. Otherwise returns empty.
-  public Optional<Unsaved> unsavedGroup(int number) {
-    return get(Kind.UNSAVED_GROUP, Integer.toString(number)).map(Setting::getUnsavedGroup);
-  }
-
-  /// Returns how far a placement group's backup journal extends beyond the newest backup, or empty
-  /// if nothing has changed since that backup.
-  public Optional<SavedJournal> savedJournal(int number) {
-    long sequence = savedGroup(number).map(SavedGroup::getSequence).orElse(0L);
-    return get(Kind.SAVED_JOURNAL, Integer.toString(number))
-        .map(Setting::getSavedJournal)
-        .filter(journal -> journal.getSequence() == sequence);
-  }
-
-  /// Returns the newest backup of each placement group that has one, by group number.
-  public NavigableMap<Integer, SavedGroup> savedGroups() {
-    return byNumber(Kind.SAVED_GROUP, Setting::getSavedGroup);
-  }
-
-  private <T> NavigableMap<Integer, T> byNumber(Kind kind, Function<Setting, T> value) {
+  <T> NavigableMap<Integer, T> byNumber(Kind kind, Function<Setting, T> value) {
     var values = new TreeMap<Integer, T>();
     all(kind)
         .forEach(each -> values.put(Integer.parseInt(each.getKey().getName()), value.apply(each)));
     return values;
-  }
-
-  /// Returns the public keys of the cluster's backup signer, or empty before the first backup.
-  /// Nodes keep only backups that are signed with these keys.
-  public Optional<SignerKeys> backupSigner() {
-    return get(Kind.BACKUP_SIGNER, SINGLETON).map(Setting::getBackupSigner);
-  }
-
-  /// Returns the chain of authenticated statements that links this cluster's backup signing key to
-  /// the keys of the former clusters from which this cluster was restored.
-  public List<Succession> backupSuccessions() {
-    return get(Kind.BACKUP_SIGNER, FORMER)
-        .map(former -> former.getBackupSuccessions().getSuccessionsList())
-        .orElse(List.of());
-  }
-
-  /// Builds the setting that stores the given backup signer successions.
-  static Setting successionsSetting(List<Succession> successions) {
-    return Setting.newBuilder()
-        .setKey(key(Kind.BACKUP_SIGNER, FORMER))
-        .setBackupSuccessions(Successions.newBuilder().addAllSuccessions(successions))
-        .build();
-  }
-
-  /// Returns the newest backup of a node's own files, or empty if there is none.
-  public Optional<SavedGroup> savedFiles(String node) {
-    return get(Kind.SAVED_FILES, node).map(Setting::getSavedGroup);
-  }
-
-  /// Returns how long the most overdue placement group backup has been due. Empty if no backup is
-  /// overdue, or if no backup recipient is configured.
-  public Optional<Duration> backupOverdue(Instant now) {
-    if (all(Kind.BACKUP_RECIPIENT).isEmpty()) {
-      return Optional.empty();
-    }
-    return Stream.concat(Stream.of(0), groups().keySet().stream())
-        .flatMap(group -> backupDueMillis(group).stream())
-        .min(Comparator.naturalOrder())
-        .map(Instant::ofEpochMilli)
-        .filter(now::isAfter)
-        .map(next -> Duration.between(next, now));
   }
 
   /// Returns the expiry time of each administrator's certificate, by administrator name.
@@ -383,42 +310,6 @@ public final class Settings {
           Instant.ofEpochMilli(admin.getAdmin().getCreatedMillis()).plus(ClusterCa.ADMIN_VALIDITY));
     }
     return ends;
-  }
-
-  /// Returns the placement groups and node files for which the last backup attempt failed.
-  public List<Unsaved> unsaved() {
-    if (all(Kind.BACKUP_RECIPIENT).isEmpty()) {
-      return List.of();
-    }
-    var ofGroups =
-        Stream.concat(Stream.of(0), groups().keySet().stream())
-            .flatMap(group ->
-                unsavedGroup(group)
-                    .map(each -> each.toBuilder().setWhat("placement group " + group).build())
-                    .stream());
-    var ofNodes =
-        nodes().keySet().stream()
-            .flatMap(node -> savedFiles(node).stream())
-            .flatMap(files -> files.getUnsavedList().stream());
-    return Stream.concat(ofGroups, ofNodes).toList();
-  }
-
-  /// Returns the time at which a placement group's next backup is due, which can be in the past.
-  /// Returns empty if nothing has changed since the last backup.
-  public Optional<Long> backupDueMillis(int group) {
-    var unsaved = unsavedGroup(group);
-    if (unsaved.isPresent()) {
-      return unsaved.map(Unsaved::getSinceMillis);
-    }
-    if (group == 0 && savedGroup(0).isEmpty()) {
-      // The first backup is due as soon as the first backup recipient has been added.
-      return all(Kind.BACKUP_RECIPIENT).stream()
-          .map(setting -> setting.getBackupRecipient().getAddedMillis())
-          .min(Comparator.naturalOrder());
-    }
-    return savedGroup(group)
-        .filter(_ -> savedJournal(group).isPresent())
-        .map(SavedGroup::getNextMillis);
   }
 
   /// Returns all placement groups except group 0, by number.
@@ -473,7 +364,7 @@ public final class Settings {
       }
     }
     var kinds = keys(change).map(SettingKey::getKind).collect(Collectors.toSet());
-    return new Settings(next, placed, views.without(kinds), order);
+    return new Settings(next, placed, lookups.without(kinds), order);
   }
 
   /// Returns the keys of all settings that the change sets or removes.

@@ -135,7 +135,7 @@ public final class SnapshotStreams {
     }
 
     if (!options.successions().isEmpty()) {
-      var former = Settings.successionsSetting(options.successions());
+      var former = BackupProgress.successionsSetting(options.successions());
       out.write(SnapshotPart.newBuilder().setSetting(former).build());
     }
     var raised =

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 public record SteeringSettings(Settings settings) {
   public static final List<Kind> KINDS = List.of(Kind.POOL, Kind.STEERING_POLICY);
 
-  private static final SettingsView<Map<SettingKey, Pool>> POOLS =
-      new SettingsView<>(Kind.POOL, SteeringSettings::poolsByKey);
+  private static final SettingsLookup<Map<SettingKey, Pool>> POOLS =
+      new SettingsLookup<>(Kind.POOL, SteeringSettings::poolsByKey);
 
   private static Map<SettingKey, Pool> poolsByKey(List<Setting> all) {
     var pools = new LinkedHashMap<SettingKey, Pool>();
@@ -35,7 +35,7 @@ public record SteeringSettings(Settings settings) {
 
   /// Returns all pools, except those of deleted zones.
   public static Collection<Pool> pools(Settings settings) {
-    return List.copyOf(settings.view(POOLS).values());
+    return List.copyOf(settings.lookup(POOLS).values());
   }
 
   public static boolean isSteering(SettingKey key) {
@@ -115,6 +115,6 @@ public record SteeringSettings(Settings settings) {
 
   /// Returns the value of a live pool in these settings.
   public Pool pool(Setting setting) {
-    return Objects.requireNonNull(settings.view(POOLS).get(setting.getKey()));
+    return Objects.requireNonNull(settings.lookup(POOLS).get(setting.getKey()));
   }
 }

@@ -24,14 +24,14 @@ import org.slf4j.LoggerFactory;
 public final class ViewSettings {
   private static final Logger LOG = LoggerFactory.getLogger(ViewSettings.class);
 
-  private static final SettingsView<Views> VIEWS =
-      new SettingsView<>(Kind.VIEW, all -> compile(Settings.of(all).views()));
+  private static final SettingsLookup<Views> VIEWS =
+      new SettingsLookup<>(Kind.VIEW, all -> compile(Settings.of(all).views()));
 
   private ViewSettings() {}
 
   /// Returns the compiled views, which are cached until a view changes.
   public static Views views(Settings settings) {
-    return settings.view(VIEWS);
+    return settings.lookup(VIEWS);
   }
 
   private static Views compile(List<View> stored) {

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.leader.LeaderClient;
-import io.swarmdns.authority.state.GroupView;
+import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.SpoolFile;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;
@@ -34,7 +34,7 @@ final class SpooledZone implements AutoCloseable {
   /// Serializes a zone version.
   ///
   /// @param version the version, on which the caller must hold a lease until this object is closed
-  static SpooledZone of(ZoneVersion version, GroupView state) throws IOException {
+  static SpooledZone of(ZoneVersion version, GroupContents state) throws IOException {
     var stream = new SpooledZone(version);
     try {
       CanonicalZoneWriter.write(version, stream.new Output(state));
@@ -46,9 +46,9 @@ final class SpooledZone implements AutoCloseable {
   }
 
   private final class Output extends OutputStream {
-    private final GroupView state;
+    private final GroupContents state;
 
-    Output(GroupView state) {
+    Output(GroupContents state) {
       this.state = state;
     }
 

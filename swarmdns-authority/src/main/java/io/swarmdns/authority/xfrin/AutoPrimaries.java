@@ -4,9 +4,9 @@ import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.TransferFailed;
+import io.swarmdns.authority.state.MetadataEntries;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.ViewSettings;
-import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.AutoPrimary;
@@ -98,7 +98,7 @@ public record AutoPrimaries(SettingsWriter settings, ZoneLocator locator, RRsetC
         .addAbsent(key)
         .addSet(Setting.newBuilder().setKey(key).setPrimarySource(source))
         .addSet(
-            ZoneMetadataView.setting(
-                zone, Map.of(ZoneMetadataView.ACCOUNT, List.of(primary.getAccount()))));
+            MetadataEntries.setting(
+                zone, Map.of(MetadataEntries.ACCOUNT, List.of(primary.getAccount()))));
   }
 }

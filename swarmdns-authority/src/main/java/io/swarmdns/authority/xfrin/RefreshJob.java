@@ -140,7 +140,7 @@ record RefreshJob(
   private long expiryMillis(
       ZoneId zone, PrimaryContact before, Outcome.Current current, long nowMillis) {
     if (current.expireSeconds().isEmpty()
-        || context.cluster().featureLevel() < FeatureLevel.DNSSEC_SAFETY) {
+        || context.cluster().featureLevel() < FeatureLevel.ZONE_FACTS) {
       return 0;
     }
     long end = nowMillis + 1_000 * current.expireSeconds().getAsLong();

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.authority.state.MetadataEntries;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.proto.Setting;
@@ -32,7 +32,7 @@ class MetadataAclTest {
       Map.of("TSIG-ALLOW-DNSUPDATE", List.of("Dhcp"));
 
   private static Acl acl(Map<String, List<String>> metadata, Grant.Builder... grants) {
-    var settings = new ArrayList<>(List.of(ZoneMetadataView.setting(ZONE, metadata)));
+    var settings = new ArrayList<>(List.of(MetadataEntries.setting(ZONE, metadata)));
     for (var grant : grants) {
       var key = Settings.key(Kind.GRANT, Integer.toString(settings.size()));
       settings.add(Setting.newBuilder().setKey(key).setGrant(grant).build());

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.GroupView;
 import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.RequestLedger;
 import io.swarmdns.authority.state.Settings;
@@ -329,7 +329,7 @@ final class EditorTest {
   /// The editor consults the zone files both before and after the store has made the proposal.
   private void failZoneFilesWithProposals(int proposals) {
     state.setZoneFiles(
-        new GroupView.ZoneFiles(
+        new GroupContents.ZoneFiles(
             "",
             zone -> {
               if (zone.equals(BROKEN) && store.proposalCount() == proposals) {

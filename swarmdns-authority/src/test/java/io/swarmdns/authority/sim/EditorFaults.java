@@ -1,7 +1,7 @@
 package io.swarmdns.authority.sim;
 
+import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.GroupView;
 import io.swarmdns.gossip.log.ForwardingLog;
 import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.zone.name.DomainName;
@@ -119,7 +119,7 @@ final class EditorFaults {
       return state.settings();
     });
     state.setZoneFiles(
-        new GroupView.ZoneFiles(
+        new GroupContents.ZoneFiles(
             "",
             _ -> {
               at(Stage.ENCODING);

@@ -125,18 +125,26 @@ final class HistoryModel {
       case PLACED_GROUP -> all.group(Integer.parseInt(name)).equals(setting.getPlacedGroup());
       case PLACED_ZONE -> setting.getPlacedZone().equals(all.placedZones().get(ZoneId.parse(name)));
       case SAVED_GROUP ->
-          all.savedGroup(Integer.parseInt(name)).equals(Optional.of(setting.getSavedGroup()));
+          all.backups()
+              .savedGroup(Integer.parseInt(name))
+              .equals(Optional.of(setting.getSavedGroup()));
       // The accessor returns nothing for the journal of an older backup.
       case SAVED_JOURNAL ->
-          all.savedJournal(Integer.parseInt(name))
+          all.backups()
+              .savedJournal(Integer.parseInt(name))
               .map(setting.getSavedJournal()::equals)
               .orElse(true);
       case UNSAVED_GROUP ->
-          all.unsavedGroup(Integer.parseInt(name)).equals(Optional.of(setting.getUnsavedGroup()));
+          all.backups()
+              .unsavedGroup(Integer.parseInt(name))
+              .equals(Optional.of(setting.getUnsavedGroup()));
       case ISSUER -> all.issuer().equals(Optional.of(setting.getIssuer()));
-      case BACKUP_SIGNER -> all.backupSigner().equals(Optional.of(setting.getBackupSigner()));
+      case BACKUP_SIGNER ->
+          all.backups().backupSigner().equals(Optional.of(setting.getBackupSigner()));
       case BACKUP_SUCCESSIONS ->
-          all.backupSuccessions().equals(setting.getBackupSuccessions().getSuccessionsList());
+          all.backups()
+              .backupSuccessions()
+              .equals(setting.getBackupSuccessions().getSuccessionsList());
       case VIEW -> all.views().contains(setting.getView());
       case PRIVATE_ZONE -> all.isPrivate(ZoneId.parse(name));
       case TSIG_KEY,

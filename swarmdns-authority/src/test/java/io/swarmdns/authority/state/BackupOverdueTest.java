@@ -52,11 +52,12 @@ class BackupOverdueTest {
 
   private void assertLate(int seconds) {
     assertEquals(
-        Optional.of(Duration.ofSeconds(seconds)), TestSettings.of(settings).backupOverdue(NOW));
+        Optional.of(Duration.ofSeconds(seconds)),
+        TestSettings.of(settings).backups().backupOverdue(NOW));
   }
 
   private void assertNotLate() {
-    assertEquals(Optional.empty(), TestSettings.of(settings).backupOverdue(NOW));
+    assertEquals(Optional.empty(), TestSettings.of(settings).backups().backupOverdue(NOW));
   }
 
   @Test

@@ -214,12 +214,12 @@ final class DeletedZoneStoreTest {
 
   @Test
   void theTtlOfADeletedZoneIsRememberedInSnapshotsAndByItsSuccessor() throws IOException {
-    createAndDelete(FeatureLevel.DNSSEC_SAFETY, ZONE, 5, 1);
+    createAndDelete(FeatureLevel.ZONE_FACTS, ZONE, 5, 1);
     var expected = List.of(ReplacedTtl.newBuilder().setSeconds(300).setTimeMillis(millis).build());
     var written = snapshot(state);
     state = state();
     state.restore(new ByteArrayInputStream(written), index, 1);
-    apply(FeatureLevel.DNSSEC_SAFETY, List.of(creation(ZONE, 6, 1)));
+    apply(FeatureLevel.ZONE_FACTS, List.of(creation(ZONE, 6, 1)));
     assertEquals(expected, state.replacedTtls(ZONE));
   }
 

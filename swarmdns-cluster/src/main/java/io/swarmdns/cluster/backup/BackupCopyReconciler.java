@@ -93,7 +93,7 @@ public final class BackupCopyReconciler {
       if (isLeader(0) && context.trust().identity().issuerKey().isPresent()) {
         publishSigner(signer.get());
       }
-      for (var saved : context.state().settings().savedGroups().entrySet()) {
+      for (var saved : context.state().settings().backups().savedGroups().entrySet()) {
         if (isLeader(saved.getKey())) {
           reconcile(saved.getKey(), saved.getValue(), signer.get());
         }
@@ -117,7 +117,8 @@ public final class BackupCopyReconciler {
         settings.tryChange(
             author(),
             now ->
-                now.savedGroups().isEmpty() || now.backupSigner().equals(Optional.of(signer))
+                now.backups().savedGroups().isEmpty()
+                        || now.backups().backupSigner().equals(Optional.of(signer))
                     ? Optional.empty()
                     : Optional.of(
                         SettingsChange.newBuilder()
@@ -212,7 +213,7 @@ public final class BackupCopyReconciler {
         settings.tryChange(
             author(),
             now ->
-                now.savedGroup(group).equals(Optional.of(before))
+                now.backups().savedGroup(group).equals(Optional.of(before))
                     ? Optional.of(
                         SettingsChange.newBuilder()
                             .addExpected(Setting.newBuilder().setKey(key).setSavedGroup(before))

@@ -93,7 +93,7 @@ public record BackupDrill(
   /// Group 0 comes first, because its settings state how far the other groups were saved.
   private Vault list(Settings cluster, Map<Integer, DrillReference> references)
       throws IOException, InterruptedException {
-    if (cluster.savedGroups().isEmpty()) {
+    if (cluster.backups().savedGroups().isEmpty()) {
       throw new IOException("no backups exist yet");
     }
     var numbers =
@@ -109,7 +109,8 @@ public record BackupDrill(
       if (group.isPresent()) {
         references.put(number, DrillReference.of(group.get().state()));
         long index = group.get().state().position().index();
-        long backupIndex = cluster.savedGroup(number).map(SavedGroup::getIndex).orElse(0L);
+        long backupIndex =
+            cluster.backups().savedGroup(number).map(SavedGroup::getIndex).orElse(0L);
         await(() -> isSaved(group.get(), backupIndex, index));
       }
       listed.addGroup(number);

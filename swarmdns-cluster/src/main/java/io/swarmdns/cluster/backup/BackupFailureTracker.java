@@ -72,11 +72,13 @@ final class BackupFailureTracker {
     }
     long now = context.clock().millis();
     var cluster = context.state().settings();
-    long sequence = cluster.savedGroup(group.number()).map(SavedGroup::getSequence).orElse(0L);
+    long sequence =
+        cluster.backups().savedGroup(group.number()).map(SavedGroup::getSequence).orElse(0L);
     // The last failure may be missing from the cluster's settings. Use the local record then,
     // unless another node has backed up the group since.
     var known =
         cluster
+            .backups()
             .unsavedGroup(group.number())
             .or(() ->
                 Optional.ofNullable(failures.get(group.number()))
@@ -110,7 +112,7 @@ final class BackupFailureTracker {
         settings.tryChange(
             "node " + context.name(),
             now ->
-                now.unsavedGroup(group).equals(Optional.of(next))
+                now.backups().unsavedGroup(group).equals(Optional.of(next))
                     ? Optional.empty()
                     : Optional.of(
                         SettingsChange.newBuilder()

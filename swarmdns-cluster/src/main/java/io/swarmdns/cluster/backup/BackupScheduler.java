@@ -129,15 +129,15 @@ public final class BackupScheduler {
   }
 
   private boolean isDue(Settings now, int group) {
-    var saved = now.savedGroup(group);
+    var saved = now.backups().savedGroup(group);
     return saved.isEmpty()
-        || now.unsavedGroup(group).isPresent()
+        || now.backups().unsavedGroup(group).isPresent()
         || saved.get().getAsked() < now.backupsRequested()
         // a new recipient cannot decrypt the last backup
         || saved.get().getTimeMillis() < lastRecipientMillis(now)
         || journals.of(group).filter(GroupJournal::needsBackup).isPresent()
         // if there is no journal, the group has not changed since its last backup
-        || (now.savedJournal(group).isPresent()
+        || (now.backups().savedJournal(group).isPresent()
             // A time far in the future comes from a leader with a wrong clock.
             && Math.abs(context.clock().millis() - saved.get().getTimeMillis())
                 >= options.every().toMillis());
@@ -205,7 +205,7 @@ public final class BackupScheduler {
       throws IOException, InterruptedException {
     var cluster = context.state().settings();
     long startMillis = Math.max(context.clock().millis(), lastRecipientMillis(cluster));
-    var last = cluster.savedGroup(group.number());
+    var last = cluster.backups().savedGroup(group.number());
     var state =
         SavedGroup.newBuilder().setTimeMillis(startMillis).setAsked(cluster.backupsRequested());
     state.setNextMillis(startMillis + options.every().toMillis());
@@ -264,7 +264,7 @@ public final class BackupScheduler {
   }
 
   private static Set<Integer> savedGroups(Settings cluster, int saving) {
-    var groups = new TreeSet<>(cluster.savedGroups().keySet());
+    var groups = new TreeSet<>(cluster.backups().savedGroups().keySet());
     groups.add(saving);
     return groups;
   }

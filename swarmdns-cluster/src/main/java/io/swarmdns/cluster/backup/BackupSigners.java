@@ -22,7 +22,7 @@ public final class BackupSigners {
   static Optional<SignerKeys> verificationKeys(ClusterContext context) {
     return of(context.trust().identity())
         .map(PointSigner::keys)
-        .or(() -> context.state().settings().backupSigner());
+        .or(() -> context.state().settings().backups().backupSigner());
   }
 
   /// Returns the signer of a node's backups, or empty if the node has no issuing key. A standalone

@@ -28,13 +28,13 @@ public final class BackupSummaryCollector {
         spreads.put(label(spread), 0);
       }
     }
-    var saved = settings.savedGroups().values();
+    var saved = settings.backups().savedGroups().values();
     saved.forEach(group -> spreads.merge(label(group.getSpread()), 1, Integer::sum));
     if (!settings.all(Kind.BACKUP_RECIPIENT).isEmpty()) {
       long never =
           Stream.concat(Stream.of(0), settings.groups().keySet().stream())
-              .filter(group -> settings.savedGroup(group).isEmpty())
-              .filter(group -> group == 0 || settings.unsavedGroup(group).isPresent())
+              .filter(group -> settings.backups().savedGroup(group).isEmpty())
+              .filter(group -> group == 0 || settings.backups().unsavedGroup(group).isPresent())
               .count();
       spreads.put(NONE, (int) never);
     }
@@ -54,7 +54,7 @@ public final class BackupSummaryCollector {
             .map(millis -> age(Instant.ofEpochMilli(millis), now))
             .orElse(OptionalLong.empty()),
         settings.all(Kind.BACKUP_RECIPIENT).size(),
-        settings.unsaved().size());
+        settings.backups().unsaved().size());
   }
 
   private static String label(Spread spread) {

@@ -277,7 +277,7 @@ public final class ClusterRestore implements LogSnapshot {
   /// @param next the keys that verify the new cluster's backups
   public void addSuccessor(SignerKeys next) throws IOException {
     var first = groups.getFirst();
-    var all = new ArrayList<>(first.state().settings().backupSuccessions());
+    var all = new ArrayList<>(first.state().settings().backups().backupSuccessions());
     all.add(Heirs.prove(source.vault(), source.keys().open(first.point().getEpoch()), next));
     successions = all;
   }

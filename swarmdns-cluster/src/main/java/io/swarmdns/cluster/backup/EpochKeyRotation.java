@@ -56,7 +56,8 @@ final class EpochKeyRotation {
       return last.epoch;
     }
     var epoch =
-        Epoch.begin(vault, signer, recipients(settings), settings.backupSuccessions(), random);
+        Epoch.begin(
+            vault, signer, recipients(settings), settings.backups().backupSuccessions(), random);
     current = new Current(epoch, recipients, now);
     return epoch;
   }

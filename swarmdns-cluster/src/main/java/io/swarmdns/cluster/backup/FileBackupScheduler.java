@@ -82,7 +82,7 @@ public final class FileBackupScheduler {
 
   private boolean isDue(Settings now) {
     long millis = context.clock().millis();
-    var saved = now.savedFiles(context.name());
+    var saved = now.backups().savedFiles(context.name());
     return !now.all(Kind.BACKUP_RECIPIENT).isEmpty()
         && (millis >= notBeforeMillis || now.backupsRequested() > failedRequest)
         && (saved.isEmpty()
@@ -113,7 +113,7 @@ public final class FileBackupScheduler {
     failedRequest = now.backupsRequested();
     notBeforeMillis = context.clock().millis() + RETRY_INTERVAL.toMillis();
     var why = ExceptionText.of(failure);
-    var last = now.savedFiles(context.name()).orElse(SavedGroup.getDefaultInstance());
+    var last = now.backups().savedFiles(context.name()).orElse(SavedGroup.getDefaultInstance());
     var unsaved = updateFailures(last, List.of(new Omission("the configured set of files", why)));
     if (!unsaved.equals(last.getUnsavedList())) {
       try {
@@ -149,7 +149,7 @@ public final class FileBackupScheduler {
     long startMillis = Math.max(context.clock().millis(), BackupScheduler.lastRecipientMillis(now));
     long sequence =
         Math.max(
-            now.savedFiles(context.name()).map(SavedGroup::getSequence).orElse(0L) + 1,
+            now.backups().savedFiles(context.name()).map(SavedGroup::getSequence).orElse(0L) + 1,
             startMillis / 1000);
     var recipients = EpochKeyRotation.recipients(now);
     var epoch = FilePoints.begin(signer.getSwarm(), context.random());
@@ -172,7 +172,7 @@ public final class FileBackupScheduler {
             .setAsked(now.backupsRequested());
     var copies = holders.fileReplicator(options.copies());
     copies.recordHolders(copies.replicate(vault, objects, List.of(context.name())), state);
-    var last = now.savedFiles(context.name()).orElse(SavedGroup.getDefaultInstance());
+    var last = now.backups().savedFiles(context.name()).orElse(SavedGroup.getDefaultInstance());
     recordBackup(state.addAllUnsaved(updateFailures(last, omissions)).build());
   }
 

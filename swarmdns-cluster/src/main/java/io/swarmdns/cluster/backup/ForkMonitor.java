@@ -64,6 +64,7 @@ final class ForkMonitor {
     return context
         .state()
         .settings()
+        .backups()
         .savedGroup(group.number())
         .orElse(SavedGroup.getDefaultInstance());
   }
@@ -91,7 +92,7 @@ final class ForkMonitor {
   /// Only a later backup proves to a restore that the revert of another group has spared this one.
   private boolean precedesAnotherGroupsFork(int group, SavedGroup saved) {
     long nowSeconds = context.clock().instant().getEpochSecond();
-    return context.state().settings().savedGroups().entrySet().stream()
+    return context.state().settings().backups().savedGroups().entrySet().stream()
         .filter(other -> other.getKey() != group)
         .mapToLong(other -> other.getValue().getFork().getFoundMillis() / 1000)
         .anyMatch(foundSeconds -> saved.getSequence() <= foundSeconds && foundSeconds < nowSeconds);

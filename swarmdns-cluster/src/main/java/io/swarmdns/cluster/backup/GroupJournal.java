@@ -164,7 +164,7 @@ final class GroupJournal {
   private Optional<JournalSession> currentSession() {
     var status = group.log().status();
     var settings = context.state().settings();
-    var point = settings.savedGroup(group.number());
+    var point = settings.backups().savedGroup(group.number());
     var now = session;
     if (!status.isLeader() || point.isEmpty() || settings.all(Kind.BACKUP_RECIPIENT).isEmpty()) {
       stop();
@@ -184,7 +184,7 @@ final class GroupJournal {
     return new JournalSession(
         term,
         point,
-        context.state().settings().savedJournal(group.number()),
+        context.state().settings().backups().savedJournal(group.number()),
         new JournalSession.Context(
             context.name(),
             tools.vault,

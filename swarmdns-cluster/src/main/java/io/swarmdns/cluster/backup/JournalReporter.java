@@ -76,11 +76,12 @@ final class JournalReporter {
 
   private Optional<SettingsChange.Builder> change(Settings now) {
     var key = Settings.key(Kind.SAVED_JOURNAL, Integer.toString(group));
-    var known = now.savedJournal(group).map(SavedJournal::getIndex).orElse(-1L);
+    var known = now.backups().savedJournal(group).map(SavedJournal::getIndex).orElse(-1L);
     return journal
         .get()
         .filter(next -> next.getIndex() > known)
-        .filter(next -> now.savedGroup(group).orElseThrow().getSequence() == next.getSequence())
+        .filter(next ->
+            now.backups().savedGroup(group).orElseThrow().getSequence() == next.getSequence())
         .map(next -> {
           var change =
               SettingsChange.newBuilder()

@@ -1,9 +1,9 @@
 package io.swarmdns.cluster.backup;
 
+import io.swarmdns.authority.state.MetadataEntries;
 import io.swarmdns.authority.state.SettingKind;
 import io.swarmdns.authority.state.SettingKinds;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -231,13 +231,13 @@ public final class LaterRevocations {
                     && grant.getKeysCount() == 0
                     && grant.getVerbsList().contains(Grant.Verb.UPDATE));
     for (var zone : zones) {
-      var before = ZoneMetadataView.of(restored, zone);
-      var current = ZoneMetadataView.of(newest, zone);
+      var before = MetadataEntries.of(restored, zone);
+      var current = MetadataEntries.of(newest, zone);
       if (before.all().equals(current.all())) {
         continue;
       }
       var after = before.all();
-      for (var kind : List.of(ZoneMetadataView.TRANSFER_NETWORKS, ZoneMetadataView.TRANSFER_KEYS)) {
+      for (var kind : List.of(MetadataEntries.TRANSFER_NETWORKS, MetadataEntries.TRANSFER_KEYS)) {
         var removed =
             before.values(kind).stream().filter(it -> !current.values(kind).contains(it)).toList();
         if (!removed.isEmpty()) {
@@ -256,8 +256,8 @@ public final class LaterRevocations {
       }
       for (var list :
           List.of(
-              Map.entry(ZoneMetadataView.UPDATE_NETWORKS, networks),
-              Map.entry(ZoneMetadataView.UPDATE_KEYS, keys))) {
+              Map.entry(MetadataEntries.UPDATE_NETWORKS, networks),
+              Map.entry(MetadataEntries.UPDATE_KEYS, keys))) {
         if (!list.getValue().equals(before.values(list.getKey()))) {
           add(
               list.getKey() + " of zone " + zone + " was changed",
@@ -267,13 +267,13 @@ public final class LaterRevocations {
       }
       after.values().removeIf(List::isEmpty);
       if (!after.equals(before.all())) {
-        change.addSet(ZoneMetadataView.setting(ZoneId.parse(zone), after));
+        change.addSet(MetadataEntries.setting(ZoneId.parse(zone), after));
       }
     }
   }
 
-  private static List<String> commonKeys(ZoneMetadataView one, ZoneMetadataView other) {
-    var kind = ZoneMetadataView.UPDATE_KEYS;
+  private static List<String> commonKeys(MetadataEntries one, MetadataEntries other) {
+    var kind = MetadataEntries.UPDATE_KEYS;
     return common(
         one.values(kind),
         other.values(kind),
@@ -281,11 +281,11 @@ public final class LaterRevocations {
         NO_KEY);
   }
 
-  private static List<String> commonNetworks(ZoneMetadataView one, ZoneMetadataView other) {
-    var kind = ZoneMetadataView.UPDATE_NETWORKS;
+  private static List<String> commonNetworks(MetadataEntries one, MetadataEntries other) {
+    var kind = MetadataEntries.UPDATE_NETWORKS;
     if (Stream.of(one, other)
         .anyMatch(
-            it -> it.values(kind).isEmpty() && it.values(ZoneMetadataView.UPDATE_KEYS).isEmpty())) {
+            it -> it.values(kind).isEmpty() && it.values(MetadataEntries.UPDATE_KEYS).isEmpty())) {
       return List.of(NO_NETWORK);
     }
     return common(

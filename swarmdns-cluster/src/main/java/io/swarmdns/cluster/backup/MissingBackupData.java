@@ -74,7 +74,7 @@ public record MissingBackupData(
   private static Set<Integer> numbers(
       Settings cluster, Map<Integer, GroupBackupReader> known, Set<Integer> damaged) {
     var numbers = new TreeSet<>(cluster.groups().keySet());
-    numbers.addAll(cluster.savedGroups().keySet());
+    numbers.addAll(cluster.backups().savedGroups().keySet());
     numbers.addAll(damaged);
     numbers.add(0);
     if (!known.containsKey(0)) {
@@ -84,8 +84,10 @@ public record MissingBackupData(
   }
 
   private static boolean lacksSaved(Settings cluster, GroupBackupReader group) {
-    var backup = cluster.savedGroup(group.number()).orElse(SavedGroup.getDefaultInstance());
-    var journal = cluster.savedJournal(group.number()).orElse(SavedJournal.getDefaultInstance());
+    var backup =
+        cluster.backups().savedGroup(group.number()).orElse(SavedGroup.getDefaultInstance());
+    var journal =
+        cluster.backups().savedJournal(group.number()).orElse(SavedJournal.getDefaultInstance());
     return group.lacks(backup.getPosition(), backup.getIndex())
         || group.lacks(journal.getPosition(), journal.getIndex())
         || lacksRecovery(cluster.group(group.number()).getFounding(), backup, group.history());
@@ -113,8 +115,8 @@ public record MissingBackupData(
 
   private static Set<String> holders(Settings cluster, int group) {
     var holders = new TreeSet<String>();
-    cluster.savedGroup(group).ifPresent(saved -> holders.addAll(saved.getNodesList()));
-    cluster.savedJournal(group).ifPresent(saved -> holders.addAll(saved.getNodesList()));
+    cluster.backups().savedGroup(group).ifPresent(saved -> holders.addAll(saved.getNodesList()));
+    cluster.backups().savedJournal(group).ifPresent(saved -> holders.addAll(saved.getNodesList()));
     return holders;
   }
 

@@ -135,7 +135,7 @@ public final class VaultMaintenance {
     var completion = new Completion(vault, holders.others(), signer, RATE_LIMIT);
     var missing = completion.mend();
     int inherited = 0;
-    for (var saved : context.state().settings().savedGroups().entrySet()) {
+    for (var saved : context.state().settings().backups().savedGroups().entrySet()) {
       if (saved.getValue().getNodesList().contains(context.name())) {
         inherited += completion.inherit(saved.getKey(), options.retention(), nowSeconds());
       }

@@ -37,7 +37,7 @@ record GrpcHealthNetwork(ClusterContext context) implements HealthNetwork {
     return context
         .peers()
         .status(node)
-        .filter(status -> status.metadata().getFeatureLevel() >= FeatureLevel.DNSSEC_SAFETY)
+        .filter(status -> status.metadata().getFeatureLevel() >= FeatureLevel.STEERING)
         .flatMap(_ -> context.peers().channel(node))
         .map(channel -> open(channel, new Observer(onUpdate, onEnd)));
   }

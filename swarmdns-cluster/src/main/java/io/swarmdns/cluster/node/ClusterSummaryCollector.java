@@ -43,7 +43,13 @@ record ClusterSummaryCollector(
         freeBytes(),
         Duration.between(clock.instant(), trust.identity().certificate().getNotAfter().toInstant())
             .toSeconds(),
-        group.state().settings().backupOverdue(clock.instant()).map(Duration::toSeconds).orElse(0L),
+        group
+            .state()
+            .settings()
+            .backups()
+            .backupOverdue(clock.instant())
+            .map(Duration::toSeconds)
+            .orElse(0L),
         running.ports().map(ClusterPorts::drops).orElse(Map.of()),
         running.ports().map(ClusterPorts::refusals).orElse(Map.of()));
   }

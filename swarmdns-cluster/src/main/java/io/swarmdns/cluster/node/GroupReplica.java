@@ -37,14 +37,12 @@ import io.swarmdns.zone.store.ZoneStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntToLongFunction;
@@ -68,18 +66,13 @@ final class GroupReplica implements AutoCloseable {
   /// The file, next to the log, for IXFR history that is older than the history in snapshots.
   private static final String EARLIER_STEPS = "earlier-steps";
 
-  /// How long a stopping node waits for its own copy to apply the edits that its clients have
-  /// already seen in relayed answers.
-  private static final Duration SEEN_WAIT = Duration.ofSeconds(2);
-
-  private static final long SEEN_POLL_MILLIS = 10;
-
   private final int number;
   private final ZoneStore store;
   private final SharedContext shared;
   private final Supplier<Settings> settings;
   private final ProposedVersions own;
   private final GroupState state;
+  private final RelayedEdits relayedEdits;
   private final ChangesetParser parser;
   private final SnapshotConflicts snapshotConflicts;
   private final ProgressTracker board = new ProgressTracker();
@@ -155,6 +148,7 @@ final class GroupReplica implements AutoCloseable {
     own = new ProposedVersions(store);
     state = new GroupState(store, own);
     state.setClusterSettings(settings);
+    relayedEdits = new RelayedEdits(state, () -> shared.lastSeenEdit().applyAsLong(number));
     snapshotConflicts = new SnapshotConflicts(state);
     state.setReplacementCheck(snapshotConflicts);
     parser =
@@ -483,7 +477,7 @@ final class GroupReplica implements AutoCloseable {
     var status = status();
     long leaderIndex = status.leader().map(PeerIds::node).map(board::index).orElse(-1L);
     long localIndex = state.position().index();
-    boolean caughtUp = now != null && hasCaughtUp() && hasAppliedSeenEdits();
+    boolean caughtUp = now != null && hasCaughtUp() && relayedEdits.areApplied();
     var running = started;
     if (running != null && running.peerMonitor.isLeaderLinkBroken()) {
       leaderIndex = Math.max(leaderIndex, running.peerMonitor.comparison().lastIndex());
@@ -530,25 +524,6 @@ final class GroupReplica implements AutoCloseable {
     }
   }
 
-  /// Waits briefly until this node has applied the edits that its clients have seen in relayed
-  /// answers.
-  private void awaitSeenEdits() {
-    long until = System.nanoTime() + SEEN_WAIT.toNanos();
-    try {
-      while (!hasAppliedSeenEdits()
-          && log().status().hasLeaderContact()
-          && System.nanoTime() - until < 0) {
-        TimeUnit.MILLISECONDS.sleep(SEEN_POLL_MILLIS);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private boolean hasAppliedSeenEdits() {
-    return state.position().index() >= shared.lastSeenEdit().applyAsLong(number);
-  }
-
   /// Closes the log, after a brief wait for the edits that clients have already seen.
   @Override
   public void close() {
@@ -556,7 +531,7 @@ final class GroupReplica implements AutoCloseable {
     var now = started;
     var open = opened;
     if (now != null) {
-      awaitSeenEdits();
+      relayedEdits.await(log());
       now.supervisor.close();
     } else if (open != null) {
       open.initialLog.close();

@@ -125,7 +125,7 @@ final class BackupSimulation implements AutoCloseable {
   }
 
   private SavedGroup lastBackup() {
-    return group.state().settings().savedGroup(0).orElseThrow();
+    return group.state().settings().backups().savedGroup(0).orElseThrow();
   }
 
   private void change() throws IOException {

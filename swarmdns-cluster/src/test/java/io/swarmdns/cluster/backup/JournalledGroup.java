@@ -258,6 +258,7 @@ final class JournalledGroup implements AutoCloseable {
                 state.lineage(),
                 state
                     .settings()
+                    .backups()
                     .savedGroup(number)
                     .orElse(SavedGroup.getDefaultInstance())
                     .getPosition())

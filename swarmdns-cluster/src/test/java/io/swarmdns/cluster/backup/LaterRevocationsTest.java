@@ -3,8 +3,8 @@ package io.swarmdns.cluster.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.state.MetadataEntries;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.cluster.backup.LaterRevocations.Revocation;
 import io.swarmdns.proto.AutoPrimary;
 import io.swarmdns.proto.BackupRecipient;
@@ -39,7 +39,7 @@ class LaterRevocationsTest {
   }
 
   private static Setting metadata(Map<String, List<String>> values) {
-    return ZoneMetadataView.setting(ZoneId.ofOrigin("example."), values);
+    return MetadataEntries.setting(ZoneId.ofOrigin("example."), values);
   }
 
   private static Setting recipient(String name) {
@@ -86,8 +86,8 @@ class LaterRevocationsTest {
 
   @Test
   void onlyTransferPermissionsAreRemovedFromMetadata() {
-    var networks = ZoneMetadataView.TRANSFER_NETWORKS;
-    var keys = ZoneMetadataView.TRANSFER_KEYS;
+    var networks = MetadataEntries.TRANSFER_NETWORKS;
+    var keys = MetadataEntries.TRANSFER_KEYS;
     var path = " /api/v1/servers/localhost/zones/example./metadata/";
     assertRevocations(
         List.of(
@@ -101,8 +101,8 @@ class LaterRevocationsTest {
 
   @Test
   void aReplacedUpdateKeyDoesNotLeaveTheNetworksWithoutAKey() {
-    var networks = ZoneMetadataView.UPDATE_NETWORKS;
-    var keys = ZoneMetadataView.UPDATE_KEYS;
+    var networks = MetadataEntries.UPDATE_NETWORKS;
+    var keys = MetadataEntries.UPDATE_KEYS;
     var newest = List.of(metadata(Map.of(networks, List.of("::/0"), keys, List.of("new."))));
     assertRevocations(
         List.of(metadata(Map.of(networks, List.of("::/0"), keys, List.of("old.")))),

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.authority.acl.Acl;
 import io.swarmdns.authority.acl.Requester;
+import io.swarmdns.authority.state.MetadataEntries;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.ViewSettings;
-import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -158,16 +158,16 @@ class RevocationPropertiesTest {
       var metadata =
           new HashMap<>(
               Map.of(
-                  ZoneMetadataView.TRANSFER_KEYS,
+                  MetadataEntries.TRANSFER_KEYS,
                   some(KEYS),
-                  ZoneMetadataView.TRANSFER_NETWORKS,
+                  MetadataEntries.TRANSFER_NETWORKS,
                   some(NETWORKS),
-                  ZoneMetadataView.UPDATE_KEYS,
+                  MetadataEntries.UPDATE_KEYS,
                   some(KEYS),
-                  ZoneMetadataView.UPDATE_NETWORKS,
+                  MetadataEntries.UPDATE_NETWORKS,
                   some(some(NETWORKS))));
       metadata.values().removeIf(List::isEmpty);
-      all.add(ZoneMetadataView.setting(ZoneId.parse(zone), metadata));
+      all.add(MetadataEntries.setting(ZoneId.parse(zone), metadata));
     }
     return all;
   }

@@ -106,7 +106,7 @@ final class ClusterTasks {
         services(
             new VaultService(
                 vault,
-                () -> node.state().settings().backupSigner(),
+                () -> node.state().settings().backups().backupSigner(),
                 other -> NodePermissions.isRestricted(node.state().settings(), other),
                 InstantSource.system()),
             new FileBackupSigningService(node::authority),

@@ -1,6 +1,6 @@
 package io.swarmdns.server.daemon;
 
-import io.swarmdns.authority.state.GroupView;
+import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.cluster.node.ClusterFounder;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.relay.RelayEndpoints;
@@ -130,7 +130,7 @@ final class StandaloneMode implements NodeMode {
               }
             },
             () -> {});
-    node.state().setZoneFiles(new GroupView.ZoneFiles(node.name(), directory::hasRead));
+    node.state().setZoneFiles(new GroupContents.ZoneFiles(node.name(), directory::hasRead));
     node.state().setZoneFileInventory(directory::inventory);
     var newTasks = context.tasks(node);
     try {

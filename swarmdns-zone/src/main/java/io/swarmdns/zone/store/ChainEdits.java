@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param links the edited names that are currently in the chain
 /// @param replaced the edited names that are in the base image's chain
-record ChainEdits(@Nullable OverlayTree links, @Nullable OverlayTree replaced) {
+record ChainEdits(@Nullable EditTree links, @Nullable EditTree replaced) {
   static final ChainEdits NONE = new ChainEdits(null, null);
 
   /// The nodes of a base image's NSEC or NSEC3 chain, indexed by position in canonical order.
@@ -30,12 +30,12 @@ record ChainEdits(@Nullable OverlayTree links, @Nullable OverlayTree replaced) {
   /// @param isLink whether the name is in the chain after the edit
   /// @param wasLink whether the name is in the base image's chain
   ChainEdits put(Entry entry, boolean isLink, boolean wasLink) {
-    if (!isLink && !wasLink && OverlayTree.get(links, entry.sortKey()) == null) {
+    if (!isLink && !wasLink && EditTree.get(links, entry.sortKey()) == null) {
       return this;
     }
     return new ChainEdits(
-        isLink ? OverlayTree.put(links, entry) : OverlayTree.remove(links, entry.sortKey()),
-        wasLink ? OverlayTree.put(replaced, entry) : replaced);
+        isLink ? EditTree.put(links, entry) : EditTree.remove(links, entry.sortKey()),
+        wasLink ? EditTree.put(replaced, entry) : replaced);
   }
 
   /// Returns the last node of the edited chain that sorts at or before the key, or 0 if there is
@@ -45,7 +45,7 @@ record ChainEdits(@Nullable OverlayTree links, @Nullable OverlayTree replaced) {
   ///   there is none
   /// @param scratch a work buffer of [SortKey#LENGTH_MAX] bytes
   long floor(BaseLinks base, int position, byte[] key, int keyLength, byte[] scratch) {
-    var edited = OverlayTree.floor(links, key, keyLength);
+    var edited = EditTree.floor(links, key, keyLength);
     if (edited != null && (position < 0 || !isAfter(base.node(position), edited, scratch))) {
       return edited.node();
     }
@@ -69,12 +69,12 @@ record ChainEdits(@Nullable OverlayTree links, @Nullable OverlayTree replaced) {
     if (replaced == null || position < 0) {
       return position;
     }
-    int replacedUpTo = rank(base.node(position), OverlayTree.EQUAL_TOO, scratch);
+    int replacedUpTo = rank(base.node(position), EditTree.EQUAL_TOO, scratch);
     int none = position + 1; // all links from this index to `position` were edited
     int some = -1;
     for (int step = 1; some < 0 && none > 0; step *= 2) {
       int at = Math.max(0, none - step);
-      int edited = replacedUpTo - rank(base.node(at), OverlayTree.NOT_EQUAL, scratch);
+      int edited = replacedUpTo - rank(base.node(at), EditTree.NOT_EQUAL, scratch);
       if (edited <= position - at) {
         some = at;
       } else {
@@ -83,7 +83,7 @@ record ChainEdits(@Nullable OverlayTree links, @Nullable OverlayTree replaced) {
     }
     while (some >= 0 && none - some > 1) {
       int at = (some + none) >>> 1;
-      int edited = replacedUpTo - rank(base.node(at), OverlayTree.NOT_EQUAL, scratch);
+      int edited = replacedUpTo - rank(base.node(at), EditTree.NOT_EQUAL, scratch);
       if (edited <= position - at) {
         some = at;
       } else {
@@ -94,9 +94,9 @@ record ChainEdits(@Nullable OverlayTree links, @Nullable OverlayTree replaced) {
   }
 
   /// Counts the edited records of the base image's chain that sort before the node. The node itself
-  /// is included if `bound` is [OverlayTree#EQUAL_TOO].
+  /// is included if `bound` is [EditTree#EQUAL_TOO].
   private int rank(long node, int bound, byte[] scratch) {
     int length = SortKey.write(OwnerNode.name(node), OwnerNode.nameLength(node), scratch);
-    return OverlayTree.countBelow(replaced, scratch, length, bound);
+    return EditTree.countBelow(replaced, scratch, length, bound);
   }
 }

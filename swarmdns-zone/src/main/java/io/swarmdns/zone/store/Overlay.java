@@ -23,24 +23,24 @@ public final class Overlay implements Iterable<Overlay.Entry> {
   @SuppressWarnings("ArrayRecordComponent") // entries are never compared with equals()
   public record Entry(long hash, byte[] name, byte[] sortKey, long node) {}
 
-  public static final Overlay EMPTY = new Overlay(OverlayTrie.EMPTY, null);
+  public static final Overlay EMPTY = new Overlay(EditTrie.EMPTY, null);
 
-  private final OverlayTrie trie;
-  private final @Nullable OverlayTree tree;
+  private final EditTrie trie;
+  private final @Nullable EditTree tree;
 
-  private Overlay(OverlayTrie trie, @Nullable OverlayTree tree) {
+  private Overlay(EditTrie trie, @Nullable EditTree tree) {
     this.trie = trie;
     this.tree = tree;
   }
 
   /// Returns a copy of this overlay that contains `entry`, replacing any entry for the same name.
   public Overlay put(Entry entry) {
-    return new Overlay(trie.put(entry, 0), OverlayTree.put(tree, entry));
+    return new Overlay(trie.put(entry, 0), EditTree.put(tree, entry));
   }
 
   /// Returns the number of edited names, including deleted names.
   public int size() {
-    return OverlayTree.sizeOf(tree);
+    return EditTree.sizeOf(tree);
   }
 
   /// Returns the entry for a name, or null if the name was not edited. Used on the query path.
@@ -65,23 +65,23 @@ public final class Overlay implements Iterable<Overlay.Entry> {
   /// Returns the last entry whose sort key is less than or equal to the first `length` bytes of
   /// `key`, or null.
   public @Nullable Entry floor(byte[] key, int length) {
-    return OverlayTree.floor(tree, key, length);
+    return EditTree.floor(tree, key, length);
   }
 
   /// Returns the first entry whose sort key is greater than `key`, or null.
   public @Nullable Entry higher(byte[] key) {
-    return OverlayTree.higher(tree, key);
+    return EditTree.higher(tree, key);
   }
 
   /// Returns the first entry that has a sort key greater than `key` and is not a deleted name.
   /// Returns null if there is no such entry.
   @Nullable Entry presentAbove(byte[] key) {
-    return OverlayTree.firstPresentAbove(tree, key);
+    return EditTree.firstPresentAbove(tree, key);
   }
 
   /// Iterates over all entries in canonical order.
   @Override
   public Iterator<Entry> iterator() {
-    return OverlayTree.iterator(tree);
+    return EditTree.iterator(tree);
   }
 }

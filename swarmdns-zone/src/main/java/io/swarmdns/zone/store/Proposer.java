@@ -4,7 +4,6 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Refusal.Kind;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -95,23 +94,7 @@ final class Proposer {
     return null;
   }
 
-  /// Like [#propose], but for results that another cluster node has computed. Checks only that the
-  /// results are well-formed and consistent with the local zone content.
-  @Nullable Refusal adopt(List<InView<ZoneResult>> results, List<ZoneStep> steps) {
-    Set<ZoneId> seen = new HashSet<>();
-    for (var result : results) {
-      var refusal =
-          seen.add(result.zone())
-              ? adopt(result.zone(), result.value(), steps)
-              : duplicateZone(result.zone());
-      if (refusal != null) {
-        return refusal;
-      }
-    }
-    return null;
-  }
-
-  private static Refusal duplicateZone(ZoneId zone) {
+  static Refusal duplicateZone(ZoneId zone) {
     return Refusal.of(
         Kind.MALFORMED,
         zone.origin(),
@@ -202,8 +185,7 @@ final class Proposer {
     return replace(base, version, steps);
   }
 
-  private @Nullable Refusal place(
-      @Nullable ZoneVersion base, ZoneVersion version, List<ZoneStep> steps) {
+  @Nullable Refusal place(@Nullable ZoneVersion base, ZoneVersion version, List<ZoneStep> steps) {
     if (!lookup.hasSameHashSeed(version)) {
       return Refusal.of(Kind.MALFORMED, version.origin(), WRONG_HASH_SEED);
     }
@@ -354,12 +336,11 @@ final class Proposer {
         : refusal;
   }
 
-  private ZoneDraft draft(ZoneVersion base) {
+  ZoneDraft draft(ZoneVersion base) {
     return new ZoneDraft(base, lookup, new NodeRRsets(base.origin()));
   }
 
-  private @Nullable Refusal make(
-      ZoneVersion base, List<RRsetChange> changes, List<ZoneStep> steps) {
+  @Nullable Refusal make(ZoneVersion base, List<RRsetChange> changes, List<ZoneStep> steps) {
     ZoneVersion next;
     try {
       next = edited(base, changes);
@@ -382,101 +363,5 @@ final class Proposer {
     } finally {
       edited.discard();
     }
-  }
-
-  private @Nullable Refusal adopt(ZoneId zone, ZoneResult result, List<ZoneStep> steps) {
-    var base = newest.of(zone);
-    var refusal = predecessorRefusal(result, base);
-    if (refusal != null) {
-      return refusal;
-    }
-    return switch (result) {
-      case ZoneResult.Edited edited -> adopt(edited, Objects.requireNonNull(base), steps);
-      case ZoneResult.Replaced replaced -> {
-        var foreign = place(base, replaced.version(), steps);
-        yield foreign == null ? successorRefusal(result, replaced.version()) : foreign;
-      }
-      case ZoneResult.Removed _ -> {
-        steps.add(ZoneStep.remove(Objects.requireNonNull(base)));
-        yield null;
-      }
-    };
-  }
-
-  private @Nullable Refusal adopt(
-      ZoneResult.Edited edited, ZoneVersion base, List<ZoneStep> steps) {
-    var origin = edited.origin();
-    var refusal = EditChecks.changes(origin, edited.changes(), edited.successor().serial());
-    if (refusal != null) {
-      return refusal;
-    }
-    var draft = draft(base);
-    for (var change : edited.changes()) {
-      var here = draft.get(change.owner(), change.type());
-      var before = change.before();
-      if (here == null ? before != null : before == null || !here.isSame(change.type(), before)) {
-        return Refusal.of(
-            Kind.PREDECESSOR,
-            origin,
-            change.owner()
-                + " type "
-                + change.type()
-                + ": the local RRset differs from the RRset that the change is based on");
-      }
-    }
-    refusal = make(base, edited.changes(), steps);
-    return refusal == null
-        ? successorRefusal(edited, Objects.requireNonNull(steps.getLast().next()))
-        : refusal;
-  }
-
-  private static @Nullable Refusal predecessorRefusal(
-      ZoneResult result, @Nullable ZoneVersion base) {
-    var wanted = result.predecessor();
-    var here = base == null ? null : VersionStamp.of(base);
-    return Objects.equals(wanted, here)
-        ? null
-        : Refusal.of(
-            Kind.PREDECESSOR,
-            result.origin(),
-            "zone "
-                + result.origin()
-                + " has "
-                + text(here)
-                + " on this node, but the change is based on "
-                + text(wanted));
-  }
-
-  private static @Nullable Refusal successorRefusal(ZoneResult result, ZoneVersion next) {
-    var wanted = result.successor();
-    var here = VersionStamp.of(next);
-    return here.equals(wanted)
-        ? null
-        : Refusal.of(
-            Kind.SUCCESSOR,
-            result.origin(),
-            "after the change, zone "
-                + result.origin()
-                + " would have "
-                + text(here)
-                + ", but "
-                + text(wanted)
-                + " was expected");
-  }
-
-  private static String text(@Nullable VersionStamp stamp) {
-    return stamp == null ? "no content" : stamp.toString();
-  }
-
-  /// Returns the zone versions contained in the results. The store takes over one reference to each
-  /// version.
-  static List<ZoneVersion> ownedVersionsOf(List<InView<ZoneResult>> results) {
-    List<ZoneVersion> given = new ArrayList<>();
-    for (var result : results) {
-      if (result.value() instanceof ZoneResult.Replaced replaced) {
-        given.add(replaced.version());
-      }
-    }
-    return given;
   }
 }

@@ -307,7 +307,9 @@ public final class ZoneStore {
   public Commit applyInViews(List<InView<ZoneResult>> results) {
     results.forEach(result -> precomputeDigest(result.zone()));
     synchronized (this) {
-      return commitNow(Proposer.ownedVersionsOf(results), steps -> proposer.adopt(results, steps));
+      return commitNow(
+          ResultAdopter.ownedVersionsOf(results),
+          steps -> new ResultAdopter(proposer, this::newest).adopt(results, steps));
     }
   }
 

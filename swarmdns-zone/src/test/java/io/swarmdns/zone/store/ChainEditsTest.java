@@ -67,7 +67,7 @@ class ChainEditsTest {
     }
     for (int i = 0; i < NAMES; i++) {
       edits = edits.put(gone(i), false, false);
-      assertEquals(NAMES - 1 - i, OverlayTree.sizeOf(edits.links()));
+      assertEquals(NAMES - 1 - i, EditTree.sizeOf(edits.links()));
     }
     assertTrue(edits.isEmpty());
   }

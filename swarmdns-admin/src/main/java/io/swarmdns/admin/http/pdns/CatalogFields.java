@@ -4,8 +4,8 @@ import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
 import io.swarmdns.admin.http.JsonFields;
+import io.swarmdns.authority.state.MetadataEntries;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.MetadataChange;
 import io.swarmdns.proto.OfferCatalogRequest;
@@ -24,7 +24,7 @@ record CatalogFields(ApiCall call, ZoneId zone, JsonFields fields) {
   static String catalog(Settings settings, String origin) {
     var consumed = consumedCatalog(settings, origin);
     return consumed.isEmpty()
-        ? ZoneMetadataView.of(settings, origin).value(ZoneMetadataView.CATALOG, "")
+        ? MetadataEntries.of(settings, origin).value(MetadataEntries.CATALOG, "")
         : consumed;
   }
 
@@ -83,8 +83,8 @@ record CatalogFields(ApiCall call, ZoneId zone, JsonFields fields) {
     if (fields.has("catalog") && consumedCatalog(call.settings(), zone.toString()).isEmpty()) {
       var wanted = wantedCatalog();
       change.addEntries(
-          ZoneMetadataView.entry(
-              ZoneMetadataView.CATALOG, wanted.isEmpty() ? List.of() : List.of(wanted)));
+          MetadataEntries.entry(
+              MetadataEntries.CATALOG, wanted.isEmpty() ? List.of() : List.of(wanted)));
     }
   }
 

@@ -11,7 +11,7 @@ import io.swarmdns.admin.http.ApiNames;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.JsonFields;
 import io.swarmdns.admin.http.Route;
-import io.swarmdns.authority.state.ZoneMetadataView;
+import io.swarmdns.authority.state.MetadataEntries;
 import io.swarmdns.proto.MetadataChange;
 import io.swarmdns.proto.SettingKey;
 import java.io.IOException;
@@ -29,11 +29,11 @@ final class MetadataRoutes {
   /// that SwarmDNS always has.
   private static final Set<String> SUPPORTED_KINDS =
       Set.of(
-          ZoneMetadataView.TRANSFER_NETWORKS,
-          ZoneMetadataView.TRANSFER_KEYS,
-          ZoneMetadataView.UPDATE_NETWORKS,
-          ZoneMetadataView.UPDATE_KEYS,
-          ZoneMetadataView.ALSO_NOTIFY,
+          MetadataEntries.TRANSFER_NETWORKS,
+          MetadataEntries.TRANSFER_KEYS,
+          MetadataEntries.UPDATE_NETWORKS,
+          MetadataEntries.UPDATE_KEYS,
+          MetadataEntries.ALSO_NOTIFY,
           "RFC1123-CONFORMANCE",
           "PUBLISH-CDS",
           "PUBLISH-CDNSKEY",
@@ -93,7 +93,7 @@ final class MetadataRoutes {
     var info = GetZoneAction.info(call);
     var settings = call.settings();
     var zone = new ZoneJson(settings, info);
-    var all = ZoneMetadataView.of(settings, info.getOrigin()).all();
+    var all = MetadataEntries.of(settings, info.getOrigin()).all();
     all.keySet().removeIf(kind -> kind.matches("[a-z].*")); // These are fields of the zone object.
     all.putIfAbsent(ZoneJson.SOA_EDIT_API, List.of("DEFAULT"));
     if (!zone.primaryKeys().isEmpty()) {
@@ -156,7 +156,7 @@ final class MetadataRoutes {
   private static MetadataChange.Builder change(ApiCall call, String kind, List<String> values) {
     var origin = GetZoneAction.info(call).getOrigin();
     requireWritable(kind, values);
-    if (kind.equals(ZoneMetadataView.TRANSFER_KEYS) || kind.equals(ZoneMetadataView.UPDATE_KEYS)) {
+    if (kind.equals(MetadataEntries.TRANSFER_KEYS) || kind.equals(MetadataEntries.UPDATE_KEYS)) {
       // The admin service would report 404, which clients take for a missing zone.
       for (var key : values) {
         if (call.settings().get(SettingKey.Kind.TSIG_KEY, ApiNames.of(key).toString()).isEmpty()) {
@@ -166,7 +166,7 @@ final class MetadataRoutes {
     }
     return MetadataChange.newBuilder()
         .setOrigin(origin)
-        .addEntries(ZoneMetadataView.entry(kind, values));
+        .addEntries(MetadataEntries.entry(kind, values));
   }
 
   private static void requireWritable(String kind, List<String> values) {

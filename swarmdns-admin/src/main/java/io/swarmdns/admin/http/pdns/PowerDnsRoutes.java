@@ -126,7 +126,7 @@ public record PowerDnsRoutes(String version, Supplier<String> metrics, Optional<
   /// backend in `launch` has a `-dnssec` setting, and octoDNS uses dynamic records only with
   /// `enable-lua-records` and `geoip-database-files`.
   private Map<String, Object> settings(ApiCall call) {
-    var upgraded = call.settings().featureLevel() >= FeatureLevel.DNSSEC_SAFETY ? "yes" : "no";
+    var upgraded = call.settings().featureLevel() >= FeatureLevel.VIEWS ? "yes" : "no";
     return Json.object(
         "api", "yes",
         "autosecondary", "yes",

@@ -1,8 +1,8 @@
 package io.swarmdns.admin.http.pdns;
 
 import io.swarmdns.admin.http.ApiException;
+import io.swarmdns.authority.state.MetadataEntries;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -23,7 +23,7 @@ record RecordChecks(DomainName origin, Pattern hostName) {
   private static final Pattern LENIENT = Pattern.compile("((?!-)[\\w-]+(?<!-)\\.)+");
 
   static RecordChecks of(Settings settings, ZoneId zone) {
-    var conformance = ZoneMetadataView.of(settings, zone.toString()).value(CONFORMANCE, "1");
+    var conformance = MetadataEntries.of(settings, zone.toString()).value(CONFORMANCE, "1");
     return new RecordChecks(zone.origin(), conformance.equals("0") ? LENIENT : STRICT);
   }
 

@@ -3,8 +3,8 @@ package io.swarmdns.admin.http.pdns;
 import io.swarmdns.admin.http.ApiNames;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
+import io.swarmdns.authority.state.MetadataEntries;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.Setting;
@@ -34,7 +34,7 @@ record ZoneJson(Settings settings, ZoneInfo zone) {
     var fields =
         Json.object(
             "account",
-            metadata().value(ZoneMetadataView.ACCOUNT, ""),
+            metadata().value(MetadataEntries.ACCOUNT, ""),
             "catalog",
             CatalogFields.catalog(settings, zone.getOrigin()),
             "dnssec",
@@ -75,7 +75,7 @@ record ZoneJson(Settings settings, ZoneInfo zone) {
         Json.object(
             "api_rectify", metadata.value(API_RECTIFY, "").equals("1"),
             "master_tsig_key_ids",
-                metadata.keys(ZoneMetadataView.TRANSFER_KEYS).stream().map(ApiNames::id).toList(),
+                metadata.keys(MetadataEntries.TRANSFER_KEYS).stream().map(ApiNames::id).toList(),
             "nsec3narrow", false,
             "nsec3param", new DnssecFields(settings, zone).nsec3Parameters(),
             "slave_tsig_key_ids", primaryKeys().stream().map(ApiNames::id).toList(),
@@ -90,7 +90,7 @@ record ZoneJson(Settings settings, ZoneInfo zone) {
     }
     return setting(Kind.OFFERED_CATALOG).isPresent()
         ? "Producer"
-        : metadata().value(ZoneMetadataView.KIND, "Native");
+        : metadata().value(MetadataEntries.KIND, "Native");
   }
 
   /// Returns the zone's primary servers. The result has no addresses if the zone is not a secondary
@@ -103,20 +103,20 @@ record ZoneJson(Settings settings, ZoneInfo zone) {
 
   List<String> masters() {
     return zone.getPrimariesCount() == 0
-        ? metadata().values(ZoneMetadataView.MASTERS)
+        ? metadata().values(MetadataEntries.MASTERS)
         : zone.getPrimariesList().stream().map(ZoneJson::address).toList();
   }
 
   /// Returns the name of the TSIG key for transfers from the primary servers, if there is one.
   List<String> primaryKeys() {
     if (zone.getPrimariesCount() == 0) {
-      return metadata().values(ZoneMetadataView.PRIMARY_KEYS);
+      return metadata().values(MetadataEntries.PRIMARY_KEYS);
     }
     return source().getKey().isEmpty() ? List.of() : List.of(source().getKey());
   }
 
-  ZoneMetadataView metadata() {
-    return ZoneMetadataView.of(settings, zone.getOrigin());
+  MetadataEntries metadata() {
+    return MetadataEntries.of(settings, zone.getOrigin());
   }
 
   private Optional<Setting> setting(Kind kind) {

@@ -1,14 +1,14 @@
 package io.swarmdns.admin.http.pdns;
 
-import static io.swarmdns.authority.state.ZoneMetadataView.KIND;
-import static io.swarmdns.authority.state.ZoneMetadataView.MASTERS;
-import static io.swarmdns.authority.state.ZoneMetadataView.PRIMARY_KEYS;
+import static io.swarmdns.authority.state.MetadataEntries.KIND;
+import static io.swarmdns.authority.state.MetadataEntries.MASTERS;
+import static io.swarmdns.authority.state.MetadataEntries.PRIMARY_KEYS;
 
 import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.JsonFields;
 import io.swarmdns.authority.client.ServerAddress;
-import io.swarmdns.authority.state.ZoneMetadataView;
+import io.swarmdns.authority.state.MetadataEntries;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.FollowCatalogRequest;
 import io.swarmdns.proto.FollowPrimariesRequest;
@@ -151,8 +151,8 @@ record ZonePrimaries(ApiCall call, JsonFields fields, ZoneJson now) {
     boolean storesKind =
         kind().equals("Master") || ZoneProperties.isSecondary(kind()) && !follows();
     return List.of(
-        ZoneMetadataView.entry(KIND, storesKind ? List.of(kind()) : List.of()),
-        ZoneMetadataView.entry(MASTERS, follows() ? List.of() : masters()),
-        ZoneMetadataView.entry(PRIMARY_KEYS, follows() ? List.of() : keys()));
+        MetadataEntries.entry(KIND, storesKind ? List.of(kind()) : List.of()),
+        MetadataEntries.entry(MASTERS, follows() ? List.of() : masters()),
+        MetadataEntries.entry(PRIMARY_KEYS, follows() ? List.of() : keys()));
   }
 }

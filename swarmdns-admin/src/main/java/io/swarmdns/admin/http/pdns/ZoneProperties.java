@@ -4,7 +4,7 @@ import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
 import io.swarmdns.admin.http.JsonFields;
-import io.swarmdns.authority.state.ZoneMetadataView;
+import io.swarmdns.authority.state.MetadataEntries;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.MetadataChange;
 import io.swarmdns.proto.SettingKey;
@@ -50,7 +50,7 @@ record ZoneProperties(ApiCall call, ZoneId id, JsonFields fields) {
     }
     var _ = metadata();
     var allowed =
-        ZoneMetadataView.of(call.settings(), id.toString()).keys(ZoneMetadataView.TRANSFER_KEYS);
+        MetadataEntries.of(call.settings(), id.toString()).keys(MetadataEntries.TRANSFER_KEYS);
     if (!allowed.containsAll(keys(call, fields.texts("master_tsig_key_ids")))) {
       call.requireLevel(AdminPolicy.Level.OWNER, "allowing zone transfers");
     }
@@ -84,7 +84,7 @@ record ZoneProperties(ApiCall call, ZoneId id, JsonFields fields) {
     var change = MetadataChange.newBuilder().setOrigin(id.toString());
     new CatalogFields(call, id, fields).addTo(change);
     if (fields.has("account")) {
-      change.addEntries(entry(ZoneMetadataView.ACCOUNT, fields.text("account"), ""));
+      change.addEntries(entry(MetadataEntries.ACCOUNT, fields.text("account"), ""));
     }
     if (fields.has("soa_edit")) {
       change.addEntries(entry(ZoneJson.SOA_EDIT, fields.text("soa_edit"), ""));
@@ -98,15 +98,15 @@ record ZoneProperties(ApiCall call, ZoneId id, JsonFields fields) {
     }
     if (fields.has("master_tsig_key_ids")) {
       change.addEntries(
-          ZoneMetadataView.entry(
-              ZoneMetadataView.TRANSFER_KEYS, keys(call, fields.texts("master_tsig_key_ids"))));
+          MetadataEntries.entry(
+              MetadataEntries.TRANSFER_KEYS, keys(call, fields.texts("master_tsig_key_ids"))));
     }
     return change;
   }
 
   /// Builds a metadata entry. A default value is not stored.
   private static ZoneMetadata.Entry entry(String kind, String value, String defaultValue) {
-    return ZoneMetadataView.entry(kind, value.equals(defaultValue) ? List.of() : List.of(value));
+    return MetadataEntries.entry(kind, value.equals(defaultValue) ? List.of() : List.of(value));
   }
 
   /// Makes a public zone private if requested. Call this before other changes, so that they are

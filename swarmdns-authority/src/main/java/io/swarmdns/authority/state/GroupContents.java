@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /// The read-only side of a [GroupState]: the source, signer and history of each zone, the deleted
 /// zones, and the uploads in progress. No method of this class changes replicated state.
 /// Thread-safe.
-public abstract sealed class GroupView permits GroupState {
+public abstract sealed class GroupContents permits GroupState {
 
   final ZoneStore store;
   final ZoneLedger zones = new ZoneLedger(this::recordCount);
@@ -41,7 +41,7 @@ public abstract sealed class GroupView permits GroupState {
   private volatile Supplier<ZoneFileInventory> inventory = () -> ZoneFileInventory.NONE;
   private volatile Supplier<Settings> cluster = this::settings;
   private volatile Function<ZoneId, IntStream> deletedElsewhere = _ -> IntStream.empty();
-  private volatile IntFunction<Optional<GroupView>> heldGroups = _ -> Optional.empty();
+  private volatile IntFunction<Optional<GroupContents>> heldGroups = _ -> Optional.empty();
   private volatile LongFunction<Verdict> verdicts = _ -> Verdict.PENDING;
   private volatile SizeThresholds thresholds = SizeThresholds.DEFAULT;
 
@@ -52,7 +52,7 @@ public abstract sealed class GroupView permits GroupState {
   /// @param read tests whether the node has loaded the named zone from a file
   public record ZoneFiles(String node, Predicate<ZoneId> read) {}
 
-  GroupView(ZoneStore store) {
+  GroupContents(ZoneStore store) {
     this.store = store;
   }
 
@@ -105,7 +105,7 @@ public abstract sealed class GroupView permits GroupState {
   }
 
   /// Sets the source of the placement groups that this node holds, by number.
-  public void setHeldGroups(IntFunction<Optional<GroupView>> groups) {
+  public void setHeldGroups(IntFunction<Optional<GroupContents>> groups) {
     heldGroups = groups;
   }
 

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param size the number of entries in this subtree
 /// @param present the number of entries in this subtree that are not deleted names
-record OverlayTree(
-    Entry entry, @Nullable OverlayTree left, @Nullable OverlayTree right, int size, int present) {
+record EditTree(
+    Entry entry, @Nullable EditTree left, @Nullable EditTree right, int size, int present) {
   /// Values for the `bound` argument of [#countBelow]. `EQUAL_TOO` counts an entry with an equal
   /// key, and `NOT_EQUAL` does not.
   static final int EQUAL_TOO = 1;
@@ -29,16 +29,16 @@ record OverlayTree(
   /// below this value.
   private static final int RATIO = 2;
 
-  static int sizeOf(@Nullable OverlayTree tree) {
+  static int sizeOf(@Nullable EditTree tree) {
     return tree == null ? 0 : tree.size;
   }
 
-  private static int presentIn(@Nullable OverlayTree tree) {
+  private static int presentIn(@Nullable EditTree tree) {
     return tree == null ? 0 : tree.present;
   }
 
   /// Returns a tree that contains the entry, replacing any entry with the same key.
-  static OverlayTree put(@Nullable OverlayTree tree, Entry entry) {
+  static EditTree put(@Nullable EditTree tree, Entry entry) {
     if (tree == null) {
       return joined(entry, null, null);
     }
@@ -53,7 +53,7 @@ record OverlayTree(
   }
 
   /// Returns a tree without the entry for `key`. The key does not have to be present.
-  static @Nullable OverlayTree remove(@Nullable OverlayTree tree, byte[] key) {
+  static @Nullable EditTree remove(@Nullable EditTree tree, byte[] key) {
     if (tree == null) {
       return null;
     }
@@ -67,8 +67,7 @@ record OverlayTree(
   }
 
   /// Joins the two subtrees of a removed entry into one tree.
-  private static @Nullable OverlayTree glued(
-      @Nullable OverlayTree left, @Nullable OverlayTree right) {
+  private static @Nullable EditTree glued(@Nullable EditTree left, @Nullable EditTree right) {
     if (left == null || right == null) {
       return left == null ? right : left;
     }
@@ -87,7 +86,7 @@ record OverlayTree(
   }
 
   /// Returns the entry for `key`, or null.
-  static @Nullable Entry get(@Nullable OverlayTree tree, byte[] key) {
+  static @Nullable Entry get(@Nullable EditTree tree, byte[] key) {
     while (tree != null) {
       int order = Arrays.compareUnsigned(key, tree.entry.sortKey());
       if (order == 0) {
@@ -100,7 +99,7 @@ record OverlayTree(
 
   /// Counts the entries with a key less than `key`. An equal key is also counted if `bound` is
   /// [#EQUAL_TOO].
-  static int countBelow(@Nullable OverlayTree tree, byte[] key, int keyLength, int bound) {
+  static int countBelow(@Nullable EditTree tree, byte[] key, int keyLength, int bound) {
     int count = 0;
     while (tree != null) {
       byte[] own = tree.entry.sortKey();
@@ -115,7 +114,7 @@ record OverlayTree(
   }
 
   /// Returns the last entry with a key less than or equal to `key`, or null.
-  static @Nullable Entry floor(@Nullable OverlayTree tree, byte[] key, int keyLength) {
+  static @Nullable Entry floor(@Nullable EditTree tree, byte[] key, int keyLength) {
     Entry best = null;
     while (tree != null) {
       byte[] own = tree.entry.sortKey();
@@ -130,7 +129,7 @@ record OverlayTree(
   }
 
   /// Returns the first entry with a key greater than `key`, or null.
-  static @Nullable Entry higher(@Nullable OverlayTree tree, byte[] key) {
+  static @Nullable Entry higher(@Nullable EditTree tree, byte[] key) {
     Entry best = null;
     while (tree != null) {
       if (Arrays.compareUnsigned(key, tree.entry.sortKey()) < 0) {
@@ -146,7 +145,7 @@ record OverlayTree(
   /// Returns the first entry that has a key greater than `key` and is not a deleted name, or null
   /// if there is none. Subtrees that contain only deleted names are skipped, so many deletions do
   /// not slow the search.
-  static @Nullable Entry firstPresentAbove(@Nullable OverlayTree tree, byte[] key) {
+  static @Nullable Entry firstPresentAbove(@Nullable EditTree tree, byte[] key) {
     if (tree == null || tree.present == 0) {
       return null;
     }
@@ -161,8 +160,8 @@ record OverlayTree(
   }
 
   /// Iterates over the entries in ascending key order.
-  static Iterator<Entry> iterator(@Nullable OverlayTree tree) {
-    var path = new ArrayDeque<OverlayTree>();
+  static Iterator<Entry> iterator(@Nullable EditTree tree) {
+    var path = new ArrayDeque<EditTree>();
     pushLeft(path, tree);
     return new Iterator<>() {
       @Override
@@ -182,26 +181,24 @@ record OverlayTree(
     };
   }
 
-  private static void pushLeft(ArrayDeque<OverlayTree> path, @Nullable OverlayTree tree) {
+  private static void pushLeft(ArrayDeque<EditTree> path, @Nullable EditTree tree) {
     for (; tree != null; tree = tree.left) {
       path.push(tree);
     }
   }
 
-  private static int weight(@Nullable OverlayTree tree) {
+  private static int weight(@Nullable EditTree tree) {
     return sizeOf(tree) + 1;
   }
 
-  private static OverlayTree joined(
-      Entry entry, @Nullable OverlayTree left, @Nullable OverlayTree right) {
+  private static EditTree joined(Entry entry, @Nullable EditTree left, @Nullable EditTree right) {
     int present = presentIn(left) + presentIn(right) + (entry.node() == 0 ? 0 : 1);
-    return new OverlayTree(entry, left, right, sizeOf(left) + sizeOf(right) + 1, present);
+    return new EditTree(entry, left, right, sizeOf(left) + sizeOf(right) + 1, present);
   }
 
   /// Joins an entry and two subtrees, and rotates if necessary. The subtrees must have been in
   /// balance before a single insertion or removal.
-  private static OverlayTree balanced(
-      Entry entry, @Nullable OverlayTree left, @Nullable OverlayTree right) {
+  private static EditTree balanced(Entry entry, @Nullable EditTree left, @Nullable EditTree right) {
     if (right != null && weight(right) > DELTA * weight(left)) {
       return weight(right.left) < RATIO * weight(right.right)
           ? joined(right.entry, joined(entry, left, right.left), right.right)
@@ -216,17 +213,15 @@ record OverlayTree(
   }
 
   /// Performs a double rotation that makes the heavy inner child of `right` the root.
-  private static OverlayTree leaningLeft(
-      Entry entry, @Nullable OverlayTree left, OverlayTree right) {
-    OverlayTree root = Objects.requireNonNull(right.left);
+  private static EditTree leaningLeft(Entry entry, @Nullable EditTree left, EditTree right) {
+    EditTree root = Objects.requireNonNull(right.left);
     return joined(
         root.entry, joined(entry, left, root.left), joined(right.entry, root.right, right.right));
   }
 
   /// Performs a double rotation that makes the heavy inner child of `left` the root.
-  private static OverlayTree leaningRight(
-      Entry entry, OverlayTree left, @Nullable OverlayTree right) {
-    OverlayTree root = Objects.requireNonNull(left.right);
+  private static EditTree leaningRight(Entry entry, EditTree left, @Nullable EditTree right) {
+    EditTree root = Objects.requireNonNull(left.right);
     return joined(
         root.entry, joined(left.entry, left.left, root.left), joined(entry, root.right, right));
   }

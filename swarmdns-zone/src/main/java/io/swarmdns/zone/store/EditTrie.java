@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// An entry slot holds either an [Entry] or an `Entry[]` of different names with the same 64-bit
 /// hash. Such collisions are rare because the hash has a secret key, but they must be handled
 /// correctly.
-final class OverlayTrie {
-  static final OverlayTrie EMPTY = new OverlayTrie(0, 0, new Object[0]);
+final class EditTrie {
+  static final EditTrie EMPTY = new EditTrie(0, 0, new Object[0]);
 
   private static final int BITS = 6;
   private static final VarHandle WORD =
@@ -27,14 +27,14 @@ final class OverlayTrie {
   private final long childMap;
   private final Object[] slots;
 
-  private OverlayTrie(long entryMap, long childMap, Object[] slots) {
+  private EditTrie(long entryMap, long childMap, Object[] slots) {
     this.entryMap = entryMap;
     this.childMap = childMap;
     this.slots = slots;
   }
 
   @Nullable Entry find(long hash, long nameAddress, int nameLength) {
-    OverlayTrie node = this;
+    EditTrie node = this;
     for (int shift = 0; ; shift += BITS) {
       long place = 1L << (hash >>> shift); // the shift uses only the lowest six bits
       if ((node.entryMap & place) != 0) {
@@ -43,28 +43,28 @@ final class OverlayTrie {
       if ((node.childMap & place) == 0) {
         return null;
       }
-      node = (OverlayTrie) node.slots[node.childIndex(place)];
+      node = (EditTrie) node.slots[node.childIndex(place)];
     }
   }
 
   /// Returns a copy of this subtree with the entry added or replaced. All hashes in the subtree are
   /// equal in their lowest `shift` bits.
-  OverlayTrie put(Entry entry, int shift) {
+  EditTrie put(Entry entry, int shift) {
     long place = 1L << (entry.hash() >>> shift);
     if ((childMap & place) != 0) {
       int index = childIndex(place);
-      return replaced(index, ((OverlayTrie) slots[index]).put(entry, shift + BITS));
+      return replaced(index, ((EditTrie) slots[index]).put(entry, shift + BITS));
     }
     int index = entryIndex(place);
     if ((entryMap & place) == 0) {
-      return new OverlayTrie(entryMap | place, childMap, inserted(slots, index, entry));
+      return new EditTrie(entryMap | place, childMap, inserted(slots, index, entry));
     }
     Object here = slots[index];
     if (hashOf(here) == entry.hash()) {
       return replaced(index, merged(here, entry));
     }
     // The two hashes differ only in higher bits, so move both entries into a new child node.
-    var child = new OverlayTrie(1L << (hashOf(here) >>> shift + BITS), 0, new Object[] {here});
+    var child = new EditTrie(1L << (hashOf(here) >>> shift + BITS), 0, new Object[] {here});
     return pushedDown(place, index, child.put(entry, shift + BITS));
   }
 
@@ -130,19 +130,19 @@ final class OverlayTrie {
     return longer;
   }
 
-  private OverlayTrie replaced(int index, Object slot) {
+  private EditTrie replaced(int index, Object slot) {
     Object[] copy = slots.clone();
     copy[index] = slot;
-    return new OverlayTrie(entryMap, childMap, copy);
+    return new EditTrie(entryMap, childMap, copy);
   }
 
   /// Returns a copy in which `child` replaces the entry slot at `index`.
-  private OverlayTrie pushedDown(long place, int index, OverlayTrie child) {
+  private EditTrie pushedDown(long place, int index, EditTrie child) {
     int to = childIndex(place) - 1;
     Object[] copy = slots.clone();
     System.arraycopy(slots, index + 1, copy, index, to - index);
     copy[to] = child;
-    return new OverlayTrie(entryMap ^ place, childMap | place, copy);
+    return new EditTrie(entryMap ^ place, childMap | place, copy);
   }
 
   private static Object[] inserted(Object[] slots, int index, Object slot) {

@@ -14,7 +14,7 @@ import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class OverlayTreeTest {
+class EditTreeTest {
   private static final int COUNT = 5000;
 
   @Test
@@ -45,50 +45,50 @@ class OverlayTreeTest {
     long seed = System.nanoTime();
     var random = new Random(seed);
     var model = new TreeMap<byte[], Entry>(Arrays::compareUnsigned);
-    OverlayTree tree = null;
+    EditTree tree = null;
     for (int i = 0; i < 4 * COUNT; i++) {
       byte[] key = {(byte) random.nextInt(8), (byte) random.nextInt(256)};
       boolean growing = i / COUNT % 2 == 0;
       if (random.nextInt(4) == 0 == growing) {
-        tree = OverlayTree.remove(tree, key);
+        tree = EditTree.remove(tree, key);
         model.remove(key);
       } else {
         var entry = new Entry(i, key, key, i);
-        tree = OverlayTree.put(tree, entry);
+        tree = EditTree.put(tree, entry);
         model.put(key, entry);
       }
-      assertSame(model.get(key), OverlayTree.get(tree, key), "seed " + seed);
+      assertSame(model.get(key), EditTree.get(tree, key), "seed " + seed);
       assertEquals(
           model.headMap(key, true).size(),
-          OverlayTree.countBelow(tree, key, key.length, OverlayTree.EQUAL_TOO),
+          EditTree.countBelow(tree, key, key.length, EditTree.EQUAL_TOO),
           "seed " + seed);
       if (i % 500 == 0) {
         verify(tree);
       }
     }
     for (byte[] key : List.copyOf(model.keySet())) {
-      tree = OverlayTree.remove(tree, key);
+      tree = EditTree.remove(tree, key);
     }
     assertNull(tree);
   }
 
   private static void assertBalanced(IntUnaryOperator keyOf) {
-    OverlayTree tree = null;
+    EditTree tree = null;
     for (int i = 0; i < COUNT; i++) {
       int key = keyOf.applyAsInt(i);
       byte[] bytes = {(byte) (key >> 16), (byte) (key >> 8), (byte) key};
-      tree = OverlayTree.put(tree, new Entry(key, bytes, bytes, i));
+      tree = EditTree.put(tree, new Entry(key, bytes, bytes, i));
     }
     verify(tree);
   }
 
   /// Checks the size and the balance of every subtree.
-  private static void verify(@Nullable OverlayTree tree) {
+  private static void verify(@Nullable EditTree tree) {
     if (tree == null) {
       return;
     }
-    int left = OverlayTree.sizeOf(tree.left());
-    int right = OverlayTree.sizeOf(tree.right());
+    int left = EditTree.sizeOf(tree.left());
+    int right = EditTree.sizeOf(tree.right());
     assertEquals(left + right + 1, tree.size());
     assertTrue(left + 1 <= 3 * (right + 1) && right + 1 <= 3 * (left + 1), left + " " + right);
     verify(tree.left());

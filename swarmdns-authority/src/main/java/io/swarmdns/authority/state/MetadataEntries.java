@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /// cluster's settings, not in the zone, so that secondary zones can have metadata too. The cluster
 /// cannot edit a secondary zone, because it cannot raise the serial, and the zone might not have
 /// been transferred yet.
-public record ZoneMetadataView(ZoneMetadata message) {
+public record MetadataEntries(ZoneMetadata message) {
 
   /// The metadata kind for the account that owns the zone. Lower-case kinds are fields of the zone
   /// object in the PowerDNS API.
@@ -50,8 +50,8 @@ public record ZoneMetadataView(ZoneMetadata message) {
   /// Returns a zone's metadata, which can be empty.
   ///
   /// @param zone the zone's ID, as used in the keys of settings
-  public static ZoneMetadataView of(Settings settings, String zone) {
-    return new ZoneMetadataView(
+  public static MetadataEntries of(Settings settings, String zone) {
+    return new MetadataEntries(
         settings
             .get(SettingKey.Kind.ZONE_METADATA, zone)
             .map(Setting::getZoneMetadata)
