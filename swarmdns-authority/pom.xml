@@ -118,6 +118,8 @@
                 <param>io.swarmdns.authority.live.*</param>
                 <param>io.swarmdns.authority.placement.*</param>
                 <param>io.swarmdns.authority.state.*</param>
+                <param>io.swarmdns.authority.settings.*</param>
+                <param>io.swarmdns.authority.restore.*</param>
               </targetClasses>
               <!-- The simulation submits parsed requests, so it never runs these parsers. -->
               <excludedClasses>

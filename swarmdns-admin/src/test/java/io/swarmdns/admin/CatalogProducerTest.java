@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.authority.catalog.CatalogScheduler;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.ZoneFileInventory;
 import io.swarmdns.authority.state.ZoneFileInventory.Status;
 import io.swarmdns.proto.MoveZoneRequest;

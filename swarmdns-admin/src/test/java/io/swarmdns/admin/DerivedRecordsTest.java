@@ -14,8 +14,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.DerivationSubmitter;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.DiffRequest;

@@ -6,8 +6,8 @@ import static io.swarmdns.admin.AdminRequests.edit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.NodeRequest;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.RollKeysRequest;

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import io.swarmdns.authority.state.SettingKinds;
+import io.swarmdns.authority.settings.SettingKinds;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.FieldAnnotations;
 import io.swarmdns.proto.HistoryEntry;

@@ -3,7 +3,7 @@ package io.swarmdns.admin;
 import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.SystemSockets;
 import io.swarmdns.authority.client.TransferLimits;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.proto.PrimarySource;

@@ -7,8 +7,8 @@ import static io.swarmdns.admin.AdminRequests.setAddress;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.SecondarySetting;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;

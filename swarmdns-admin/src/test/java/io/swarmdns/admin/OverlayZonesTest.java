@@ -14,10 +14,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.grpc.Status;
 import io.swarmdns.authority.dnssec.ClusterSigner;
-import io.swarmdns.authority.dnssec.SigningScheduler;
+import io.swarmdns.authority.dnssec.jobs.SigningScheduler;
 import io.swarmdns.authority.jobs.JobScheduler;
-import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.DiffRequest;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EndSigningRequest;

@@ -3,8 +3,8 @@ package io.swarmdns.admin;
 import static io.swarmdns.admin.AdminRequests.assertCommitted;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.Setting;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.RecoverySerials;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.restore.RecoverySerials;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.FollowPrimariesRequest;
 import io.swarmdns.proto.HistoryRequest;
 import io.swarmdns.proto.PrimaryStatus;

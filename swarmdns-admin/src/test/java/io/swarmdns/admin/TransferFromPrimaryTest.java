@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.FollowPrimariesRequest;
 import io.swarmdns.proto.HistoryRequest;

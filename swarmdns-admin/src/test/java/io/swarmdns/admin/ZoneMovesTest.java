@@ -22,7 +22,7 @@ import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.ZoneHistory;
 import io.swarmdns.authority.submit.ZoneMove;
 import io.swarmdns.authority.submit.ZoneMove.Coverage;

@@ -7,8 +7,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 
 /// A computation that runs on its own virtual thread.
-record BackgroundWork<T>(Future<T> future) {
-  static <T> BackgroundWork<T> start(Callable<T> work) {
+public record BackgroundWork<T>(Future<T> future) {
+  public static <T> BackgroundWork<T> start(Callable<T> work) {
     var task = new FutureTask<>(work);
     Thread.ofVirtual().start(task);
     return new BackgroundWork<>(task);
@@ -17,7 +17,7 @@ record BackgroundWork<T>(Future<T> future) {
   /// Waits for the result.
   ///
   /// @throws IOException if the computation failed
-  T await() throws IOException, InterruptedException {
+  public T await() throws IOException, InterruptedException {
     try {
       return future.get();
     } catch (ExecutionException e) {

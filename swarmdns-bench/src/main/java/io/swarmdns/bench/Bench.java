@@ -1,7 +1,59 @@
 package io.swarmdns.bench;
 
+import io.swarmdns.bench.backup.ArchiveBench;
+import io.swarmdns.bench.backup.BackupBench;
+import io.swarmdns.bench.backup.BackupSoak;
+import io.swarmdns.bench.backup.DisasterRecoverySoak;
+import io.swarmdns.bench.backup.RestoreBench;
+import io.swarmdns.bench.change.BusyBench;
+import io.swarmdns.bench.change.CommitBench;
+import io.swarmdns.bench.change.DeletionBench;
+import io.swarmdns.bench.change.EditBench;
+import io.swarmdns.bench.change.HosterBench;
+import io.swarmdns.bench.change.HttpBench;
+import io.swarmdns.bench.change.OverlayBench;
+import io.swarmdns.bench.change.UpdateBench;
 import io.swarmdns.bench.cluster.BenchCluster;
 import io.swarmdns.bench.cluster.ExternalCommand;
+import io.swarmdns.bench.failover.FailoverBench;
+import io.swarmdns.bench.faults.AnycastSoak;
+import io.swarmdns.bench.faults.FaultsSoak;
+import io.swarmdns.bench.load.BenchZone;
+import io.swarmdns.bench.load.CookieMode;
+import io.swarmdns.bench.membership.DelayCommand;
+import io.swarmdns.bench.membership.FailureDetectionBench;
+import io.swarmdns.bench.membership.HostileClusterSoak;
+import io.swarmdns.bench.membership.IdleSoak;
+import io.swarmdns.bench.membership.JoinBench;
+import io.swarmdns.bench.membership.PartitionsSoak;
+import io.swarmdns.bench.membership.StartBench;
+import io.swarmdns.bench.membership.SteadySoak;
+import io.swarmdns.bench.membership.UpgradeSoak;
+import io.swarmdns.bench.oncall.OnCallSoak;
+import io.swarmdns.bench.query.AnswerBench;
+import io.swarmdns.bench.query.HostileBench;
+import io.swarmdns.bench.query.JmhBench;
+import io.swarmdns.bench.query.LoadBench;
+import io.swarmdns.bench.query.ProfileCommand;
+import io.swarmdns.bench.query.SendQueriesCommand;
+import io.swarmdns.bench.query.ServeCommand;
+import io.swarmdns.bench.query.StagesBench;
+import io.swarmdns.bench.query.StreamBench;
+import io.swarmdns.bench.query.WarmupBench;
+import io.swarmdns.bench.query.XdpBench;
+import io.swarmdns.bench.query.XdpSoak;
+import io.swarmdns.bench.routing.RelayBench;
+import io.swarmdns.bench.routing.RoutingBench;
+import io.swarmdns.bench.servers.BenchServer;
+import io.swarmdns.bench.servers.BenchServerProcess;
+import io.swarmdns.bench.sign.OutageBench;
+import io.swarmdns.bench.sign.SignBench;
+import io.swarmdns.bench.sign.SignedBench;
+import io.swarmdns.bench.steer.SteerBench;
+import io.swarmdns.bench.steer.SteeringSoak;
+import io.swarmdns.bench.transfer.CatalogBench;
+import io.swarmdns.bench.transfer.RefreshBench;
+import io.swarmdns.bench.transfer.TransferBench;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -97,7 +149,7 @@ public final class Bench implements Runnable {
       paramLabel = "FIRST",
       description =
           "first of the consecutive ports that the servers use; default: ${DEFAULT-VALUE}")
-  int firstPort = 25_300;
+  public int firstPort = 25_300;
 
   @Option(
       names = "--install",
@@ -172,28 +224,28 @@ public final class Bench implements Runnable {
     throw new ParameterException(spec.commandLine(), "no benchmark specified");
   }
 
-  BenchPaths home() {
+  public BenchPaths home() {
     var home = BenchPaths.of(Path.of("").toAbsolutePath());
     return install == null ? home : new BenchPaths(home.project(), install.toAbsolutePath());
   }
 
-  void printVersions(List<BenchServer> servers) throws IOException, InterruptedException {
+  public void printVersions(List<BenchServer> servers) throws IOException, InterruptedException {
     for (BenchServer kind : servers) {
       System.out.println(kind.label() + ": " + kind.version(home().install()));
     }
   }
 
   /// Returns the port of the UDP echo server (`echo.c`).
-  int echoPort() {
+  public int echoPort() {
     return firstPort;
   }
 
-  int port(BenchServer kind) {
+  public int port(BenchServer kind) {
     return firstPort + kind.portOffset();
   }
 
   /// Writes a server's configuration for the test zone into a new, empty directory.
-  Path configure(BenchServer kind, BenchZone zone, Path zoneFile, CookieMode cookies)
+  public Path configure(BenchServer kind, BenchZone zone, Path zoneFile, CookieMode cookies)
       throws IOException {
     return kind.configure(zone, zoneFile, cookies, home().templates(), freshHome(kind), port(kind));
   }
@@ -201,7 +253,7 @@ public final class Bench implements Runnable {
   /// Appends extra settings to a server's configuration file. The settings come from a file with
   /// the same name as the configuration file, in the subdirectory `purpose` of the template
   /// directory. Does nothing if there is no such file.
-  void append(String purpose, Path configuration) throws IOException {
+  public void append(String purpose, Path configuration) throws IOException {
     Path more = home().templates().resolve(purpose).resolve(configuration.getFileName());
     if (Files.exists(more)) {
       Files.writeString(configuration, Files.readString(more), StandardOpenOption.APPEND);
@@ -211,13 +263,14 @@ public final class Bench implements Runnable {
   /// Starts a server without CPU pinning and waits for its first answer.
   ///
   /// @param before a command prefix, such as `env` with variable assignments
-  BenchServerProcess start(BenchServer kind, BenchZone zone, Path configuration, String... before)
+  public BenchServerProcess start(
+      BenchServer kind, BenchZone zone, Path configuration, String... before)
       throws IOException, InterruptedException {
     return start(kind, zone, configuration, () -> {}, before);
   }
 
   /// Starts a server, runs the setup action `first`, and waits for the server's first answer.
-  BenchServerProcess start(
+  public BenchServerProcess start(
       BenchServer kind, BenchZone zone, Path configuration, IoAction first, String... before)
       throws IOException, InterruptedException {
     var command = new ArrayList<>(List.of(before));
@@ -226,7 +279,7 @@ public final class Bench implements Runnable {
   }
 
   /// Writes the configuration of a second SwarmDNS server, which has its own port and directory.
-  Path configureSecond(BenchZone zone, Path zoneFile) throws IOException {
+  public Path configureSecond(BenchZone zone, Path zoneFile) throws IOException {
     return BenchServer.OURS.configure(
         zone,
         zoneFile,
@@ -239,7 +292,7 @@ public final class Bench implements Runnable {
   /// Starts the server of [#configureSecond] and waits for its first answer.
   ///
   /// @param before a command prefix, such as `env` with variable assignments
-  BenchServerProcess startSecond(BenchZone zone, Path configuration, String... before)
+  public BenchServerProcess startSecond(BenchZone zone, Path configuration, String... before)
       throws IOException, InterruptedException {
     var command = new ArrayList<>(List.of(before));
     command.addAll(BenchServer.OURS.command(home().install(), configuration));
@@ -247,7 +300,7 @@ public final class Bench implements Runnable {
         BenchServer.OURS, zone, configuration, secondPort(), command, () -> {});
   }
 
-  int secondPort() {
+  public int secondPort() {
     return firstPort + SECOND_PORT_OFFSET;
   }
 
@@ -255,7 +308,7 @@ public final class Bench implements Runnable {
   /// directory has the same layout as [BenchPaths#install].
   ///
   /// @param name the name of the directory to unpack into
-  Path unpack(Path archive, String name) throws IOException, InterruptedException {
+  public Path unpack(Path archive, String name) throws IOException, InterruptedException {
     Path directory = freshDirectory(name);
     var _ =
         ExternalCommand.run(
@@ -266,12 +319,12 @@ public final class Bench implements Runnable {
   }
 
   /// Returns an empty directory for a server's state.
-  Path freshHome(BenchServer kind) throws IOException {
+  public Path freshHome(BenchServer kind) throws IOException {
     return freshDirectory(kind.label());
   }
 
   /// Returns an empty directory below [BenchPaths#servers], deleting any previous contents.
-  Path freshDirectory(String name) throws IOException {
+  public Path freshDirectory(String name) throws IOException {
     Path directory = home().servers().resolve(name);
     BenchCluster.clearDirectory(directory);
     return directory;

@@ -7,15 +7,16 @@ import picocli.CommandLine.ParentCommand;
 
 /// A subcommand of `scripts/bench`. Its `call` method returns the exit code.
 @Command(mixinStandardHelpOptions = true)
-abstract class BenchCommand implements Callable<Integer> {
+public abstract class BenchCommand implements Callable<Integer> {
   @ParentCommand
-  @SuppressWarnings("NullAway.Init") // set by picocli
+  @SuppressWarnings("NullAway.Init")
+  public // set by picocli
   Bench bench;
 
   /// Prints a SKIPPED line if a prerequisite is missing on this machine.
   ///
   /// @return whether a prerequisite is missing
-  static boolean isSkipped(Optional<String> missingPrerequisite) {
+  public static boolean isSkipped(Optional<String> missingPrerequisite) {
     missingPrerequisite.ifPresent(reason -> System.err.println("SKIPPED: " + reason));
     return missingPrerequisite.isPresent();
   }

@@ -1,5 +1,6 @@
 package io.swarmdns.bench;
 
+import io.swarmdns.bench.servers.NodeJvm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -6,14 +6,14 @@ import java.util.concurrent.TimeUnit;
 /// Gives a thread time to clean up when the JVM is asked to exit, for example by Ctrl-C. A shutdown
 /// hook interrupts the thread that called [#install], and delays the exit until this object is
 /// closed. Close it after all other resources.
-final class GracefulShutdown implements AutoCloseable {
+public final class GracefulShutdown implements AutoCloseable {
   private static final long TIMEOUT_SECONDS = 60;
 
   private final CountDownLatch closed = new CountDownLatch(1);
 
   private GracefulShutdown() {}
 
-  static GracefulShutdown install() {
+  public static GracefulShutdown install() {
     var end = new GracefulShutdown();
     var worker = Thread.currentThread();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> end.interrupt(worker)));

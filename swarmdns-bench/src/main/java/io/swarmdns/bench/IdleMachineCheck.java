@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Warns about other load on this machine before a benchmark starts.
-final class IdleMachineCheck {
+public final class IdleMachineCheck {
   /// The one-minute load average above which measurements are unreliable.
   private static final double LOAD_MAX = 0.7;
 
@@ -19,7 +19,7 @@ final class IdleMachineCheck {
 
   /// Prints a warning on standard error if the load average is high or if interfering programs are
   /// running.
-  static void warnIfBusy() {
+  public static void warnIfBusy() {
     double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
     if (load > LOAD_MAX) {
       System.err.printf(

@@ -4,6 +4,6 @@ import java.io.IOException;
 
 /// An action that may block and may fail with an I/O error.
 @FunctionalInterface
-interface IoAction {
+public interface IoAction {
   void run() throws IOException, InterruptedException;
 }

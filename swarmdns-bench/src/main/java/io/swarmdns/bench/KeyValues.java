@@ -8,12 +8,12 @@ import java.util.Map;
 /// their results.
 ///
 /// @param line the original line, for error messages
-record KeyValues(String line, Map<String, String> values) {
-  KeyValues {
+public record KeyValues(String line, Map<String, String> values) {
+  public KeyValues {
     values = Map.copyOf(values);
   }
 
-  static KeyValues parse(String line) throws IOException {
+  public static KeyValues parse(String line) throws IOException {
     Map<String, String> values = new HashMap<>();
     for (String pair : line.strip().split(" ", -1)) {
       int equals = pair.indexOf('=');
@@ -25,11 +25,11 @@ record KeyValues(String line, Map<String, String> values) {
     return new KeyValues(line, values);
   }
 
-  long number(String key) throws IOException {
+  public long number(String key) throws IOException {
     return Long.parseLong(text(key));
   }
 
-  double decimal(String key) throws IOException {
+  public double decimal(String key) throws IOException {
     return Double.parseDouble(text(key));
   }
 

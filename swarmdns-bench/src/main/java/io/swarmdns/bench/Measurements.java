@@ -4,18 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The values of one metric over several rounds.
-final class Measurements {
+public final class Measurements {
   private final List<Double> values = new ArrayList<>();
 
-  void add(double value) {
+  public void add(double value) {
     values.add(value);
   }
 
-  int count() {
+  public int count() {
     return values.size();
   }
 
-  double median() {
+  public double median() {
     var sorted = values.stream().sorted().toList();
     int middle = sorted.size() / 2;
     return sorted.size() % 2 == 1
@@ -23,11 +23,11 @@ final class Measurements {
         : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
   }
 
-  double min() {
+  public double min() {
     return values.stream().mapToDouble(value -> value).min().orElse(0);
   }
 
-  double max() {
+  public double max() {
     return values.stream().mapToDouble(value -> value).max().orElse(0);
   }
 }

@@ -4,8 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.bench.faults.FaultTotals;
+import io.swarmdns.bench.faults.FaultsSoak;
 import io.swarmdns.bench.faults.NodeFault;
+import io.swarmdns.bench.membership.PartitionsSoak;
 import io.swarmdns.bench.oncall.AlertScenarioRunner;
+import io.swarmdns.bench.oncall.OnCallSoak;
+import io.swarmdns.bench.routing.RelayBench;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;

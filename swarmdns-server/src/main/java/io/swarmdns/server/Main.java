@@ -1,7 +1,7 @@
 package io.swarmdns.server;
 
-import io.swarmdns.cluster.node.DuplicateNodeException;
 import io.swarmdns.cluster.node.RemovedNodeException;
+import io.swarmdns.cluster.recovery.DuplicateNodeException;
 import io.swarmdns.server.cli.CheckConfigCommand;
 import io.swarmdns.server.cli.CheckZoneCommand;
 import io.swarmdns.server.cli.DrillCommand;

@@ -151,7 +151,12 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(
-            "io.swarmdns.cluster.node", "io.swarmdns.cluster.status", "io.swarmdns.transport..")
+            "io.swarmdns.cluster.node",
+            "io.swarmdns.cluster.replica",
+            "io.swarmdns.cluster.recovery",
+            "io.swarmdns.cluster.storage",
+            "io.swarmdns.cluster.status",
+            "io.swarmdns.transport..")
         .check(CLASSES);
   }
 

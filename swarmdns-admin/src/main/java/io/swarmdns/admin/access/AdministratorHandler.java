@@ -9,7 +9,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.NodeTable;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.authority.leader.NodePermissions;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.gossip.identity.CertificateRequest;
 import io.swarmdns.gossip.identity.Certificates;
 import io.swarmdns.gossip.identity.CertifiedKey;

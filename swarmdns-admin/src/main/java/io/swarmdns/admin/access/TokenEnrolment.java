@@ -3,7 +3,7 @@ package io.swarmdns.admin.access;
 import com.google.protobuf.ByteString;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.SettingsChanges;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.identity.Admission;
 import io.swarmdns.gossip.identity.EnrolmentHandler;

@@ -2,7 +2,7 @@ package io.swarmdns.admin.access;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.tsig.TsigAlgorithm;
 import io.swarmdns.proto.PutKeysReply.Outcome;
 import io.swarmdns.proto.PutKeysRequest.NewKey;

@@ -4,7 +4,7 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.backup.keys.Recipient;
 import io.swarmdns.proto.AddRecipientRequest;
 import io.swarmdns.proto.BackupRecipient;

@@ -2,7 +2,7 @@ package io.swarmdns.admin.backup;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.admin.rpc.AdminContext;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.backup.keys.Recipient;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;

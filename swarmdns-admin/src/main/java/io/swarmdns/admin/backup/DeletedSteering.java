@@ -1,9 +1,9 @@
 package io.swarmdns.admin.backup;
 
-import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.SourcePlans;
-import io.swarmdns.authority.state.SteeringSettings;
-import io.swarmdns.authority.state.SteeringSpecs;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.settings.SourcePlans;
+import io.swarmdns.authority.settings.SteeringSettings;
+import io.swarmdns.authority.settings.SteeringSpecs;
 import io.swarmdns.proto.ApplySteeringRequest;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;

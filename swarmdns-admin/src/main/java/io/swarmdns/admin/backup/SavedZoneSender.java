@@ -1,8 +1,8 @@
 package io.swarmdns.admin.backup;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.state.RecoverySerials;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.restore.RecoverySerials;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.proto.SavedZonePiece;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;

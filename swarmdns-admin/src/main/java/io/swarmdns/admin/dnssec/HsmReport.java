@@ -1,8 +1,8 @@
 package io.swarmdns.admin.dnssec;
 
 import io.swarmdns.admin.rpc.AdminContext;
-import io.swarmdns.authority.dnssec.HsmZoneKeys;
 import io.swarmdns.authority.dnssec.hsm.Hsm;
+import io.swarmdns.authority.dnssec.keys.HsmZoneKeys;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.ZoneSigning;

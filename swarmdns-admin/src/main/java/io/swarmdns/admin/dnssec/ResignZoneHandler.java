@@ -3,7 +3,7 @@ package io.swarmdns.admin.dnssec;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.authority.dnssec.ZoneResigner;
+import io.swarmdns.authority.dnssec.operator.ZoneResigner;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.proto.ZoneSigning;
 import org.slf4j.Logger;

@@ -1,6 +1,6 @@
 package io.swarmdns.admin.node;
 
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.backup.ForkWarning;
 import io.swarmdns.proto.BackupDrill;
 import io.swarmdns.proto.SettingKey.Kind;

@@ -8,7 +8,7 @@ import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.gossip.identity.BootstrapPlan;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.GroupInfo;

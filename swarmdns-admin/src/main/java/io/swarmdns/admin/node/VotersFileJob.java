@@ -2,8 +2,8 @@ package io.swarmdns.admin.node;
 
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.SettingsChanges;
-import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.identity.BootstrapPeer;
 import io.swarmdns.gossip.identity.BootstrapPlan;

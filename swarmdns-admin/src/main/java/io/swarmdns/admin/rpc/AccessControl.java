@@ -5,7 +5,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.acl.ApiKeyScope;
 import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.leader.NodePermissions;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.identity.CertifiedSubject;

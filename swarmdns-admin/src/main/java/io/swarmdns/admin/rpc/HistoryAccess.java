@@ -1,8 +1,8 @@
 package io.swarmdns.admin.rpc;
 
 import io.swarmdns.authority.edit.ZoneScope;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupContents;
-import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.gossip.channel.Caller;

@@ -7,7 +7,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.leader.NodePermissions;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.proto.SettingKey.Kind;

@@ -3,7 +3,7 @@ package io.swarmdns.admin.rpc;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.placement.GossipGroups;
 import io.swarmdns.authority.placement.GroupQuorum;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.Role;

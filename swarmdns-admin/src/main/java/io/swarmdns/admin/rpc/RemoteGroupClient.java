@@ -5,7 +5,7 @@ import io.grpc.ClientInterceptors;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;

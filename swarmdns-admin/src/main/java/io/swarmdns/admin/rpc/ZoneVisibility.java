@@ -2,7 +2,7 @@ package io.swarmdns.admin.rpc;
 
 import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.authority.edit.ZoneScope;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.function.Predicate;

@@ -4,7 +4,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.ZoneVisibility;
-import io.swarmdns.authority.state.SourcePlans;
+import io.swarmdns.authority.settings.SourcePlans;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.ExplainRequest;
 import io.swarmdns.proto.SteeringExplanation;

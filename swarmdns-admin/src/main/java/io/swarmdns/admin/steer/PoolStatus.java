@@ -3,7 +3,7 @@ package io.swarmdns.admin.steer;
 import io.swarmdns.authority.health.CheckStatus;
 import io.swarmdns.authority.health.HealthView;
 import io.swarmdns.authority.health.Verdict;
-import io.swarmdns.authority.state.SteeringSpecs;
+import io.swarmdns.authority.settings.SteeringSpecs;
 import io.swarmdns.proto.PoolInfo;
 import io.swarmdns.proto.SteeringSetting;
 import io.swarmdns.proto.TargetStatus;

@@ -2,9 +2,9 @@ package io.swarmdns.admin.view;
 
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.ZoneVisibility;
-import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.ViewSettings;
-import io.swarmdns.authority.state.ViewText;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.settings.ViewSettings;
+import io.swarmdns.authority.settings.ViewText;
 import io.swarmdns.proto.View;
 import io.swarmdns.proto.ViewInfo;
 import io.swarmdns.proto.ViewMatch;

@@ -1,8 +1,8 @@
 package io.swarmdns.admin.view;
 
 import io.swarmdns.admin.rpc.AdminContext;
-import io.swarmdns.authority.state.SettingReferences;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.SettingReferences;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.View;
 import io.swarmdns.zone.name.ZoneId;

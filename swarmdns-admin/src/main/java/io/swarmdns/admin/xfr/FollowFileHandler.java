@@ -9,7 +9,7 @@ import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.admin.zone.ZoneNotFound;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.PrimaryServerText;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneAdoption;
 import io.swarmdns.gossip.channel.GrpcError;

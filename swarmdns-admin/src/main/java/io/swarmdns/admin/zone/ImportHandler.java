@@ -8,7 +8,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.zone.ImportRequestStream.Limiter;
 import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.submit.ImportTracker;
 import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.submit.ZoneImport;

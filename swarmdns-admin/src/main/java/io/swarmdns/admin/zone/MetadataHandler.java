@@ -1,15 +1,15 @@
 package io.swarmdns.admin.zone;
 
-import static io.swarmdns.authority.state.MetadataEntries.ALSO_NOTIFY;
-import static io.swarmdns.authority.state.MetadataEntries.AUTO_NS;
-import static io.swarmdns.authority.state.MetadataEntries.CATALOG;
-import static io.swarmdns.authority.state.MetadataEntries.KIND;
-import static io.swarmdns.authority.state.MetadataEntries.MASTERS;
-import static io.swarmdns.authority.state.MetadataEntries.PRIMARY_KEYS;
-import static io.swarmdns.authority.state.MetadataEntries.TRANSFER_KEYS;
-import static io.swarmdns.authority.state.MetadataEntries.TRANSFER_NETWORKS;
-import static io.swarmdns.authority.state.MetadataEntries.UPDATE_KEYS;
-import static io.swarmdns.authority.state.MetadataEntries.UPDATE_NETWORKS;
+import static io.swarmdns.authority.settings.MetadataEntries.ALSO_NOTIFY;
+import static io.swarmdns.authority.settings.MetadataEntries.AUTO_NS;
+import static io.swarmdns.authority.settings.MetadataEntries.CATALOG;
+import static io.swarmdns.authority.settings.MetadataEntries.KIND;
+import static io.swarmdns.authority.settings.MetadataEntries.MASTERS;
+import static io.swarmdns.authority.settings.MetadataEntries.PRIMARY_KEYS;
+import static io.swarmdns.authority.settings.MetadataEntries.TRANSFER_KEYS;
+import static io.swarmdns.authority.settings.MetadataEntries.TRANSFER_NETWORKS;
+import static io.swarmdns.authority.settings.MetadataEntries.UPDATE_KEYS;
+import static io.swarmdns.authority.settings.MetadataEntries.UPDATE_NETWORKS;
 
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
@@ -18,9 +18,9 @@ import io.swarmdns.admin.rpc.GrantValidator;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.dnssec.CdsMetadata;
-import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.MetadataEntries;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.MetadataEntries;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.Done;

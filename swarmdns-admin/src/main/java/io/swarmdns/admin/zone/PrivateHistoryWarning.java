@@ -1,7 +1,7 @@
 package io.swarmdns.admin.zone;
 
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupContents;
-import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.ZoneEdit;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.admin.TestNode;
-import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.identity.BootstrapPeer;
 import io.swarmdns.gossip.identity.BootstrapPlan;

@@ -1,10 +1,10 @@
 package io.swarmdns.admin.model;
 
 import io.swarmdns.admin.SharedEntries;
-import io.swarmdns.authority.state.JournalledEdits;
-import io.swarmdns.authority.state.RestoredGroup;
-import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.SnapshotStreams;
+import io.swarmdns.authority.restore.JournalledEdits;
+import io.swarmdns.authority.restore.RestoredGroup;
+import io.swarmdns.authority.restore.SnapshotStreams;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.gossip.log.CommittedEntries;
 import io.swarmdns.proto.ArchivedStream;

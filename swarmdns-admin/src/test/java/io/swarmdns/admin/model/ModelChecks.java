@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.admin.model.ModelRRset.Key;
-import io.swarmdns.authority.state.SteeringSettings;
+import io.swarmdns.authority.settings.SteeringSettings;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.RRsetComment;
 import io.swarmdns.proto.ReadZoneRequest;

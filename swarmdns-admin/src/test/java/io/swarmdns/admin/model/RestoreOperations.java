@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.admin.backup.SavedZoneStreams;
-import io.swarmdns.authority.state.RestoreOptions;
-import io.swarmdns.authority.state.RestoredDeletions;
-import io.swarmdns.authority.state.RestoredGroup;
-import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.SnapshotStreams;
+import io.swarmdns.authority.restore.RestoreOptions;
+import io.swarmdns.authority.restore.RestoredDeletions;
+import io.swarmdns.authority.restore.RestoredGroup;
+import io.swarmdns.authority.restore.SnapshotStreams;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.zone.name.ZoneId;

@@ -2,7 +2,7 @@ package io.swarmdns.admin.model;
 
 import static io.swarmdns.admin.model.ModelCluster.parse;
 
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.swarmdns.authority.acl;
 
-import io.swarmdns.authority.state.MetadataEntries;
-import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.SettingsLookup;
+import io.swarmdns.authority.settings.MetadataEntries;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.settings.SettingsLookup;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;

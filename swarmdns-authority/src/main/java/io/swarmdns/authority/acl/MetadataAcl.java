@@ -1,13 +1,13 @@
 package io.swarmdns.authority.acl;
 
-import static io.swarmdns.authority.state.MetadataEntries.AUTO_NS;
-import static io.swarmdns.authority.state.MetadataEntries.TRANSFER_KEYS;
-import static io.swarmdns.authority.state.MetadataEntries.TRANSFER_NETWORKS;
-import static io.swarmdns.authority.state.MetadataEntries.UPDATE_KEYS;
-import static io.swarmdns.authority.state.MetadataEntries.UPDATE_NETWORKS;
+import static io.swarmdns.authority.settings.MetadataEntries.AUTO_NS;
+import static io.swarmdns.authority.settings.MetadataEntries.TRANSFER_KEYS;
+import static io.swarmdns.authority.settings.MetadataEntries.TRANSFER_NETWORKS;
+import static io.swarmdns.authority.settings.MetadataEntries.UPDATE_KEYS;
+import static io.swarmdns.authority.settings.MetadataEntries.UPDATE_NETWORKS;
 
-import io.swarmdns.authority.state.MetadataEntries;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.MetadataEntries;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.zone.name.DomainName;

@@ -5,7 +5,7 @@ import io.swarmdns.authority.jobs.GroupEvents;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
-import io.swarmdns.authority.state.SourcePlans;
+import io.swarmdns.authority.settings.SourcePlans;
 import io.swarmdns.authority.submit.DerivationSubmitter;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;

@@ -4,7 +4,7 @@ import io.swarmdns.authority.catalog.CatalogContent.Broken;
 import io.swarmdns.authority.catalog.CatalogContent.Valid;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.placement.GroupPlacement;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.CatalogStanding;

@@ -4,7 +4,7 @@ import io.swarmdns.authority.jobs.GroupEvents;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.JobScheduler.Job;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.ZoneFileInventory;
 import io.swarmdns.proto.CatalogMember;
 import io.swarmdns.proto.PrimarySource;

@@ -3,7 +3,7 @@ package io.swarmdns.authority.catalog;
 import io.swarmdns.authority.catalog.CatalogContent.Member;
 import io.swarmdns.authority.catalog.CatalogContent.Valid;
 import io.swarmdns.authority.catalog.CatalogPlan.Step;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.CatalogStanding;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.Setting;

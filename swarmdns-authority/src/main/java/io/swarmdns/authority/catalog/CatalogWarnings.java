@@ -1,7 +1,7 @@
 package io.swarmdns.authority.catalog;
 
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.CatalogStanding;
 import io.swarmdns.proto.SettingKey.Kind;

@@ -3,7 +3,7 @@ package io.swarmdns.authority.catalog;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.jobs.JobContext;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.HistoryRecord.Source;

@@ -1,9 +1,9 @@
 package io.swarmdns.authority.dnssec;
 
 import io.grpc.Status;
-import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.MetadataEntries;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.MetadataEntries;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.SignedZone;
@@ -30,7 +30,7 @@ public record CdsMetadata(List<String> cds, List<String> cdnskey) {
         metadata.getOrDefault("PUBLISH-CDNSKEY", List.of()));
   }
 
-  static CdsMetadata stored(Settings cluster, ZoneId zone) {
+  public static CdsMetadata stored(Settings cluster, ZoneId zone) {
     return of(MetadataEntries.of(cluster, zone.toString()).all());
   }
 
@@ -54,7 +54,7 @@ public record CdsMetadata(List<String> cds, List<String> cdnskey) {
     }
   }
 
-  Optional<String> problem(Settings cluster, ZoneId zone) {
+  public Optional<String> problem(Settings cluster, ZoneId zone) {
     if (equals(UNSET)) {
       return Optional.empty();
     }

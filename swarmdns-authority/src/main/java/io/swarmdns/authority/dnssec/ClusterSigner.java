@@ -1,8 +1,10 @@
 package io.swarmdns.authority.dnssec;
 
 import io.swarmdns.authority.dnssec.hsm.HsmException;
+import io.swarmdns.authority.dnssec.keys.ZoneKeySealer;
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SigningSubmitter;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -160,7 +162,7 @@ public final class ClusterSigner implements ZoneSigner {
   }
 
   /// Returns false while the zone has the signatures of the signer from which it was imported.
-  boolean hasOwnChain(ZoneId zone) {
+  public boolean hasOwnChain(ZoneId zone) {
     return chainSource(zone) == EditSigner.ChainSource.OWN;
   }
 
@@ -171,7 +173,7 @@ public final class ClusterSigner implements ZoneSigner {
 
   /// Sets a listener that is called with a zone's name when an edit has left the zone's ZONEMD
   /// digest to be computed later.
-  void onZonemdDeferred(Consumer<ZoneId> listener) {
+  public void onZonemdDeferred(Consumer<ZoneId> listener) {
     zonemdListener = listener;
   }
 
@@ -202,7 +204,7 @@ public final class ClusterSigner implements ZoneSigner {
   }
 
   /// Builds an overlay again from its base zone, signs it if necessary, and commits it. Blocks.
-  EditOutcome rebuild(ZoneId overlay, SigningSubmitter submitter, Executor workers)
+  public EditOutcome rebuild(ZoneId overlay, SigningSubmitter submitter, Executor workers)
       throws InterruptedException, IOException {
     return submitter.rebuildOverlay(
         overlay,
@@ -220,7 +222,7 @@ public final class ClusterSigner implements ZoneSigner {
   /// the zone.
   ///
   /// @throws IllegalStateException if this node cannot access the zone's private keys
-  Optional<SigningPlan> plan(ZoneVersion zone) {
+  public Optional<SigningPlan> plan(ZoneVersion zone) {
     var now = cluster.get();
     return now.signedZone(zone.keyOwner())
         .filter(signed -> !signed.getStripping())
@@ -243,7 +245,7 @@ public final class ClusterSigner implements ZoneSigner {
             setting.getNsec3().getIterations(), setting.getNsec3().getSalt().toByteArray()));
   }
 
-  static Denial denial(SigningPolicy policy) {
+  public static Denial denial(SigningPolicy policy) {
     return switch (policy.getDenial()) {
       case NSEC, UNRECOGNIZED -> Denial.NSEC;
       case NSEC3 -> Denial.NSEC3;
@@ -251,7 +253,7 @@ public final class ClusterSigner implements ZoneSigner {
     };
   }
 
-  static SignatureTimes times(ZoneVersion zone, SigningPolicy policy, Instant now) {
+  public static SignatureTimes times(ZoneVersion zone, SigningPolicy policy, Instant now) {
     long soa = OwnerNode.rrset(zone.apex(), RrType.SOA);
     long expire = soa == 0 ? 0 : Soa.expireSeconds(soa) & 0xffffffffL;
     return SignatureTimes.at(

@@ -3,8 +3,9 @@ package io.swarmdns.authority.dnssec;
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.TransferFailed;
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.authority.notify.NotifySet;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.KeysAtServer;
@@ -74,7 +75,7 @@ public record DnskeyCheck(
 
   /// Queries the other signers' name servers for the new ZSKs that wait for them, and returns the
   /// signing state with the keys marked that all those servers publish.
-  SignedZone checkOtherSigners(ZoneId id, SignedZone zone, InstantSource clock) {
+  public SignedZone checkOtherSigners(ZoneId id, SignedZone zone, InstantSource clock) {
     var keys = new ArrayList<>(MultiSignerKeys.awaited(zone));
     if (keys.isEmpty() || zone.getForeignServersCount() == 0) {
       return zone;

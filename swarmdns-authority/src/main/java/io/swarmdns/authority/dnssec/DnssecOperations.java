@@ -1,8 +1,10 @@
 package io.swarmdns.authority.dnssec;
 
 import io.grpc.Status;
-import io.swarmdns.authority.state.DeletedZoneKeys;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.dnssec.keys.HsmZoneKeys;
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
+import io.swarmdns.authority.settings.DeletedZoneKeys;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.Nsec3Hashing;
@@ -117,7 +119,7 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
   /// Deletes the HSM keys that were generated for a rejected settings change. The next attempt
   /// generates new keys, so the keys of the rejected attempt would otherwise stay in the HSM
   /// unused.
-  void deleteGeneratedKeys(ZoneId zone, SettingsChange rejected) {
+  public void deleteGeneratedKeys(ZoneId zone, SettingsChange rejected) {
     HsmZoneKeys.deleteRetired(
         zone,
         signedZone(rejected.getSetList()),
@@ -142,7 +144,7 @@ public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
   }
 
   /// @return false if the cluster does not sign the zone
-  boolean change(String author, ZoneId zone, UnaryOperator<SignedZone> next)
+  public boolean change(String author, ZoneId zone, UnaryOperator<SignedZone> next)
       throws InterruptedException {
     return force(author, zone, before -> requireSafe(zone, before, next.apply(before)));
   }

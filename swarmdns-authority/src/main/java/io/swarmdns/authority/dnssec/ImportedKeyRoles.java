@@ -1,5 +1,6 @@
 package io.swarmdns.authority.dnssec;
 
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.zone.sign.Delegations;

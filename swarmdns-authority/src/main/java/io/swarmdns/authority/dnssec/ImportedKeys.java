@@ -2,6 +2,7 @@ package io.swarmdns.authority.dnssec;
 
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.dnssec.hsm.Hsm;
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningPolicy;

@@ -11,12 +11,12 @@ import java.util.Comparator;
 import java.util.List;
 
 /// Generates keys in advance, so that an offline KSK can sign the future DNSKEY RRsets.
-record KeyPregenerator(ZoneKeyGenerator keys, ZoneId id, SigningPolicy policy) {
+public record KeyPregenerator(ZoneKeyGenerator keys, ZoneId id, SigningPolicy policy) {
   /// Returns the zone's signing state after generating and scheduling every key that will be needed
   /// before `untilMillis`.
   ///
   /// @param online whether the next KSK will be stored in the cluster instead of offline
-  SignedZone generateUntil(SignedZone zone, long untilMillis, boolean online) {
+  public SignedZone generateUntil(SignedZone zone, long untilMillis, boolean online) {
     var next = zone;
     if (online != zone.getPlannedKeysList().stream().anyMatch(SigningKey::hasEntry)) {
       next = online ? withPlannedKey(next, KeyRole.KSK, keys.clock().millis()) : withoutKsks(next);

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.dnssec;
 
 import io.swarmdns.authority.jobs.JobScheduler;
-import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.KeysAtServer;
 import io.swarmdns.proto.SignedZone;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /// delay. The servers are checked when that delay has passed. If one is still out of date, the
 /// waiting period restarts. Otherwise the result is recorded, so that a server that fails later,
 /// with the new records, does not delay the step.
-record KeyPropagation(DnskeyCheck servers) {
+public record KeyPropagation(DnskeyCheck servers) {
   private static final Logger LOG = LoggerFactory.getLogger(KeyPropagation.class);
   private static final Set<Stage> ZSK_TRANSITIONS =
       Set.of(Stage.EARLY, Stage.COMING, Stage.REPLACED, Stage.LATE);
@@ -55,13 +55,13 @@ record KeyPropagation(DnskeyCheck servers) {
 
   /// Returns the time until which all changes of the zone are known to have reached every server. A
   /// time in the future was recorded with a wrong clock, and proves nothing.
-  static long propagatedMillis(SignedZone zone, long nowMillis) {
+  public static long propagatedMillis(SignedZone zone, long nowMillis) {
     return zone.getPropagatedMillis() <= nowMillis ? zone.getPropagatedMillis() : 0;
   }
 
   /// Returns the time until the next propagation delay ends, or [JobScheduler#NEVER] if all have
   /// ended.
-  static Duration untilDue(
+  public static Duration untilDue(
       SignedZone zone, LoweredTtls lowered, SigningPolicy policy, long nowMillis) {
     long propagationMillis = 1_000L * SigningPolicyValues.propagationSeconds(policy);
     return LongStream.concat(stateStartTimes(zone), lowered.times())
@@ -78,7 +78,7 @@ record KeyPropagation(DnskeyCheck servers) {
   /// and returns the signing state with the result.
   ///
   /// @param zone a version on which the caller holds a lease
-  SignedZone check(
+  public SignedZone check(
       ZoneVersion zone, GroupContext group, SignedZone setting, LoweredTtls lowered, long nowMillis)
       throws InterruptedException {
     var cluster = servers.cluster().get();
@@ -141,7 +141,7 @@ record KeyPropagation(DnskeyCheck servers) {
 
   /// Sets the start time to `nowMillis` for each propagating key state that began at or before
   /// `before`.
-  static SignedZone restartTimers(SignedZone setting, long before, long nowMillis) {
+  public static SignedZone restartTimers(SignedZone setting, long before, long nowMillis) {
     return setTimers(setting, since -> since > 0 && since <= before, nowMillis);
   }
 

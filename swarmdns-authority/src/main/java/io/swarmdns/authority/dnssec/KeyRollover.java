@@ -1,5 +1,6 @@
 package io.swarmdns.authority.dnssec;
 
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SignedZone.CachedTtl;
 import io.swarmdns.proto.SigningKey;
@@ -24,7 +25,7 @@ import java.util.stream.Collectors;
 ///
 /// In an algorithm rollover, the new keys sign the whole zone before they are published, and the
 /// old keys continue to sign for a while after they are withdrawn (RFC 6781 §4.1.4).
-final class KeyRollover {
+public final class KeyRollover {
   private static final long MILLIS = 1_000;
 
   private static final Set<Stage> TRANSITIONAL =
@@ -41,7 +42,7 @@ final class KeyRollover {
   ///   all RRSIG records have been added or removed yet
   /// @param replacedKeyTtlSeconds a former DNSKEY TTL that some name server may still serve; 0 if
   ///   there is none
-  record Inputs(
+  public record Inputs(
       long nowMillis, int zoneTtlSeconds, Set<Integer> unsettled, int replacedKeyTtlSeconds) {
     Inputs(long nowMillis, int zoneTtlSeconds, Set<Integer> unsettled) {
       this(nowMillis, zoneTtlSeconds, unsettled, 0);
@@ -120,7 +121,7 @@ final class KeyRollover {
   /// must then be checked again.
   ///
   /// @param atOnce whether to remove the signatures even if the parent zone still has a DS record
-  static SignedZone startUnsigning(SignedZone zone, boolean atOnce) {
+  public static SignedZone startUnsigning(SignedZone zone, boolean atOnce) {
     var next = zone.getEnding() ? zone.toBuilder() : zone.toBuilder().clearParentMillis();
     return next.setEnding(true).setStripping(atOnce || zone.getStripping()).build();
   }
@@ -185,7 +186,7 @@ final class KeyRollover {
 
   /// Returns the signing state after all transitions that are due. Keys do not change state while
   /// the zone is being unsigned.
-  static SignedZone next(SignedZone zone, SigningPolicy policy, Inputs inputs) {
+  public static SignedZone next(SignedZone zone, SigningPolicy policy, Inputs inputs) {
     var rollover = new KeyRollover(zone, policy, inputs);
     rollover.recordTtls();
     if (zone.getEnding()) {

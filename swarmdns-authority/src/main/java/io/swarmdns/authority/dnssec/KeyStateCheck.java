@@ -1,5 +1,6 @@
 package io.swarmdns.authority.dnssec;
 
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.KeyData;
@@ -11,13 +12,13 @@ import java.util.TreeSet;
 /// The part of the DNSSEC safety check that needs only a zone's signing state, so that any node can
 /// apply it to any change. A change is refused only for problems that it introduces; otherwise a
 /// zone that is already bogus could not be repaired step by step.
-final class KeyStateCheck {
+public final class KeyStateCheck {
   private KeyStateCheck() {}
 
   /// Returns the reason why a change would make validating resolvers reject the zone.
   ///
   /// @param before the default instance if the cluster does not sign the zone yet
-  static Optional<String> problem(ZoneId zone, SignedZone before, SignedZone after) {
+  public static Optional<String> problem(ZoneId zone, SignedZone before, SignedZone after) {
     var ds = new KnownDs(zone, after);
     // Compare both sets of keys with the newest DS records, so that recording them is never
     // refused.

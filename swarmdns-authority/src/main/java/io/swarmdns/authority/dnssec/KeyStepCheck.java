@@ -1,7 +1,8 @@
 package io.swarmdns.authority.dnssec;
 
-import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -14,14 +15,14 @@ import org.slf4j.LoggerFactory;
 
 /// The safety check that the leader applies before it commits a rollover step. In addition to
 /// [KeyStateCheck], it signs the apex with the new keys and validates the resulting zone.
-record KeyStepCheck(Supplier<Settings> cluster, ClusterSigner signer) {
+public record KeyStepCheck(Supplier<Settings> cluster, ClusterSigner signer) {
   private static final Logger LOG = LoggerFactory.getLogger(KeyStepCheck.class);
 
   /// Returns `next` if the step is safe. Otherwise returns `current` with the reason, which
   /// `swarmctl status` shows; the step is tried again in the zone's next maintenance run.
   ///
   /// @param zone a version on which the caller holds a lease
-  SignedZone apply(ZoneVersion zone, SignedZone current, SignedZone next) {
+  public SignedZone apply(ZoneVersion zone, SignedZone current, SignedZone next) {
     var problem = problem(zone, current, next);
     if (problem.isEmpty()) {
       return next.getRefusal().isEmpty() ? next : next.toBuilder().clearRefusal().build();
@@ -35,11 +36,11 @@ record KeyStepCheck(Supplier<Settings> cluster, ClusterSigner signer) {
   }
 
   /// Returns the reason why the step would make the zone bogus.
-  Optional<String> problem(ZoneVersion zone, SignedZone current, SignedZone next) {
+  public Optional<String> problem(ZoneVersion zone, SignedZone current, SignedZone next) {
     return KeyStateCheck.problem(zone.id(), current, next).or(() -> trial(zone, current, next));
   }
 
-  static String warning(ZoneId zone, String reason) {
+  public static String warning(ZoneId zone, String reason) {
     return "the next DNSSEC key change of %s is suspended, because validating resolvers would reject the zone: %s"
         .formatted(zone, reason);
   }

@@ -1,7 +1,8 @@
 package io.swarmdns.authority.dnssec;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
@@ -43,7 +44,7 @@ public record KnownDs(ZoneId id, SignedZone zone) {
   }
 
   /// Whether the parent is known to publish a DS record for the key.
-  boolean hasDs(SigningKey key) {
+  public boolean hasDs(SigningKey key) {
     return zone.getParentDsCount() == 0
         ? zone.getParentKeysList().contains(ZoneKeys.tag(key))
         : zone.getParentDsList().stream().anyMatch(ds -> matches(ds.toByteArray(), key));

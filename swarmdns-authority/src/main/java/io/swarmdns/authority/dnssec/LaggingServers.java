@@ -1,7 +1,7 @@
 package io.swarmdns.authority.dnssec;
 
 import io.swarmdns.authority.notify.NotifySet;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SignedZone;
@@ -9,7 +9,7 @@ import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 
 /// Identifies the nodes and secondary servers that can delay the key rollovers of a zone.
-record LaggingServers(Settings cluster, ZoneId zone) {
+public record LaggingServers(Settings cluster, ZoneId zone) {
   /// How long a reachable node may take to apply the log entries that are in flight.
   private static final long CATCH_UP_MILLIS_MAX = 2_000;
 
@@ -34,7 +34,7 @@ record LaggingServers(Settings cluster, ZoneId zone) {
   }
 
   /// Returns the servers that lagged at the last check, except those that have been removed since.
-  List<String> recorded(SignedZone setting) {
+  public List<String> recorded(SignedZone setting) {
     return setting.getLaggingServersList().stream()
         .filter(server -> holders().contains(server) || isSecondary(server))
         .toList();
@@ -46,7 +46,7 @@ record LaggingServers(Settings cluster, ZoneId zone) {
   }
 
   /// Describes a lagging server and the remedy, as the object of "is waiting for".
-  static String advice(Settings cluster, String server) {
+  public static String advice(Settings cluster, String server) {
     boolean isNode = cluster.nodes().containsKey(server);
     return ("%s %s, which was unreachable or out of date at the last check and may still serve old"
             + " keys; repair it or, if it no longer answers queries, run swarmctl %s remove %2$s")

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.dnssec;
 
-import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.ReplacedTtl;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SignedZone.CachedTtl;
@@ -13,10 +13,10 @@ import java.util.stream.LongStream;
 /// counts as still being served, because a lagging server continues to fill caches with it.
 ///
 /// @param pending the replaced TTLs that exceed the current ones
-record LoweredTtls(List<ReplacedTtl> pending) {
+public record LoweredTtls(List<ReplacedTtl> pending) {
   /// @param replaced the TTLs of the RRsets that the zone no longer serves
   /// @param zoneTtlSeconds the largest TTL that the zone has now
-  static LoweredTtls of(
+  public static LoweredTtls of(
       List<ReplacedTtl> replaced,
       int zoneTtlSeconds,
       SignedZone zone,
@@ -43,14 +43,14 @@ record LoweredTtls(List<ReplacedTtl> pending) {
             .toList());
   }
 
-  int dnskeySeconds() {
+  public int dnskeySeconds() {
     return pending.stream()
         .filter(ReplacedTtl::getDnskey)
         .mapToInt(ReplacedTtl::getSeconds)
         .reduce(0, Math::max);
   }
 
-  int dataSeconds() {
+  public int dataSeconds() {
     return pending.stream()
         .filter(ttl -> !ttl.getDnskey())
         .mapToInt(ReplacedTtl::getSeconds)

@@ -1,6 +1,7 @@
 package io.swarmdns.authority.dnssec;
 
 import io.grpc.Status;
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.ManualKeyState;
 import io.swarmdns.proto.SignedZone;
@@ -38,7 +39,7 @@ public final class ManualKeys {
 
   /// Switches a zone to the manual policy, without changing the use of any key. A rollover stops
   /// where it is, and its waiting periods restart.
-  static SignedZone toManual(SignedZone zone, long nowMillis) {
+  public static SignedZone toManual(SignedZone zone, long nowMillis) {
     if (zone.getManual()) {
       return zone;
     }
@@ -88,7 +89,7 @@ public final class ManualKeys {
   }
 
   /// @param action the refused operation, for the message
-  static void requireAutomatic(SignedZone zone, String action) {
+  public static void requireAutomatic(SignedZone zone, String action) {
     if (zone.getManual()) {
       throw refusal(
           "cannot "
@@ -110,7 +111,7 @@ public final class ManualKeys {
     }
   }
 
-  static RuntimeException refusal(String reason) {
+  public static RuntimeException refusal(String reason) {
     return GrpcError.of(Status.FAILED_PRECONDITION, reason);
   }
 
@@ -119,7 +120,7 @@ public final class ManualKeys {
   }
 
   /// Returns the zone with the given keys, in the roles that follow from their manual states.
-  static SignedZone withKeys(SignedZone zone, List<SigningKey> keys, long nowMillis) {
+  public static SignedZone withKeys(SignedZone zone, List<SigningKey> keys, long nowMillis) {
     boolean signs = keys.stream().anyMatch(ManualKeys::isInUse);
     var next =
         zone.toBuilder().clearKeys().setStripping(!signs).setDormant(zone.getDormant() && !signs);
@@ -196,7 +197,7 @@ public final class ManualKeys {
   }
 
   /// Returns a warning for each key that is declared published, but is withheld.
-  static List<String> warnings(SignedZone zone) {
+  public static List<String> warnings(SignedZone zone) {
     return zone.getKeysList().stream()
         .filter(key -> key.getManual().getPublished() && !ZoneKeys.isPublished(key))
         .map(key ->

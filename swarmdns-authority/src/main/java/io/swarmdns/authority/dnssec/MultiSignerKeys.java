@@ -1,6 +1,7 @@
 package io.swarmdns.authority.dnssec;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningKey.Stage;
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
 /// Maintains the keys of other providers that sign the same zone (RFC 8901, model 2). Each provider
 /// publishes the keys of all providers, so that resolvers can validate any provider's answers.
 /// Stateless.
-final class MultiSignerKeys {
+public final class MultiSignerKeys {
   private static final int PROTOCOL = 3;
   private static final int FLAGS_MAX = KeyData.ZONE_KEY | KeyData.ENTRY_POINT;
 
@@ -25,7 +26,7 @@ final class MultiSignerKeys {
   /// @param remove the DNSKEY RDATA of the keys to remove
   /// @throws IllegalArgumentException if a key is invalid or unknown, or the zone has an offline
   ///   KSK
-  static SignedZone update(SignedZone zone, List<ByteString> add, List<ByteString> remove) {
+  public static SignedZone update(SignedZone zone, List<ByteString> add, List<ByteString> remove) {
     if (zone.hasOffline()) {
       throw new IllegalArgumentException(
           "cannot change foreign keys while the zone has an offline KSK; first switch"
@@ -51,7 +52,7 @@ final class MultiSignerKeys {
     return zone.toBuilder().clearForeignKeys().addAllForeignKeys(keys).build();
   }
 
-  static boolean isOwn(SignedZone zone, ByteString key) {
+  public static boolean isOwn(SignedZone zone, ByteString key) {
     return zone.getKeysList().stream()
         .anyMatch(own -> Arrays.equals(ZoneKeys.dnskeyRdata(own), key.toByteArray()));
   }
@@ -66,12 +67,12 @@ final class MultiSignerKeys {
         && (zsk.getStage() == Stage.COMING || zsk.getStage() == Stage.EARLY && zsk.getSettled());
   }
 
-  static List<SigningKey> awaited(SignedZone zone) {
+  public static List<SigningKey> awaited(SignedZone zone) {
     return zone.getKeysList().stream().filter(key -> isAwaited(zone, key)).toList();
   }
 
   /// Describes the operator's next action; empty if no key waits for the other providers.
-  static Optional<String> awaitedStep(SignedZone zone) {
+  public static Optional<String> awaitedStep(SignedZone zone) {
     var tags =
         awaited(zone).stream()
             .map(key -> "key " + ZoneKeys.tag(key))
@@ -89,7 +90,7 @@ final class MultiSignerKeys {
   /// because caches may hold the providers' previous DNSKEY RRsets.
   ///
   /// @param ttlSeconds the TTL of the other providers' DNSKEY RRsets; 0 if it is unknown
-  static SignedZone markPublished(
+  public static SignedZone markPublished(
       SignedZone zone, List<SigningKey> keys, int ttlSeconds, long nowMillis) {
     var next = zone.toBuilder();
     for (var key : keys) {

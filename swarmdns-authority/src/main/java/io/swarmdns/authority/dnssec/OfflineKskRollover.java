@@ -11,9 +11,9 @@ import java.util.Optional;
 
 /// Applies [KeyRollover] to a zone with an offline KSK. Introduces pre-generated keys when they are
 /// due, and advances only to states for which the KSK has signed the key RRsets.
-record OfflineKskRollover(DomainName origin, SigningPolicy policy, Inputs inputs) {
+public record OfflineKskRollover(DomainName origin, SigningPolicy policy, Inputs inputs) {
   /// Returns the signing state after all transitions that are due and pre-signed.
-  SignedZone next(SignedZone zone) {
+  public SignedZone next(SignedZone zone) {
     var next = KeyRollover.next(introducePlanned(zone).orElse(zone), policy, inputs);
     if (next.getKeysList().stream().noneMatch(SigningKey::getOffline)) {
       return next.toBuilder().clearOffline().clearPlannedKeys().build();

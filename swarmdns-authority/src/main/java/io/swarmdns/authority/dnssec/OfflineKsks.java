@@ -1,6 +1,7 @@
 package io.swarmdns.authority.dnssec;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningKey.Duty;
@@ -23,7 +24,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Looks up the signatures that offline KSKs have created in advance. Stateless.
-final class OfflineKsks {
+public final class OfflineKsks {
   /// How far the inception of a signature is backdated, to allow for validators with slow clocks.
   private static final int INCEPTION_OFFSET_SECONDS = 3_600;
 
@@ -32,7 +33,7 @@ final class OfflineKsks {
   /// Creates the settings entry for an offline KSK, which has no private key.
   ///
   /// @param data the key's DNSKEY RDATA
-  static SigningKey key(byte[] data, Stage stage, long nowMillis) {
+  public static SigningKey key(byte[] data, Stage stage, long nowMillis) {
     return SigningKey.newBuilder()
         .setOffline(true)
         .setAlgorithm(KeyData.algorithm(data))
@@ -107,7 +108,7 @@ final class OfflineKsks {
   }
 
   /// Returns the hash that identifies a pair of signing key and RRset among the stored signatures.
-  static ByteString hash(byte[] signer, int type, RRsetData records) {
+  public static ByteString hash(byte[] signer, int type, RRsetData records) {
     try {
       var hash = MessageDigest.getInstance("SHA-256");
       hash.update(signer);
@@ -124,7 +125,7 @@ final class OfflineKsks {
 
   /// Whether every offline KSK has a currently valid signature for the zone's DNSKEY, CDS and
   /// CDNSKEY RRsets.
-  static boolean haveSigned(
+  public static boolean haveSigned(
       DomainName origin, SignedZone zone, SigningPolicy policy, long nowMillis) {
     return secondsLeft(origin, zone, policy, nowMillis) > 0;
   }
@@ -148,7 +149,7 @@ final class OfflineKsks {
 
   /// Returns the end of the period for which the offline KSKs have created signatures in advance.
   /// The signatures remain valid somewhat longer, as a grace period.
-  static long untilSeconds(SignedZone zone) {
+  public static long untilSeconds(SignedZone zone) {
     return zone.hasOffline() ? zone.getOffline().getUntilMillis() / 1_000 : Long.MAX_VALUE;
   }
 }

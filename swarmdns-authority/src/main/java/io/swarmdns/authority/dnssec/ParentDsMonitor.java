@@ -2,8 +2,8 @@ package io.swarmdns.authority.dnssec;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.client.RRsetClient;
-import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.zone.name.ZoneId;
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /// Keeps the DS records in the signing state of each zone up to date with the parent zone.
 /// Thread-safe.
-final class ParentDsMonitor {
+public final class ParentDsMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(ParentDsMonitor.class);
 
   /// The time between lookups for a zone that does not wait for a DS change. It is shorter than the
@@ -38,7 +38,7 @@ final class ParentDsMonitor {
   /// @param failures the failures of the lookup, so that each is logged only once
   private record LastLookup(Instant time, int inputs, List<String> failures) {}
 
-  ParentDsMonitor(Supplier<Settings> cluster, ParentZones parents, InstantSource clock) {
+  public ParentDsMonitor(Supplier<Settings> cluster, ParentZones parents, InstantSource clock) {
     this.cluster = cluster;
     this.parents = parents;
     this.clock = clock;
@@ -46,7 +46,7 @@ final class ParentDsMonitor {
 
   /// Returns the signing state with the parent's current DS records. Returns `setting` itself if no
   /// lookup is due, or if the parent's servers fail or disagree. Blocks.
-  SignedZone update(ZoneId zone, SignedZone setting, SigningPolicy policy) {
+  public SignedZone update(ZoneId zone, SignedZone setting, SigningPolicy policy) {
     boolean waits = KeyRollover.waitsForParent(setting) || !setting.getRefusal().isEmpty();
     var last = lastLookups.get(zone);
     int inputs = Objects.hash(setting.getKeysList(), policy.getParentsList());
@@ -82,14 +82,14 @@ final class ParentDsMonitor {
 
   /// The absence of a DS record that was never expected is not recorded, because the time of a
   /// recorded DS change delays the zone's first DS record.
-  static boolean isNews(SignedZone setting, RRsetClient.Result ds) {
+  public static boolean isNews(SignedZone setting, RRsetClient.Result ds) {
     return !ds.records().isEmpty()
         || setting.getParentMillis() > 0
         || setting.getParentDsCount() > 0;
   }
 
   /// Returns the signing state with the result of a lookup.
-  static SignedZone withDs(
+  public static SignedZone withDs(
       ZoneId zone, SignedZone setting, RRsetClient.Result ds, Settings cluster, long nowMillis) {
     var known = new KnownDs(zone, setting);
     var next =

@@ -5,7 +5,7 @@ import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.RRsetClient.Result;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.TransferFailed;
-import io.swarmdns.authority.state.ViewSettings;
+import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ZoneLocator;

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.dnssec;
 
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningKey.Stage;
@@ -12,9 +13,10 @@ import java.util.stream.Stream;
 ///
 /// @param atMillis the time of the step; 0 if the step waits for an operator, for the parent zone
 ///   or for signing to finish
-record RolloverStep(String text, long atMillis) {
+public record RolloverStep(String text, long atMillis) {
   /// @param zoneTtlSeconds the largest TTL in the zone, if known
-  static Optional<RolloverStep> of(SignedZone zone, SigningPolicy policy, int zoneTtlSeconds) {
+  public static Optional<RolloverStep> of(
+      SignedZone zone, SigningPolicy policy, int zoneTtlSeconds) {
     if (zone.getDormant()) {
       return Optional.of(
           new RolloverStep("the zone is unsigned until a key is active and published", 0));

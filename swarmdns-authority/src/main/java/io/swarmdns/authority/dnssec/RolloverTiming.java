@@ -11,8 +11,8 @@ import java.util.List;
 /// have expired from all resolver caches (RFC 7583).
 ///
 /// @param zoneTtlSeconds the largest TTL in the zone, if known
-record RolloverTiming(SignedZone zone, SigningPolicy policy, int zoneTtlSeconds) {
-  static final long NEVER = Long.MAX_VALUE;
+public record RolloverTiming(SignedZone zone, SigningPolicy policy, int zoneTtlSeconds) {
+  public static final long NEVER = Long.MAX_VALUE;
 
   private static final long MILLIS = 1_000;
 
@@ -36,12 +36,12 @@ record RolloverTiming(SignedZone zone, SigningPolicy policy, int zoneTtlSeconds)
   }
 
   /// Returns the time at which a DNSKEY RRset that was replaced at `since` has expired from caches.
-  long dnskeyExpiry(long since) {
+  public long dnskeyExpiry(long since) {
     return cacheExpiry(since, SigningPolicyValues.keyTtlSeconds(policy), zone.getKeyTtl());
   }
 
   /// Returns the time at which any record that was replaced at `since` has expired from caches.
-  long zoneExpiry(long since) {
+  public long zoneExpiry(long since) {
     return cacheExpiry(since, zoneTtlSeconds, zone.getZoneTtl());
   }
 
@@ -50,14 +50,14 @@ record RolloverTiming(SignedZone zone, SigningPolicy policy, int zoneTtlSeconds)
   }
 
   /// Returns the time at which the parent's previous DS RRset has expired from caches.
-  long dsExpiry() {
+  public long dsExpiry() {
     return cacheExpiry(zone.getParentMillis(), parentTtlSeconds(), CachedTtl.getDefaultInstance());
   }
 
   /// Returns the time after which no resolver expects the zone to be signed, once the parent zone
   /// has removed the DS records. The wait includes the DNSKEY TTL, because a resolver trusts
   /// validated keys while they are cached.
-  long trustExpiry() {
+  public long trustExpiry() {
     return dnskeyExpiry(zone.getParentMillis() + MILLIS * parentTtlSeconds());
   }
 

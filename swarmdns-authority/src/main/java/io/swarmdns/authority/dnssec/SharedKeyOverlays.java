@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 
 /// The overlays that share the keys of a base zone. A key rollover must wait for their signatures
 /// and for their TTLs too. Holds a lease on each overlay until closed.
-final class SharedKeyOverlays implements AutoCloseable {
+public final class SharedKeyOverlays implements AutoCloseable {
   private final GroupContext group;
   private final ZoneId base;
   private final List<Lease<ZoneVersion>> leases;
 
-  SharedKeyOverlays(GroupContext group, ZoneId base) {
+  public SharedKeyOverlays(GroupContext group, ZoneId base) {
     this.group = group;
     this.base = base;
     leases =
@@ -32,7 +32,7 @@ final class SharedKeyOverlays implements AutoCloseable {
   }
 
   /// Returns whether every overlay has exactly the keys and the signatures that the plan requires.
-  boolean areSignedAs(SigningPlan plan) {
+  public boolean areSignedAs(SigningPlan plan) {
     return versions().stream()
         .allMatch(zone ->
             plan.isOf(zone)
@@ -41,7 +41,7 @@ final class SharedKeyOverlays implements AutoCloseable {
   }
 
   /// Returns the largest TTL in the overlays, or 0 if there are none.
-  int ttlSeconds() {
+  public int ttlSeconds() {
     return versions().stream()
         .mapToInt(zone -> SignatureEnds.of(zone).ttlSeconds())
         .max()
@@ -49,7 +49,7 @@ final class SharedKeyOverlays implements AutoCloseable {
   }
 
   /// Returns the TTLs that the base zone and its overlays no longer serve.
-  List<ReplacedTtl> replacedTtls() {
+  public List<ReplacedTtl> replacedTtls() {
     return Stream.concat(Stream.of(base), versions().stream().map(ZoneVersion::id))
         .flatMap(zone -> group.state().replacedTtls(zone).stream())
         .toList();

@@ -4,7 +4,7 @@ import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.zone.sign.SigningAlgorithm;
 
 /// Reads the values of a signing policy, with defaults for those that are not set.
-final class SigningPolicyValues {
+public final class SigningPolicyValues {
   private static final int SIGNATURE_DAYS = 7;
   private static final int KEY_TTL_SECONDS = 3_600;
   private static final int PROPAGATION_SECONDS = 3_600;
@@ -15,7 +15,7 @@ final class SigningPolicyValues {
     return value == 0 ? fallback : value;
   }
 
-  static SigningAlgorithm algorithm(SigningPolicy policy) {
+  public static SigningAlgorithm algorithm(SigningPolicy policy) {
     return SigningAlgorithm.of(policy.getAlgorithm()).orElse(SigningAlgorithm.ECDSAP256SHA256);
   }
 
@@ -23,7 +23,7 @@ final class SigningPolicyValues {
     return orDefault(policy.getSignatureDays(), SIGNATURE_DAYS);
   }
 
-  static int keyTtlSeconds(SigningPolicy policy) {
+  public static int keyTtlSeconds(SigningPolicy policy) {
     return orDefault(policy.getKeyTtlSeconds(), KEY_TTL_SECONDS);
   }
 

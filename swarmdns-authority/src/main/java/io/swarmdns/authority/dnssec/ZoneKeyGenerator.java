@@ -3,8 +3,11 @@ package io.swarmdns.authority.dnssec;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.dnssec.DnssecOperations.KeyRole;
-import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.dnssec.keys.HsmZoneKeys;
+import io.swarmdns.authority.dnssec.keys.ZoneKeySealer;
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
@@ -34,12 +37,12 @@ import java.util.stream.Collectors;
 public record ZoneKeyGenerator(
     Supplier<Settings> cluster, ZoneKeySealer sealer, InstantSource clock, SecureRandom random) {
 
-  Optional<Setting> seal() {
+  public Optional<Setting> seal() {
     return cluster.get().get(Kind.KEY_SEAL, Settings.SINGLETON);
   }
 
   /// Returns the key seal. If the cluster has none yet, adds a new seal to the change.
-  Optional<Setting> sealFor(Settings now, SettingsChange.Builder change) {
+  public Optional<Setting> sealFor(Settings now, SettingsChange.Builder change) {
     var seal = now.get(Kind.KEY_SEAL, Settings.SINGLETON);
     if (seal.isEmpty()) {
       seal = sealer.newSeal(now.featureLevel());
@@ -112,7 +115,7 @@ public record ZoneKeyGenerator(
     }
   }
 
-  byte[] secret(Optional<Setting> seal) {
+  public byte[] secret(Optional<Setting> seal) {
     return sealer
         .secret(seal)
         .orElseThrow(() ->
@@ -138,7 +141,7 @@ public record ZoneKeyGenerator(
   ///
   /// @param bits the key size; 0 for the algorithm's default
   /// @throws IllegalArgumentException if keys of this size cannot be generated
-  SigningKey generateManual(
+  public SigningKey generateManual(
       ZoneId zone,
       SignedZone known,
       SigningPolicy policy,
@@ -208,7 +211,7 @@ public record ZoneKeyGenerator(
 
   /// Starts a rollover if a key has reached the lifetime set in the policy, or if the policy's
   /// algorithm has changed. Otherwise returns `setting` unchanged.
-  SignedZone rollIfDue(ZoneId zone, SignedZone setting, SigningPolicy policy) {
+  public SignedZone rollIfDue(ZoneId zone, SignedZone setting, SigningPolicy policy) {
     if (setting.getManual() || setting.getEnding() || KeyRollover.isRolling(setting)) {
       return setting;
     }

@@ -1,6 +1,5 @@
-/// DNSSEC signing by the cluster: key generation and storage, key rollovers, and the renewal of
-/// signatures. Start reading at [SigningJob], which maintains one zone, and then read
-/// [KeyRollover], the state machine for keys.
+/// The DNSSEC keys of the cluster: their generation, their rollovers and the checks of each step.
+/// Start reading with [KeyRollover], the state machine for keys.
 @NullMarked
 package io.swarmdns.authority.dnssec;
 

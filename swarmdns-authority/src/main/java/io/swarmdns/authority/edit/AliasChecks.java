@@ -1,8 +1,8 @@
 package io.swarmdns.authority.edit;
 
+import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.authority.state.AliasStep;
 import io.swarmdns.authority.state.GroupContents;
-import io.swarmdns.authority.state.ViewSettings;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.authority.state.ZoneTargetLookup;
 import io.swarmdns.proto.Refused;

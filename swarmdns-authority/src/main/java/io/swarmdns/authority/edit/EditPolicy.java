@@ -1,7 +1,7 @@
 package io.swarmdns.authority.edit;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.proto.Refused.Kind;
 import io.swarmdns.zone.name.RrType;

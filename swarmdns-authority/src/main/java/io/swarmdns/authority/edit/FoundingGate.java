@@ -1,6 +1,6 @@
 package io.swarmdns.authority.edit;
 
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SettingKey.Kind;

@@ -1,6 +1,6 @@
 package io.swarmdns.authority.edit;
 
-import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.input.ReverseNames;

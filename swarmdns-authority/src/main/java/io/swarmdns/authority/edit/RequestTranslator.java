@@ -1,9 +1,9 @@
 package io.swarmdns.authority.edit;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.AutomaticChanges;
 import io.swarmdns.authority.state.ChangeSources;
-import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.Resigning;
 import io.swarmdns.authority.state.ZoneMessages;

@@ -1,8 +1,8 @@
 package io.swarmdns.authority.edit;
 
 import io.swarmdns.authority.health.Verdict;
+import io.swarmdns.authority.settings.SourcePlans;
 import io.swarmdns.authority.state.GroupContents;
-import io.swarmdns.authority.state.SourcePlans;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.Derivation;

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.edit;
 
+import io.swarmdns.authority.settings.SourcePlans;
 import io.swarmdns.authority.state.GroupContents;
-import io.swarmdns.authority.state.SourcePlans;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.steer.SteeringPlan;

@@ -1,8 +1,8 @@
 package io.swarmdns.authority.edit;
 
 import io.swarmdns.authority.edit.ZoneEditRequest.FullZone;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.AutomaticChanges;
-import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;

@@ -1,6 +1,6 @@
 package io.swarmdns.authority.leader;
 
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.Refused;

@@ -3,7 +3,7 @@ package io.swarmdns.authority.leader;
 import io.grpc.Context;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingsChange;

@@ -1,8 +1,8 @@
 package io.swarmdns.authority.leader;
 
 import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.settings.SettingsOrder;
 import io.swarmdns.authority.state.GroupContents;
-import io.swarmdns.authority.state.SettingsOrder;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;

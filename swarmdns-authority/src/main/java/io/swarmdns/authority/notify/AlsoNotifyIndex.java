@@ -1,7 +1,7 @@
 package io.swarmdns.authority.notify;
 
 import io.swarmdns.authority.client.ServerAddress;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.HashMap;
 import java.util.List;

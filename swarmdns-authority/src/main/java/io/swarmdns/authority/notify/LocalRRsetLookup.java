@@ -1,7 +1,7 @@
 package io.swarmdns.authority.notify;
 
-import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.ViewSettings;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;

@@ -8,7 +8,7 @@ import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.JobScheduler.Job;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.tsig.TsigSession.TsigException;
 import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.proto.SettingKey.Kind;

@@ -2,8 +2,8 @@ package io.swarmdns.authority.notify;
 
 import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.authority.client.ServerAddress;
-import io.swarmdns.authority.state.MetadataEntries;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.MetadataEntries;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;

@@ -1,6 +1,6 @@
 package io.swarmdns.authority.placement;
 
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.GroupPart;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.PlacedGroup;

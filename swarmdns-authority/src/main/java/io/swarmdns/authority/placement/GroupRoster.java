@@ -1,7 +1,7 @@
 package io.swarmdns.authority.placement;
 
-import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.proto.Role;

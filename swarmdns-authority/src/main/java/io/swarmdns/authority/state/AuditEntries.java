@@ -1,5 +1,8 @@
 package io.swarmdns.authority.state;
 
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.SettingKinds;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.AuditedZone;
 import io.swarmdns.proto.FinishedChangeset;

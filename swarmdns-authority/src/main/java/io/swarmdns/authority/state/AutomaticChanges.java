@@ -1,6 +1,7 @@
 package io.swarmdns.authority.state;
 
 import io.swarmdns.authority.health.Verdict;
+import io.swarmdns.authority.settings.SourcePlans;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.RRsetChange;
 import io.swarmdns.proto.RRsetChanges;

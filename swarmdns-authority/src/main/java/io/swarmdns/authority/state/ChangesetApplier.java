@@ -1,5 +1,7 @@
 package io.swarmdns.authority.state;
 
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.FinishedChangeset;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.LogEntry;

@@ -12,7 +12,7 @@ import java.util.OptionalInt;
 /// @param records the number of records in the kept content; empty if only the history and the
 ///   serial are kept
 public record DeletedZone(ZoneId zone, HistoryRecord deletion, OptionalInt records) {
-  static DeletedZone of(ZoneId zone, Tombstone left) {
+  public static DeletedZone of(ZoneId zone, Tombstone left) {
     var content = left.content();
     return new DeletedZone(
         zone,

@@ -1,5 +1,7 @@
 package io.swarmdns.authority.state;
 
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.DeletedZoneSerial;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -18,7 +20,7 @@ public record DeletedZoneSerials(Settings cluster) {
   static final int COUNT_MAX = 10_000;
 
   /// The group number of a zone that was deleted before the cluster was restored.
-  static final int FORMER_CLUSTER = -1;
+  public static final int FORMER_CLUSTER = -1;
 
   private static final int REMOVALS_MAX = 1_000;
 
@@ -41,7 +43,7 @@ public record DeletedZoneSerials(Settings cluster) {
         .filter(_ -> cluster.featureLevel() >= FeatureLevel.ZONE_FACTS);
   }
 
-  static Setting setting(int group, DeletedZone deleted, int serial) {
+  public static Setting setting(int group, DeletedZone deleted, int serial) {
     var last =
         DeletedZoneSerial.newBuilder()
             .setSerial(serial)

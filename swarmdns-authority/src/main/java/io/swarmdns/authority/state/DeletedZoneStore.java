@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// All nodes must keep the same data regardless of their memory size. The limits are therefore
 /// fixed numbers of zones, records and bytes, and expiry uses the timestamps of log entries. Not
 /// thread-safe.
-final class DeletedZoneStore {
+public final class DeletedZoneStore {
   /// The maximum number of deleted zones that are kept.
   static final int ZONES_MAX = 1_000;
 
@@ -40,8 +40,8 @@ final class DeletedZoneStore {
   /// @param history the zone's history, in which the newest record is the deletion
   /// @param stamp the serial and digest of the last version
   /// @param content the last version, to which the tombstone holds a reference; null if not kept
-  record Tombstone(ZoneHistory history, VersionStamp stamp, @Nullable ZoneVersion content) {
-    HistoryRecord deletion() {
+  public record Tombstone(ZoneHistory history, VersionStamp stamp, @Nullable ZoneVersion content) {
+    public HistoryRecord deletion() {
       return history.newest().orElseThrow();
     }
 
@@ -57,7 +57,7 @@ final class DeletedZoneStore {
       return new Tombstone(history.snapshot(), stamp, content);
     }
 
-    void release() {
+    public void release() {
       history.close();
       releaseContent();
     }
@@ -71,7 +71,7 @@ final class DeletedZoneStore {
 
   /// Adds a deleted zone. If a limit is exceeded, the oldest deleted zones or their contents are
   /// dropped.
-  void add(ZoneId zone, Tombstone remains) {
+  public void add(ZoneId zone, Tombstone remains) {
     take(zone).ifPresent(Tombstone::release);
     zones.put(zone, remains);
     records += remains.records();
@@ -104,7 +104,7 @@ final class DeletedZoneStore {
   /// Drops the deleted zones for which the retention period has expired.
   ///
   /// @param nowMillis the timestamp of the newest log entry
-  void expire(long nowMillis) {
+  public void expire(long nowMillis) {
     while (!zones.isEmpty()
         && nowMillis - zones.values().iterator().next().deletion().getTimeMillis()
             > RETENTION_MILLIS) {
@@ -122,16 +122,16 @@ final class DeletedZoneStore {
     return remains;
   }
 
-  Optional<Tombstone> get(ZoneId zone) {
+  public Optional<Tombstone> get(ZoneId zone) {
     return Optional.ofNullable(zones.get(zone));
   }
 
   /// Returns all tombstones, oldest deletion first.
-  Map<ZoneId, Tombstone> all() {
+  public Map<ZoneId, Tombstone> all() {
     return zones;
   }
 
-  void clear() {
+  public void clear() {
     zones.values().forEach(Tombstone::release);
     zones.clear();
     records = 0;

@@ -1,6 +1,8 @@
 package io.swarmdns.authority.state;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.settings.ServedZoneUpdater;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.zone.store.Commit;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneChange;
@@ -14,7 +16,7 @@ import java.util.stream.Collectors;
 
 /// Publishes each zone of a snapshot while the rest of the snapshot is still being read, so that
 /// the zone can be served sooner. Confined to the thread that reads the snapshot.
-final class EarlyZonePublisher {
+public final class EarlyZonePublisher {
   /// The minimum interval between publications, because each publication copies the table of all
   /// zones.
   private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);

@@ -2,6 +2,8 @@ package io.swarmdns.authority.state;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.health.Verdict;
+import io.swarmdns.authority.settings.DeletedZoneKeys;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.RRsetChange;
@@ -33,8 +35,8 @@ import java.util.stream.Stream;
 /// Thread-safe.
 public abstract sealed class GroupContents permits GroupState {
 
-  final ZoneStore store;
-  final ZoneLedger zones = new ZoneLedger(this::recordCount);
+  public final ZoneStore store;
+  public final ZoneLedger zones = new ZoneLedger(this::recordCount);
   final Uploads uploads = new Uploads();
   private final Set<ZoneId> beingSigned = ConcurrentHashMap.newKeySet();
   private volatile Optional<ZoneFiles> files = Optional.empty();
@@ -127,7 +129,7 @@ public abstract sealed class GroupContents permits GroupState {
     return store.hasher();
   }
 
-  /// The cluster's [FeatureLevel].
+  /// The cluster's `FeatureLevel`.
   public int featureLevel() {
     return cluster.get().featureLevel();
   }

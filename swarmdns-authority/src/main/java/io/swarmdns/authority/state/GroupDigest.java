@@ -9,13 +9,13 @@ import java.util.Arrays;
 /// A digest of all zones of a placement group. The digest is the XOR of one SHA-256 hash per zone,
 /// computed over the zone's ID, serial and content digest, so an edit updates it in constant time.
 /// Nodes compare their digests at the same log index to detect divergence. Not thread-safe.
-final class GroupDigest {
+public final class GroupDigest {
   private static final int BYTES = 32;
 
   private final MessageDigest sha256;
   private final byte[] sum = new byte[BYTES];
 
-  GroupDigest() {
+  public GroupDigest() {
     try {
       sha256 = MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
@@ -26,7 +26,7 @@ final class GroupDigest {
 
   /// Adds a zone version to the digest. A second call with the same arguments removes that version
   /// again.
-  void toggle(ZoneId zone, VersionStamp stamp) {
+  public void toggle(ZoneId zone, VersionStamp stamp) {
     sha256.update(zone.encode());
     int serial = stamp.serial();
     for (int shift = 24; shift >= 0; shift -= 8) {
@@ -38,7 +38,7 @@ final class GroupDigest {
     }
   }
 
-  byte[] bytes() {
+  public byte[] bytes() {
     return sum.clone();
   }
 

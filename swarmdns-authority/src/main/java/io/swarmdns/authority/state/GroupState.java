@@ -2,6 +2,11 @@ package io.swarmdns.authority.state;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.SettingReferences;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.settings.SettingsOrder;
+import io.swarmdns.authority.settings.SettingsValidator;
 import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.gossip.log.LogStateMachine;
 import io.swarmdns.proto.AuditEntry;
@@ -286,7 +291,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
     }
   }
 
-  void apply(long term, long index, LogEntry entry) {
+  public void apply(long term, long index, LogEntry entry) {
     if (upgradeNeeded) {
       return;
     }
@@ -409,7 +414,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
   }
 
   /// Captures the current state, excluding unfinished uploads.
-  SnapshotWriter freeze() {
+  public SnapshotWriter freeze() {
     var header =
         SnapshotHeader.newBuilder()
             .setFormat(level)
@@ -461,7 +466,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
     LOG.info("restored the replicated state from the snapshot at log index {}", index);
   }
 
-  void restore(
+  public void restore(
       SnapshotPartSource parts, long index, long term, Optional<EarlyZonePublisher> publisher)
       throws IOException {
     proposedVersions.discard();

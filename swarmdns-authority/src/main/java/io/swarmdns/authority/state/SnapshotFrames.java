@@ -15,9 +15,9 @@ import java.util.zip.CRC32C;
 /// The framing of a snapshot file: each part is preceded by its length and checksum
 /// (docs/formats/snapshot.md). The size of a part is limited, so that reading needs little memory
 /// even for untrusted input.
-final class SnapshotFrames {
+public final class SnapshotFrames {
   /// The maximum size of one snapshot part.
-  static final int PART_BYTES_MAX = 16 << 20;
+  public static final int PART_BYTES_MAX = 16 << 20;
 
   /// The size of the length and checksum that precede each part.
   private static final int HEAD_BYTES = 8;
@@ -27,12 +27,12 @@ final class SnapshotFrames {
   private SnapshotFrames() {}
 
   /// Writes snapshot parts in sequence. Not thread-safe.
-  static final class Writer implements SnapshotPartSink {
+  public static final class Writer implements SnapshotPartSink {
     private final DataOutputStream out;
     private final CRC32C checksum = new CRC32C();
     private long parts;
 
-    Writer(OutputStream to) throws IOException {
+    public Writer(OutputStream to) throws IOException {
       out = new DataOutputStream(to);
       out.write(MAGIC);
     }
@@ -56,18 +56,18 @@ final class SnapshotFrames {
     }
 
     /// Writes the final part, which records the number of zones and the number of preceding parts.
-    void writeTrailer(long zones) throws IOException {
+    public void writeTrailer(long zones) throws IOException {
       var trailer = SnapshotTrailer.newBuilder().setZones(zones).setParts(parts);
       write(SnapshotPart.newBuilder().setTrailer(trailer).build());
     }
 
-    void flush() throws IOException {
+    public void flush() throws IOException {
       out.flush();
     }
   }
 
   /// Reads snapshot parts in sequence. Not thread-safe.
-  static final class Reader implements SnapshotPartSource {
+  public static final class Reader implements SnapshotPartSource {
     private final DataInputStream in;
     private final CRC32C checksum = new CRC32C();
     private long parts;
@@ -76,7 +76,7 @@ final class SnapshotFrames {
     /// Reads and checks the snapshot's magic number.
     ///
     /// @throws IOException if the input is not a snapshot
-    Reader(InputStream from) throws IOException {
+    public Reader(InputStream from) throws IOException {
       in = new DataInputStream(from);
       byte[] magic = in.readNBytes(MAGIC.length);
       if (!Arrays.equals(magic, MAGIC)) {
@@ -112,12 +112,12 @@ final class SnapshotFrames {
     }
 
     /// The number of bytes read or skipped so far.
-    long bytes() {
+    public long bytes() {
       return bytes;
     }
 
     /// Skips the given number of bytes, which must end at a part boundary.
-    void skip(long count) throws IOException {
+    public void skip(long count) throws IOException {
       in.skipNBytes(count);
       bytes += count;
     }

@@ -5,6 +5,6 @@ import java.io.IOException;
 
 /// Receives the parts of a snapshot in sequence.
 @FunctionalInterface
-interface SnapshotPartSink {
+public interface SnapshotPartSink {
   void write(SnapshotPart part) throws IOException;
 }

@@ -5,7 +5,7 @@ import java.io.IOException;
 
 /// Supplies the parts of a snapshot in sequence.
 @FunctionalInterface
-interface SnapshotPartSource {
+public interface SnapshotPartSource {
   /// Returns the next part. The last part is the trailer.
   ///
   /// @throws IOException if the part is damaged or missing

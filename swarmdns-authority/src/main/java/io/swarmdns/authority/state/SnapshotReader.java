@@ -1,6 +1,8 @@
 package io.swarmdns.authority.state;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.DeletedZoneStore.Tombstone;
 import io.swarmdns.authority.state.GroupState.Position;
 import io.swarmdns.authority.state.ZoneLedger.ReplicatedZone;
@@ -28,7 +30,7 @@ import java.util.function.BiConsumer;
 
 /// Reads and validates a snapshot of a placement group's state, and holds its content. Closing the
 /// reader releases all content that the caller has not taken over.
-final class SnapshotReader implements AutoCloseable {
+public final class SnapshotReader implements AutoCloseable {
   private final SnapshotPartSource source;
   private final NameHash hasher;
   private final Optional<EarlyZonePublisher> publisher;
@@ -74,7 +76,7 @@ final class SnapshotReader implements AutoCloseable {
   }
 
   /// Reads a sequence of zones, and releases each one after visiting it.
-  static void forEachZone(
+  public static void forEachZone(
       SnapshotPartSource zones, NameHash hasher, BiConsumer<ZoneId, VersionStamp> visitor)
       throws IOException {
     var reader = new SnapshotReader(zones, hasher, Optional.empty());

@@ -1,6 +1,7 @@
 package io.swarmdns.authority.state;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.DeletedZoneStore.Tombstone;
 import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.proto.SnapshotDeletedZone;
@@ -23,7 +24,7 @@ import java.util.Set;
 
 /// A snapshot of a placement group's state at one log index, ready to be written. It holds leases
 /// on the zone versions and copies of the remaining state.
-record SnapshotWriter(
+public record SnapshotWriter(
     SnapshotHeader header,
     Settings settings,
     Map<ByteString, RequestLedger.Outcome> requests,
@@ -81,7 +82,7 @@ record SnapshotWriter(
   }
 
   /// Writes only the given zones and their histories, without the other snapshot parts.
-  void writeZones(Set<ZoneId> wanted, SnapshotPartSink to) throws IOException {
+  public void writeZones(Set<ZoneId> wanted, SnapshotPartSink to) throws IOException {
     var pieces = new ChunkOutput(to);
     for (var zone : zones) {
       if (wanted.contains(zone.version.get().id())) {
@@ -107,7 +108,8 @@ record SnapshotWriter(
   }
 
   /// Writes deleted zones. The caller must hold references to their contents.
-  static void writeDeleted(Map<ZoneId, Tombstone> zones, SnapshotPartSink to) throws IOException {
+  public static void writeDeleted(Map<ZoneId, Tombstone> zones, SnapshotPartSink to)
+      throws IOException {
     var pieces = new ChunkOutput(to);
     for (var zone : zones.entrySet()) {
       var tombstone = zone.getValue();

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// Holds the metadata of a placement group's zones: serials, digests, histories and the tombstones
 /// of deleted zones. A name has either a zone or a tombstone, never both. Modified by the thread
 /// that applies log entries; thread-safe.
-final class ZoneLedger {
+public final class ZoneLedger {
   /// How long to wait for the ledger to record a zone version that is already visible to queries.
   /// Applying a log entry takes less time than this.
   private static final long BEHIND_MILLIS_MAX = 1_000;
@@ -274,7 +274,7 @@ final class ZoneLedger {
   }
 
   /// Returns copies of the tombstones, oldest deletion first. The caller must release each copy.
-  synchronized Map<ZoneId, Tombstone> copyTombstones() {
+  public synchronized Map<ZoneId, Tombstone> copyTombstones() {
     var copies = new LinkedHashMap<>(deleted.all());
     copies.replaceAll((_, tombstone) -> tombstone.copy());
     return copies;

@@ -46,14 +46,14 @@ public final class ZoneMessages {
     return ZoneId.decode(encoded.toByteArray());
   }
 
-  static ZoneState state(VersionStamp stamp) {
+  public static ZoneState state(VersionStamp stamp) {
     return ZoneState.newBuilder()
         .setSerial(stamp.serial())
         .setDigest(UnsafeByteOperations.unsafeWrap(stamp.digest().bytes()))
         .build();
   }
 
-  static VersionStamp stamp(ZoneState state) {
+  public static VersionStamp stamp(ZoneState state) {
     return new VersionStamp(state.getSerial(), ZoneDigest.of(state.getDigest().toByteArray()));
   }
 

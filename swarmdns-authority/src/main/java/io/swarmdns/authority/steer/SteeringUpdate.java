@@ -1,8 +1,8 @@
 package io.swarmdns.authority.steer;
 
 import io.swarmdns.authority.health.Verdict;
-import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.SourcePlans;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.settings.SourcePlans;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.steer.Pool;

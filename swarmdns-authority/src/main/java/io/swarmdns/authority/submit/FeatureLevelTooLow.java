@@ -3,8 +3,8 @@ package io.swarmdns.authority.submit;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 
-/// Thrown when a call requires a higher [io.swarmdns.authority.state.FeatureLevel] than the cluster
-/// has.
+/// Thrown when a call requires a higher [io.swarmdns.authority.settings.FeatureLevel] than the
+/// cluster has.
 public final class FeatureLevelTooLow extends StatusRuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -1,8 +1,8 @@
 package io.swarmdns.authority.submit;
 
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.DeletedZoneSerials;
-import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;

@@ -6,8 +6,8 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.leader.LeaderClient;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.proto.Refused;
@@ -81,7 +81,7 @@ public record SettingsWriter(
   /// must precede all side effects of a call, because the admin service might repeat the call once
   /// the level is reached.
   ///
-  /// @param level the required [io.swarmdns.authority.state.FeatureLevel]
+  /// @param level the required [io.swarmdns.authority.settings.FeatureLevel]
   public static void requireLevel(Settings now, int level) {
     if (now.featureLevel() < level) {
       throw new FeatureLevelTooLow(level);

@@ -1,9 +1,9 @@
 package io.swarmdns.authority.submit;
 
 import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.restore.RecoverySerials;
 import io.swarmdns.authority.state.ApplyResult;
 import io.swarmdns.authority.state.AutomaticChanges;
-import io.swarmdns.authority.state.RecoverySerials;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.HistoryRecord.Source;

@@ -1,11 +1,11 @@
 package io.swarmdns.authority.submit;
 
-import io.swarmdns.authority.state.DeletedZoneKeys;
-import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.SettingKind;
-import io.swarmdns.authority.state.SettingKinds;
-import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.SteeringSettings;
+import io.swarmdns.authority.settings.DeletedZoneKeys;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.SettingKind;
+import io.swarmdns.authority.settings.SettingKinds;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.settings.SteeringSettings;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.submit;
 
 import io.swarmdns.authority.placement.GroupPlacement;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.DomainName;

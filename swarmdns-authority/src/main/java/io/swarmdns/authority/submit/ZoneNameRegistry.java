@@ -2,9 +2,9 @@ package io.swarmdns.authority.submit;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.state.DeletedZoneKeys;
+import io.swarmdns.authority.settings.DeletedZoneKeys;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.DeletedZoneSerials;
-import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Setting;

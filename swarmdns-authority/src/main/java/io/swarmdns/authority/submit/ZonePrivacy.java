@@ -2,7 +2,7 @@ package io.swarmdns.authority.submit;
 
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.ZoneCreationChecks;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.PrivateZone;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Setting;

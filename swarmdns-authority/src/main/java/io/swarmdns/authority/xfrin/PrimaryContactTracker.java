@@ -1,7 +1,7 @@
 package io.swarmdns.authority.xfrin;
 
 import io.swarmdns.authority.jobs.JobScheduler;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.PrimaryContact;
 import io.swarmdns.proto.Setting;

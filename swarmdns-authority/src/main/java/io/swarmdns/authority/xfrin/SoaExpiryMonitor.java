@@ -1,7 +1,7 @@
 package io.swarmdns.authority.xfrin;
 
 import io.swarmdns.authority.jobs.DeadlineQueue;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.PrimaryContact;

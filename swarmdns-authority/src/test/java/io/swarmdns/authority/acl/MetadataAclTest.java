@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.authority.state.MetadataEntries;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.MetadataEntries;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.proto.Setting;

@@ -3,8 +3,8 @@ package io.swarmdns.authority.acl;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.authority.state.ServedZoneUpdater;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.ServedZoneUpdater;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.ZonePrivacy;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.authority.dnssec.DnssecOperations.KeyRole;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.dnssec.keys.ZoneKeySealer;
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.TestSettings;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;

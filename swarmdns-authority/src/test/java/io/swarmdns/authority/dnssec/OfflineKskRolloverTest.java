@@ -5,7 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.dnssec.keys.ZoneKeySealer;
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
+import io.swarmdns.authority.dnssec.operator.KskRequestBuilder;
+import io.swarmdns.authority.dnssec.operator.KskResponseImport;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.TestSettings;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;

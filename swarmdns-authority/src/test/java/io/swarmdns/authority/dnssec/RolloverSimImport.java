@@ -2,7 +2,8 @@ package io.swarmdns.authority.dnssec;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.client.RRsetClient;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.proto.ZoneKeyPair;
 import io.swarmdns.zone.check.ZoneTextLoader;

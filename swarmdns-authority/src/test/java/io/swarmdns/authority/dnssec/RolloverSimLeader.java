@@ -1,6 +1,7 @@
 package io.swarmdns.authority.dnssec;
 
 import io.swarmdns.authority.dnssec.ServedSnapshot.PublishedKey;
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.zone.name.RrType;
 import java.nio.ByteBuffer;

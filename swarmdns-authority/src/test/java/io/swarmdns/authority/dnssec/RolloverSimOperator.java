@@ -1,8 +1,9 @@
 package io.swarmdns.authority.dnssec;
 
 import io.swarmdns.authority.dnssec.DnssecOperations.KeyRole;
-import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.proto.RRsetText;

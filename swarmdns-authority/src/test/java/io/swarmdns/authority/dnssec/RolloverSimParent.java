@@ -1,6 +1,7 @@
 package io.swarmdns.authority.dnssec;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.sign.KeyData;
 import java.util.Arrays;

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.dnssec;
 
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import java.util.function.Consumer;
 
 /// Simulates one year of a signed zone. The seed determines all events.

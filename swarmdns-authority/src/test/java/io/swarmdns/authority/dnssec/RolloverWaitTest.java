@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.dnssec.DnssecOperations.KeyRole;
-import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
+import io.swarmdns.authority.dnssec.operator.ExternalKeyOperations;
+import io.swarmdns.authority.dnssec.operator.SigningReport;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.ZoneHistory;
 import io.swarmdns.proto.ForeignKeysChange;
 import io.swarmdns.proto.PlacedGroup;
@@ -18,6 +21,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningPolicy;
+import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.ZoneSigning;
 import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.sign.SigningAlgorithm;
@@ -110,7 +114,9 @@ class RolloverWaitTest {
 
   private List<String> clusterWarnings() {
     return new SigningReport(cluster.settings())
-        .problems(Instant.ofEpochMilli(cluster.nowMillis()));
+        .problems(Instant.ofEpochMilli(cluster.nowMillis())).stream()
+            .map(StatusWarning::getText)
+            .toList();
   }
 
   private String zsks() {

@@ -3,6 +3,7 @@ package io.swarmdns.authority.dnssec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.authority.dnssec.keys.OpenSslSigner;
 import io.swarmdns.system.LibCrypto;
 import io.swarmdns.zone.sign.JavaSignatures;
 import io.swarmdns.zone.sign.SigningAlgorithm;

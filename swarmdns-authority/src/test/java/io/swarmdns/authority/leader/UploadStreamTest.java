@@ -17,7 +17,7 @@ import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.Editor;
 import io.swarmdns.authority.memory.MemoryAdmission;
 import io.swarmdns.authority.memory.MemoryGuard;
-import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.SpoolFile;

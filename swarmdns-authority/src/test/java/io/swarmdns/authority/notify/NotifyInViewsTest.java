@@ -2,7 +2,7 @@ package io.swarmdns.authority.notify;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.ZonePrivacy;
 import io.swarmdns.proto.OfferedCatalog;
 import io.swarmdns.proto.PlacedZone;

@@ -2,7 +2,7 @@ package io.swarmdns.authority.sim;
 
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogMember.Vote;
 import io.swarmdns.gossip.log.LogRole;

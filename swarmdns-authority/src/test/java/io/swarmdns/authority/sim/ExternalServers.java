@@ -1,7 +1,7 @@
 package io.swarmdns.authority.sim;
 
 import io.swarmdns.authority.client.ServerAddress;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.Secondary;
 import io.swarmdns.proto.Setting;

@@ -1,8 +1,8 @@
 package io.swarmdns.authority.sim;
 
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.ApplyResult;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.FinishedChangeset;
 import io.swarmdns.proto.HistoryRecord;

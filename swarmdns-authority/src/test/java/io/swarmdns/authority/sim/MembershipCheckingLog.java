@@ -3,7 +3,7 @@ package io.swarmdns.authority.sim;
 import io.swarmdns.authority.placement.GossipNode;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.placement.VoterPlacement;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.gossip.log.ForwardingLog;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.MemberChange;

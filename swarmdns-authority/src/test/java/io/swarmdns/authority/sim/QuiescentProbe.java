@@ -2,7 +2,7 @@ package io.swarmdns.authority.sim;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.CookieSecretList;
 import io.swarmdns.proto.FollowedZone;

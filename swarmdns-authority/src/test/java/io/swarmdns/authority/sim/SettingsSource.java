@@ -1,9 +1,9 @@
 package io.swarmdns.authority.sim;
 
-import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
-import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.zone.check.ZoneChecks;

@@ -2,6 +2,7 @@ package io.swarmdns.authority.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.BackupRecipient;
 import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.proto.SavedGroup;

@@ -3,6 +3,7 @@ package io.swarmdns.authority.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.DeletedZoneSerial;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;

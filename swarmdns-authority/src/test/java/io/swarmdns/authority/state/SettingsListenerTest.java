@@ -3,6 +3,8 @@ package io.swarmdns.authority.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.Setting;

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.state;
 
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.Setting;
 import java.util.Collection;
 

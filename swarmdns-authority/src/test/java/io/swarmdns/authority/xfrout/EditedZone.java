@@ -3,7 +3,7 @@ package io.swarmdns.authority.xfrout;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.ZoneMessages;

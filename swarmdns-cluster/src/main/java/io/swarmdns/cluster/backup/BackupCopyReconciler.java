@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.backup;
 
 import io.swarmdns.authority.placement.NodePlacement;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.backup.archive.GroupHistory;
 import io.swarmdns.backup.archive.ObjectChecks;

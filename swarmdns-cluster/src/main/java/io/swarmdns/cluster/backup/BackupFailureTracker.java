@@ -1,11 +1,11 @@
 package io.swarmdns.cluster.backup;
 
 import io.swarmdns.authority.placement.NodePlacement;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.cluster.node.ClusterContext;
-import io.swarmdns.cluster.node.LeadershipTransfer;
+import io.swarmdns.cluster.replica.LeadershipTransfer;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.Setting;

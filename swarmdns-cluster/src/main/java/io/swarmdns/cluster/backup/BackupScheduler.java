@@ -1,8 +1,8 @@
 package io.swarmdns.cluster.backup;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.SnapshotStreams;
+import io.swarmdns.authority.restore.SnapshotStreams;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.backup.archive.ArchiveWriter;

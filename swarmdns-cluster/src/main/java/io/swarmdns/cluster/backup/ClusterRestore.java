@@ -1,10 +1,10 @@
 package io.swarmdns.cluster.backup;
 
-import io.swarmdns.authority.state.RestoreOptions;
-import io.swarmdns.authority.state.RestoredDeletions;
-import io.swarmdns.authority.state.RestoredGroup;
-import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.SnapshotStreams;
+import io.swarmdns.authority.restore.RestoreOptions;
+import io.swarmdns.authority.restore.RestoredDeletions;
+import io.swarmdns.authority.restore.RestoredGroup;
+import io.swarmdns.authority.restore.SnapshotStreams;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.backup.archive.AmbiguousHistoryException;
 import io.swarmdns.backup.archive.EpochKeys;
 import io.swarmdns.backup.archive.GroupHistory;

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.backup;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.swarmdns.authority.state.JournalledEdits;
+import io.swarmdns.authority.restore.JournalledEdits;
 import io.swarmdns.backup.vault.Lineages;
 import io.swarmdns.gossip.log.CommittedEntries;
 import io.swarmdns.proto.HistoryPosition;

@@ -1,14 +1,14 @@
 package io.swarmdns.cluster.backup;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.dnssec.ZoneKeySealer;
-import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.dnssec.keys.ZoneKeySealer;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.Recipient;
 import io.swarmdns.cluster.node.ClusterContext;
-import io.swarmdns.cluster.node.Peers;
+import io.swarmdns.cluster.replica.Peers;
 import io.swarmdns.gossip.log.LogListener;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.Setting;

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.backup;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.backup.archive.EpochKeys;
 import io.swarmdns.backup.vault.Lineages;
 import io.swarmdns.backup.vault.Vault;

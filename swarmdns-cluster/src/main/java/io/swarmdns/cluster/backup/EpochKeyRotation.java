@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.backup;
 
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.backup.archive.Epoch;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.keys.Recipient;

@@ -1,8 +1,8 @@
 package io.swarmdns.cluster.backup;
 
-import io.swarmdns.authority.state.RestoredGroup;
-import io.swarmdns.authority.state.RestoredGroup.Extent;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.restore.RestoredGroup;
+import io.swarmdns.authority.restore.RestoredGroup.Extent;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.backup.archive.AmbiguousHistoryException;
 import io.swarmdns.backup.archive.ArchiveReader;
 import io.swarmdns.backup.archive.EpochKeys;

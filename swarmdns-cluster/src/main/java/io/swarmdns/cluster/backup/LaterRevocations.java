@@ -1,9 +1,9 @@
 package io.swarmdns.cluster.backup;
 
-import io.swarmdns.authority.state.MetadataEntries;
-import io.swarmdns.authority.state.SettingKind;
-import io.swarmdns.authority.state.SettingKinds;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.MetadataEntries;
+import io.swarmdns.authority.settings.SettingKind;
+import io.swarmdns.authority.settings.SettingKinds;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;

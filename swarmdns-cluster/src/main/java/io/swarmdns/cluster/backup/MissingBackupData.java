@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.backup;
 
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.backup.archive.GroupHistory;
 import io.swarmdns.backup.vault.Lineages;
 import io.swarmdns.proto.SavedGroup;

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.backup;
 
-import io.swarmdns.authority.state.RecoverySerials;
-import io.swarmdns.authority.state.RestoreOptions;
+import io.swarmdns.authority.restore.RecoverySerials;
+import io.swarmdns.authority.restore.RestoreOptions;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.SerialArithmetic;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.swarmdns.cluster.backup;
 
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.VaultFullException;
-import io.swarmdns.cluster.node.Peers;
+import io.swarmdns.cluster.replica.Peers;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.swarmdns.cluster.backup;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.state.RecoverySerials;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.restore.RecoverySerials;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.backup.archive.EpochKeys;
 import io.swarmdns.backup.archive.GroupHistory;
 import io.swarmdns.backup.vault.Vault;

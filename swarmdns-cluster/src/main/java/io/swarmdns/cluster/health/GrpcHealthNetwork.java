@@ -4,7 +4,7 @@ import io.grpc.Channel;
 import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.health.HealthNetwork;
-import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.proto.HealthResultsGrpc;
 import io.swarmdns.proto.HealthUpdate;

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.health;
 
-import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.SteeringSettings;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.settings.SteeringSettings;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.HealthCheck;
 import io.swarmdns.zone.steer.Pool;

@@ -6,7 +6,7 @@ import io.swarmdns.authority.health.HealthTracker;
 import io.swarmdns.authority.health.HealthView;
 import io.swarmdns.authority.health.VerdictFile;
 import io.swarmdns.authority.health.VerdictFile.SavedVerdict;
-import io.swarmdns.authority.state.SteeringSettings;
+import io.swarmdns.authority.settings.SteeringSettings;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.system.SharedTimer;
 import io.swarmdns.zone.select.TargetHealth;

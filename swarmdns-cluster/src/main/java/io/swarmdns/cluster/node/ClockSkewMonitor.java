@@ -1,5 +1,6 @@
 package io.swarmdns.cluster.node;
 
+import io.swarmdns.cluster.recovery.RecoveryMonitor;
 import io.swarmdns.gossip.identity.ClockSkew;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.NodeStatusClient;

@@ -1,7 +1,12 @@
 package io.swarmdns.cluster.node;
 
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.cluster.recovery.ClusterRecovery;
+import io.swarmdns.cluster.storage.ClusterFiles;
+import io.swarmdns.cluster.storage.ClusterOptions;
+import io.swarmdns.cluster.storage.IncarnationFile;
+import io.swarmdns.cluster.storage.LogLocation;
 import io.swarmdns.gossip.identity.AdminIdentityPem;
 import io.swarmdns.gossip.identity.Admission;
 import io.swarmdns.gossip.identity.CertifiedKey;

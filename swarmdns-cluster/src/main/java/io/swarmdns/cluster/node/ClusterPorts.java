@@ -1,7 +1,9 @@
 package io.swarmdns.cluster.node;
 
 import io.grpc.ServerServiceDefinition;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.cluster.recovery.RecoveryMonitor;
+import io.swarmdns.cluster.storage.ClusterOptions;
 import io.swarmdns.gossip.channel.ClusterServer;
 import io.swarmdns.gossip.channel.PeerChannels;
 import io.swarmdns.gossip.identity.CertificateRenewal;

@@ -2,7 +2,10 @@ package io.swarmdns.cluster.node;
 
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.cluster.replica.GroupReplica;
+import io.swarmdns.cluster.replica.LocalGroup;
 import io.swarmdns.cluster.status.ClusterSummary;
+import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogStatus;

@@ -1,8 +1,9 @@
 package io.swarmdns.cluster.node;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.cluster.storage.RecoveryFile;
 import io.swarmdns.gossip.identity.CertifiedKey;
 import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.gossip.identity.Enrolments;

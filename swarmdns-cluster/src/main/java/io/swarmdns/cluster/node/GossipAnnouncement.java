@@ -1,7 +1,8 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.cluster.status.NodeState;
+import io.swarmdns.cluster.storage.ClusterOptions;
 import io.swarmdns.gossip.identity.Admission;
 import io.swarmdns.gossip.identity.BootstrapPlan;
 import io.swarmdns.gossip.identity.HostPort;

@@ -1,7 +1,9 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.authority.dnssec.HsmMonitor;
-import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.dnssec.keys.HsmMonitor;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.cluster.replica.LocalGroup;
+import io.swarmdns.cluster.replica.LocalGroups;
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.log.LogHealth;

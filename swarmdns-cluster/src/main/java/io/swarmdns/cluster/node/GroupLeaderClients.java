@@ -4,6 +4,7 @@ import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.leader.PeerGroupDispatcher;
 import io.swarmdns.authority.placement.GossipNode;
 import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.cluster.replica.Peers;
 import io.swarmdns.proto.PeerGrpc;
 import java.util.Map;
 import java.util.Optional;

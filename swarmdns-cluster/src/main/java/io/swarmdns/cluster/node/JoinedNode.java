@@ -1,6 +1,8 @@
 package io.swarmdns.cluster.node;
 
 import io.swarmdns.cluster.relay.RelayEndpoints;
+import io.swarmdns.cluster.replica.LocalGroups;
+import io.swarmdns.cluster.replica.Peers;
 import io.swarmdns.gossip.channel.LocalControlServer;
 import java.util.List;
 import java.util.Optional;

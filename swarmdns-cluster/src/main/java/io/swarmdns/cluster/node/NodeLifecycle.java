@@ -1,5 +1,7 @@
 package io.swarmdns.cluster.node;
 
+import io.swarmdns.cluster.replica.LocalGroup;
+import io.swarmdns.cluster.replica.LocalGroups;
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.system.SharedTimer;

@@ -2,6 +2,7 @@ package io.swarmdns.cluster.node;
 
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.cluster.relay.RelayEndpoints;
+import io.swarmdns.cluster.replica.Peers;
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.gossip.membership.SwimMembership;
 import io.swarmdns.gossip.relay.PeerPheromone;

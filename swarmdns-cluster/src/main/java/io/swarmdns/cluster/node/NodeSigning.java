@@ -1,11 +1,15 @@
 package io.swarmdns.cluster.node;
 
 import io.swarmdns.authority.dnssec.ClusterSigner;
-import io.swarmdns.authority.dnssec.HsmMonitor;
 import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
-import io.swarmdns.authority.dnssec.ZoneKeySealer;
 import io.swarmdns.authority.dnssec.hsm.Hsm;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.dnssec.keys.HsmMonitor;
+import io.swarmdns.authority.dnssec.keys.ZoneKeySealer;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.cluster.replica.GroupReplica;
+import io.swarmdns.cluster.replica.LocalGroups;
+import io.swarmdns.cluster.replica.Peers;
+import io.swarmdns.cluster.storage.ClusterOptions;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.zone.store.ServedZones;
 import java.util.Optional;

@@ -1,6 +1,9 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.cluster.replica.LeaderContact;
+import io.swarmdns.cluster.storage.ClusterFiles;
+import io.swarmdns.cluster.storage.RecoveryFile;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.NodeStatusClient;

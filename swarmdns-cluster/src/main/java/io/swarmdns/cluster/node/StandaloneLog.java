@@ -1,6 +1,12 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.cluster.storage.ClusterFiles;
+import io.swarmdns.cluster.storage.ClusterOptions;
+import io.swarmdns.cluster.storage.LogLocation;
+import io.swarmdns.cluster.storage.LogOpener;
+import io.swarmdns.cluster.storage.OfflineGroupState;
+import io.swarmdns.cluster.storage.RecoveryFile;
 import io.swarmdns.gossip.identity.Admission;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.log.ReplicatedLog;

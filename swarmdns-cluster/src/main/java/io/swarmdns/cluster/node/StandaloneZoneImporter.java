@@ -2,6 +2,7 @@ package io.swarmdns.cluster.node;
 
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.submit.ZoneAdoption;
+import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.memory.Lease;

@@ -1,5 +1,5 @@
-/// A node as a member of a cluster: its life cycle, its placement groups and their logs, and
-/// recovery. Start reading with [ClusterNode].
+/// A node as a member of a cluster: its life cycle, and the assembly of its components. Start
+/// reading with [ClusterNode].
 @NullMarked
 package io.swarmdns.cluster.node;
 

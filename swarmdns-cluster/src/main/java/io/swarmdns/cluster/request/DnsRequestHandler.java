@@ -2,7 +2,7 @@ package io.swarmdns.cluster.request;
 
 import io.swarmdns.authority.acl.Acl;
 import io.swarmdns.authority.acl.Requester;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.tsig.TsigSession;
 import io.swarmdns.authority.tsig.TsigSession.Received;
 import io.swarmdns.authority.tsig.TsigSharedKey;

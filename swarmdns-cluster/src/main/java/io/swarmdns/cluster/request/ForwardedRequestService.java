@@ -4,7 +4,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.leader.NodePermissions;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.request.DnsRequestHandler.Outcome;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.channel.ResponseStream;

@@ -2,8 +2,8 @@ package io.swarmdns.cluster.request;
 
 import io.swarmdns.authority.acl.Acl;
 import io.swarmdns.authority.acl.Requester;
-import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.ViewSettings;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ServedZones;

@@ -5,7 +5,7 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.leader.NodePermissions;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.proto.DetourBytes;

@@ -6,7 +6,7 @@ import io.swarmdns.authority.client.TargetServer;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.authority.edit.PrimaryServerText;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.tsig.TsigSession.Received;
 import io.swarmdns.authority.update.UpdateMessage;
 import io.swarmdns.authority.update.UpdateRefused;

@@ -3,7 +3,7 @@ package io.swarmdns.cluster.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.backup.archive.Epoch;
 import io.swarmdns.backup.archive.GroupHistory;
 import io.swarmdns.backup.archive.StoredContents;

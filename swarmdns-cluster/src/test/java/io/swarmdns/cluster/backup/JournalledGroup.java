@@ -1,11 +1,11 @@
 package io.swarmdns.cluster.backup;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.restore.SnapshotStreams;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
-import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.state.SnapshotStreams;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.backup.archive.ArchiveWriter;
 import io.swarmdns.backup.archive.Epoch;

@@ -3,8 +3,8 @@ package io.swarmdns.cluster.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.state.MetadataEntries;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.MetadataEntries;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.backup.LaterRevocations.Revocation;
 import io.swarmdns.proto.AutoPrimary;
 import io.swarmdns.proto.BackupRecipient;

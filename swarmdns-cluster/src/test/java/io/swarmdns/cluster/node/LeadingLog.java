@@ -16,12 +16,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /// The idle log of the leader `n1.1`, which records leadership transfers.
-final class LeadingLog implements ForwardingLog {
-  final List<String> successors = new ArrayList<>();
-  String failedVoter = "";
+public final class LeadingLog implements ForwardingLog {
+  public final List<String> successors = new ArrayList<>();
+  public String failedVoter = "";
   private final List<String> voters;
 
-  LeadingLog(List<String> voters) {
+  public LeadingLog(List<String> voters) {
     this.voters = voters;
   }
 

@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.cluster.replica.LeaderContact;
+import io.swarmdns.cluster.storage.ClusterFiles;
+import io.swarmdns.cluster.storage.IncarnationFile;
+import io.swarmdns.cluster.storage.LogLocation;
 import io.swarmdns.gossip.identity.Admission;
 import io.swarmdns.gossip.identity.ClusterId;
 import java.io.IOException;

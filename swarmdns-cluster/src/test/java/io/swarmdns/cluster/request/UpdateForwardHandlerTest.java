@@ -8,7 +8,7 @@ import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.SystemSockets;
 import io.swarmdns.authority.client.TransferLimits;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.tsig.TsigSession.Received;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.PrimarySource;
@@ -105,7 +105,7 @@ class UpdateForwardHandlerTest {
   private Optional<byte[]> forward(byte[] message) {
     var requester = new Requester(CLIENT.address(), Optional.empty());
     var zone =
-        new RequestedZone(ZoneId.ofOrigin(ZONE), true, new Acl(settings()), Optional.empty());
+        new RequestedZone(ZoneId.ofOrigin(ZONE), true, new Acl(settings()), Optional.empty(), 0);
     return DnsRequest.parse(message)
         .flatMap(
             request -> handler.forward(request, new Received.Unsigned(message), requester, zone));

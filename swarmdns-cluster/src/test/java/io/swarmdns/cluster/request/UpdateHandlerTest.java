@@ -2,10 +2,10 @@ package io.swarmdns.cluster.request;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
-import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.Setting;

@@ -1,6 +1,6 @@
 package io.swarmdns.server.cli;
 
-import io.swarmdns.cluster.node.ClusterFiles;
+import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.server.config.ConfigProblem;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.ConfigurationException;

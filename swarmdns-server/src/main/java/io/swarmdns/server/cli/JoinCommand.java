@@ -1,6 +1,6 @@
 package io.swarmdns.server.cli;
 
-import io.swarmdns.cluster.node.ClusterFiles;
+import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.gossip.identity.EnrolmentClient;
 import io.swarmdns.gossip.identity.JoinToken;
 import io.swarmdns.server.daemon.DataDirectory;

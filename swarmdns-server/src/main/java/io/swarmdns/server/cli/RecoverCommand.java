@@ -1,9 +1,9 @@
 package io.swarmdns.server.cli;
 
 import io.swarmdns.authority.placement.GroupQuorum;
-import io.swarmdns.cluster.node.ClusterFiles;
-import io.swarmdns.cluster.node.ClusterRecovery;
-import io.swarmdns.cluster.node.ClusterRecovery.GroupOutcome;
+import io.swarmdns.cluster.recovery.ClusterRecovery;
+import io.swarmdns.cluster.recovery.ClusterRecovery.GroupOutcome;
+import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.gossip.identity.IdentityException;
 import io.swarmdns.server.daemon.DataDirectory;
 import io.swarmdns.server.daemon.NodeOptions;

@@ -1,6 +1,6 @@
 package io.swarmdns.server.cli;
 
-import io.swarmdns.authority.dnssec.ZoneKeySealer;
+import io.swarmdns.authority.dnssec.keys.ZoneKeySealer;
 import io.swarmdns.backup.archive.FilePoints;
 import io.swarmdns.backup.archive.PointInTime;
 import io.swarmdns.backup.archive.SavedSwarm;
@@ -13,8 +13,8 @@ import io.swarmdns.cluster.backup.BackupSigners;
 import io.swarmdns.cluster.backup.ClusterRestore;
 import io.swarmdns.cluster.backup.DnssecKeyEscrow;
 import io.swarmdns.cluster.backup.MissingBackupData;
-import io.swarmdns.cluster.node.ClusterFiles;
 import io.swarmdns.cluster.node.ClusterFounder;
+import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.gossip.identity.NodeName;
 import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.server.config.Configuration;

@@ -1,8 +1,8 @@
 package io.swarmdns.server.cli;
 
 import io.grpc.ManagedChannel;
-import io.swarmdns.cluster.node.ClusterFiles;
 import io.swarmdns.cluster.node.ClusterFounder;
+import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.gossip.channel.LocalControlServer;
 import io.swarmdns.gossip.identity.EnrolmentClient;
 import io.swarmdns.gossip.identity.JoinToken;

@@ -11,7 +11,7 @@ import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.health.HealthView;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.notify.NotifyService;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.xfrin.ZoneComparer;
 import io.swarmdns.cluster.backup.ClusterVaults;
 import io.swarmdns.cluster.node.ClockSkewMonitor;

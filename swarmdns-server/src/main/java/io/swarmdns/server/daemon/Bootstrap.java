@@ -1,8 +1,8 @@
 package io.swarmdns.server.daemon;
 
-import io.swarmdns.cluster.node.ClusterFiles;
 import io.swarmdns.cluster.node.ClusterFounder;
 import io.swarmdns.cluster.status.NodeState;
+import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.gossip.identity.BootstrapDecision;
 import io.swarmdns.gossip.identity.BootstrapListener;
 import io.swarmdns.gossip.identity.BootstrapPeer;

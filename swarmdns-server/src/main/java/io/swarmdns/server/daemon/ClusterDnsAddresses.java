@@ -2,7 +2,7 @@ package io.swarmdns.server.daemon;
 
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.cluster.node.ClusterContext;
-import io.swarmdns.cluster.node.Peers;
+import io.swarmdns.cluster.replica.Peers;
 import io.swarmdns.proto.NodeMetadata;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

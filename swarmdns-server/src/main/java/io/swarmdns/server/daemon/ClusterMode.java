@@ -1,7 +1,7 @@
 package io.swarmdns.server.daemon;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.status.NodeState;

@@ -5,7 +5,7 @@ import io.swarmdns.backup.files.Included;
 import io.swarmdns.backup.files.Omission;
 import io.swarmdns.backup.files.TrialWalk;
 import io.swarmdns.backup.vault.VaultPlace;
-import io.swarmdns.cluster.node.ClusterFiles;
+import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.gossip.identity.BootstrapSecret;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.geo.MmdbFile;

@@ -1,6 +1,6 @@
 package io.swarmdns.server.daemon;
 
-import io.swarmdns.cluster.node.ClusterFiles;
+import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.gossip.identity.BootstrapPlan;
 import io.swarmdns.gossip.identity.ClusterId;
 import io.swarmdns.gossip.identity.Identity;

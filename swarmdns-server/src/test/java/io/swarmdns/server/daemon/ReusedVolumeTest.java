@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.cluster.node.ClusterFiles;
 import io.swarmdns.cluster.node.ClusterFounder;
+import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.gossip.identity.IdentityException;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.system.FileTrees;

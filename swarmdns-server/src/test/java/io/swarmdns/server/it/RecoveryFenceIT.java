@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.cluster.node.ClusterFiles;
+import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.gossip.channel.LocalControlServer;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.StatusRequest;

@@ -3,7 +3,7 @@ package io.swarmdns.server.observe;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.Setting;

@@ -1,6 +1,6 @@
 package io.swarmdns.server.signing;
 
-import io.swarmdns.authority.dnssec.ZoneKeys;
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.sign.SigningAlgorithm;
 import io.swarmdns.zone.sign.ZoneKey;

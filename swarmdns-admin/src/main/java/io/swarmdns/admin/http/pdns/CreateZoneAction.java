@@ -6,7 +6,7 @@ import io.swarmdns.admin.http.ApiEditSubmitter;
 import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
 import io.swarmdns.admin.http.JsonFields;
-import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.RRsetPatch;

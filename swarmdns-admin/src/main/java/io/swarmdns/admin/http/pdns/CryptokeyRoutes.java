@@ -6,7 +6,7 @@ import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.Route;
 import io.swarmdns.authority.dnssec.ManualKeys;
-import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.proto.EndSigningRequest;
 import io.swarmdns.proto.KeyChange;
 import io.swarmdns.proto.SignZoneRequest;

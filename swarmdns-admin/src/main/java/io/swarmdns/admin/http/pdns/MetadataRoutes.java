@@ -11,7 +11,7 @@ import io.swarmdns.admin.http.ApiNames;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.JsonFields;
 import io.swarmdns.admin.http.Route;
-import io.swarmdns.authority.state.MetadataEntries;
+import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.proto.MetadataChange;
 import io.swarmdns.proto.SettingKey;
 import java.io.IOException;

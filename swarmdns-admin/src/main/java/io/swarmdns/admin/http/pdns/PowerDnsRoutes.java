@@ -8,7 +8,7 @@ import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
-import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.settings.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package io.swarmdns.admin.http.pdns;
 
-import static io.swarmdns.authority.state.MetadataEntries.KIND;
-import static io.swarmdns.authority.state.MetadataEntries.MASTERS;
-import static io.swarmdns.authority.state.MetadataEntries.PRIMARY_KEYS;
+import static io.swarmdns.authority.settings.MetadataEntries.KIND;
+import static io.swarmdns.authority.settings.MetadataEntries.MASTERS;
+import static io.swarmdns.authority.settings.MetadataEntries.PRIMARY_KEYS;
 
 import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.JsonFields;
 import io.swarmdns.authority.client.ServerAddress;
-import io.swarmdns.authority.state.MetadataEntries;
+import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.FollowCatalogRequest;
 import io.swarmdns.proto.FollowPrimariesRequest;

@@ -4,7 +4,7 @@ import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
 import io.swarmdns.admin.http.JsonFields;
-import io.swarmdns.authority.state.MetadataEntries;
+import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.MetadataChange;
 import io.swarmdns.proto.SettingKey;

@@ -1,0 +1,75 @@
+package io.swarmdns.authority.dnssec.operator;
+
+import io.swarmdns.authority.dnssec.RolloverStep;
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
+import io.swarmdns.proto.SignedZone;
+import io.swarmdns.proto.SigningKey;
+import io.swarmdns.zone.name.ZoneId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Describes the upcoming steps for a zone with an offline KSK: the publication of pre-generated
+/// keys, and the next signing request. Stateless.
+final class OfflineKskSteps {
+  /// How long before the end of the pre-signed period the operator is warned.
+  private static final Duration WARNING_PERIOD = Duration.ofDays(30);
+
+  private OfflineKskSteps() {}
+
+  /// Returns the next step of a rollover that an operator has started, if the rollover is waiting
+  /// for the offline KSK to sign a new request. Otherwise returns empty.
+  static Optional<RolloverStep> awaitingSignature(SignedZone zone) {
+    return zone.getPlannedKeysList().stream()
+        .filter(key ->
+            !isRequested(zone, key)
+                && key.getPlannedMillis() <= key.getCreatedMillis()
+                && zone.hasOffline()
+                && !zone.getEnding())
+        .map(key -> step(zone, key))
+        .findFirst();
+  }
+
+  private static boolean isRequested(SignedZone zone, SigningKey key) {
+    return key.getCreatedMillis() <= zone.getOffline().getRequestedMillis();
+  }
+
+  static Optional<RolloverStep> next(SignedZone zone) {
+    if (!zone.hasOffline() || zone.getEnding() || zone.getStripping()) {
+      return Optional.empty();
+    }
+    long notice = zone.getOffline().getUntilMillis() - WARNING_PERIOD.toMillis();
+    var request = new RolloverStep("sign a new request with the offline KSK", notice);
+    return Stream.concat(
+            Stream.of(request), zone.getPlannedKeysList().stream().map(key -> step(zone, key)))
+        .min(Comparator.comparingLong(RolloverStep::atMillis));
+  }
+
+  /// Returns a warning if the offline KSK must sign a new request soon; otherwise empty.
+  static Optional<String> problem(ZoneId id, SignedZone zone, Instant now) {
+    var until = Instant.ofEpochMilli(zone.getOffline().getUntilMillis());
+    return !zone.hasOffline() || zone.getEnding() || now.isBefore(until.minus(WARNING_PERIOD))
+        ? Optional.empty()
+        : Optional.of(
+            "the signatures from the offline KSK of "
+                + id
+                + " cover only the time until "
+                + until.truncatedTo(ChronoUnit.SECONDS)
+                + ", and DNSSEC validation will fail a few days later; create a new"
+                + " request for the KSK to sign with: swarmctl dnssec request "
+                + id
+                + " FILE");
+  }
+
+  private static RolloverStep step(SignedZone zone, SigningKey key) {
+    var name = "key " + ZoneKeys.tag(key);
+    return new RolloverStep(
+        isRequested(zone, key)
+            ? name + " will be published"
+            : name + " will be published once the offline KSK has signed a new request",
+        key.getPlannedMillis());
+  }
+}

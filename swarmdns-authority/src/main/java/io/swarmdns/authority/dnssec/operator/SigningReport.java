@@ -1,0 +1,171 @@
+package io.swarmdns.authority.dnssec.operator;
+
+import io.swarmdns.authority.dnssec.CdsMetadata;
+import io.swarmdns.authority.dnssec.KeyStepCheck;
+import io.swarmdns.authority.dnssec.KnownDs;
+import io.swarmdns.authority.dnssec.LaggingServers;
+import io.swarmdns.authority.dnssec.ManualKeys;
+import io.swarmdns.authority.dnssec.MultiSignerKeys;
+import io.swarmdns.authority.dnssec.RolloverStep;
+import io.swarmdns.authority.dnssec.keys.ZoneKeys;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SignedZone;
+import io.swarmdns.proto.SigningKey;
+import io.swarmdns.proto.StatusWarning;
+import io.swarmdns.proto.ZoneKeyInfo;
+import io.swarmdns.proto.ZoneSigning;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.sign.KeyData;
+import io.swarmdns.zone.sign.SignatureEnds;
+import io.swarmdns.zone.sign.SigningAlgorithm;
+import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.RdataText;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/// Builds the DNSSEC status of zones for operators. Needs no access to private keys.
+public record SigningReport(Settings cluster) {
+  /// @param zone a version on which the caller holds a lease; empty if this node does not have the
+  ///   zone
+  /// @return empty if the cluster does not sign the zone
+  public Optional<ZoneSigning> of(ZoneId id, Optional<ZoneVersion> zone) {
+    return cluster.zoneKeys(id).map(signed -> of(id, signed, zone));
+  }
+
+  /// Returns a warning for each zone that fails validation because of its DS records, whose key
+  /// rollover is suspended or delayed, or that will soon fail unless its offline KSK signs a new
+  /// request.
+  public List<StatusWarning> problems(Instant now) {
+    var problems = new ArrayList<StatusWarning>();
+    var delayed = new TreeMap<String, List<ZoneId>>();
+    for (var setting : cluster.all(Kind.SIGNED_ZONE)) {
+      var zone = ZoneId.parse(setting.getKey().getName());
+      var signed = setting.getSignedZone();
+      Consumer<String> add = text -> problems.add(ZoneMessages.warning("dnssec", zone, text));
+      safetyWarnings(zone, signed).forEach(add);
+      OfflineKskSteps.problem(zone, signed, now).ifPresent(add);
+      MultiSignerKeys.awaitedStep(signed)
+          .ifPresent(step -> add.accept("the key rollover of " + zone + " is " + step));
+      for (var server : new LaggingServers(cluster, zone).recorded(signed)) {
+        delayed.computeIfAbsent(server, _ -> new ArrayList<>()).add(zone);
+      }
+    }
+    delayed.forEach((server, zones) ->
+        problems.add(
+            StatusWarning.newBuilder()
+                .setCode("rollover-delayed")
+                .setText(delayWarning(server, zones))
+                .build()));
+    return problems;
+  }
+
+  private static List<String> safetyWarnings(ZoneId zone, SignedZone signed) {
+    var warnings = new ArrayList<>(new KnownDs(zone, signed).warnings());
+    if (!signed.getRefusal().isEmpty()) {
+      warnings.add(KeyStepCheck.warning(zone, signed.getRefusal()));
+    }
+    return warnings;
+  }
+
+  private String delayWarning(String server, List<ZoneId> zones) {
+    var more = zones.size() > 1 ? " (and of " + (zones.size() - 1) + " more)" : "";
+    return "the key rollover of %s%s is waiting for %s"
+        .formatted(zones.getFirst(), more, LaggingServers.advice(cluster, server));
+  }
+
+  private ZoneSigning of(ZoneId id, SignedZone signed, Optional<ZoneVersion> zone) {
+    var report =
+        ZoneSigning.newBuilder()
+            .setOrigin(id.toString())
+            .setPolicy(signed.getPolicy())
+            .setManual(signed.getManual())
+            .setEnding(signed.getEnding() || signed.getStripping() && !signed.getManual())
+            .addAllWarnings(safetyWarnings(id, signed))
+            .addAllForeignServers(signed.getForeignServersList())
+            .addAllWarnings(exposedKeyWarnings(id, signed));
+    for (var server : new LaggingServers(cluster, id).recorded(signed)) {
+      report.addWarnings(delayWarning(server, List.of(id)));
+    }
+    report.addAllWarnings(ManualKeys.warnings(signed));
+    CdsMetadata.stored(cluster, id)
+        .problem(cluster, id)
+        .ifPresent(problem -> report.addWarnings("the zone's metadata has no effect: " + problem));
+    for (var key : signed.getKeysList()) {
+      var info = info(id.origin(), key);
+      report.addKeys(info);
+      if (ZoneKeys.needsDs(key) && !signed.getEnding()) {
+        report.addDelegation(info.getDs());
+      }
+    }
+    var ends = zone.filter(ZoneVersion::isSigned).map(SignatureEnds::of);
+    ends.ifPresent(known -> report.setValidMillis(1_000L * known.firstEndSeconds()));
+    report.setOfflineUntilMillis(signed.getOffline().getUntilMillis());
+    for (var foreign : signed.getForeignKeysList()) {
+      var info = info(id.origin(), foreign.toByteArray()).build();
+      report.addForeignKeys(info);
+      if (report.getDelegationCount() > 0 && KeyData.isEntryPoint(foreign.toByteArray())) {
+        report.addDelegation(info.getDs());
+      }
+    }
+    int ttl = ends.map(SignatureEnds::ttlSeconds).orElse(0);
+    OfflineKskSteps.awaitingSignature(signed)
+        .or(() -> RolloverStep.of(signed, cluster.signingPolicy(signed), ttl))
+        .or(() -> OfflineKskSteps.next(signed))
+        .ifPresent(step -> report.setNext(step.text()).setNextMillis(step.atMillis()));
+    return report.build();
+  }
+
+  /// Returns a warning for each removed primary node that had copies of the zone's private keys.
+  /// The warning persists until the keys are replaced or an operator decides to keep them.
+  private List<String> exposedKeyWarnings(ZoneId zone, SignedZone signed) {
+    var warnings = new ArrayList<String>();
+    for (var setting : cluster.all(Kind.REVOCATION)) {
+      var removed = setting.getRevocation();
+      var tags =
+          signed.getKeysList().stream()
+              .filter(key -> !key.getSealed().isEmpty())
+              .filter(key -> key.getCreatedMillis() <= removed.getRevokedMillis())
+              .map(key -> String.valueOf(ZoneKeys.tag(key)))
+              .collect(Collectors.joining(", "));
+      if (removed.getHadZoneKeys()
+          && removed.getRevokedMillis() > signed.getKeptMillis()
+          && !tags.isEmpty()) {
+        warnings.add(
+            ("the removed node %s had copies of the private keys %s; replace them with"
+                    + " swarmctl dnssec roll %s, or add --keep to confirm that they are not compromised")
+                .formatted(removed.getSubject(), tags, zone));
+      }
+    }
+    return warnings;
+  }
+
+  private static ZoneKeyInfo info(DomainName origin, SigningKey key) {
+    var info =
+        info(origin, ZoneKeys.dnskeyRdata(key))
+            .setId(ZoneKeys.id(key))
+            .setZone(key.getZone().getStage())
+            .setEntry(key.getEntry().getStage())
+            .setCreatedMillis(key.getCreatedMillis())
+            .setOffline(key.getOffline())
+            .setDeviceKey(key.getDeviceKey());
+    return (key.hasManual() ? info.setManual(key.getManual()) : info).build();
+  }
+
+  private static ZoneKeyInfo.Builder info(DomainName origin, byte[] data) {
+    int algorithm = KeyData.algorithm(data);
+    return ZoneKeyInfo.newBuilder()
+        .setTag(KeyData.tag(data))
+        .setAlgorithm(SigningAlgorithm.of(algorithm).map(Enum::name).orElse("" + algorithm))
+        .setDnskey(RdataText.of(RrType.DNSKEY, data))
+        .setDs(RdataText.of(RrType.DS, KeyData.delegation(origin, data)));
+  }
+}

@@ -1,0 +1,85 @@
+package io.swarmdns.authority.settings;
+
+/// The feature level is a number that determines which features the nodes of a cluster are allowed
+/// to use in the replicated log. The leader raises the level only when every node supports the new
+/// level, so that different versions can run together during an upgrade. Each log entry and each
+/// snapshot records the level at which it was written, and is always interpreted according to that
+/// level.
+public final class FeatureLevel {
+  /// The feature level of the first release.
+  public static final int FIRST = 1;
+
+  /// From this level on, the history, serial and last content of a deleted zone are kept. A
+  /// deletion in a log entry of a lower level discards this data.
+  public static final int DELETED_ZONES_KEPT = 2;
+
+  /// From this level on, the cluster's issuing certificate can be replaced. The replacement is
+  /// stored in the settings.
+  public static final int ISSUER_REPLACED = 3;
+
+  /// From this level on, the settings can contain grants for DNS clients, secondary servers to
+  /// notify, and primary servers to transfer zones from.
+  public static final int TRANSFERS = 4;
+
+  /// From this level on, grants can permit dynamic updates, optionally for only some records of a
+  /// zone. Nodes at a lower level would ignore that restriction and permit updates of every record.
+  public static final int UPDATES = 5;
+
+  /// From this level on, the cluster can sign zones with DNSSEC.
+  public static final int SIGNING = 6;
+
+  /// From this level on, the cluster can also sign zones that it transfers from primary servers,
+  /// and a zone's keys can belong to another signer, be stored in an HSM, or be kept offline.
+  public static final int EXTERNAL_KEYS = 7;
+
+  /// From this level on, the cluster supports HTTP API keys, zone notes (such as comments and
+  /// disabled records) and zone metadata, and leaders answer requests for the commit index.
+  public static final int HTTP = 8;
+
+  /// From this level on, a placement group that has lost its quorum can be recovered from one node.
+  public static final int RECOVERY = 9;
+
+  /// From this level on, the signing state of a zone can hold explicit DNSKEY flags and the
+  /// parent's DS records, and the keys of a deleted zone are kept apart from those of a new zone.
+  public static final int DNSSEC_SAFETY = 10;
+
+  /// From this level on, zones can be private or in a view.
+  public static final int VIEWS = 10;
+
+  /// From this level on, zones can have steered names, ALIAS records and automatic PTR records.
+  public static final int STEERING = 10;
+
+  /// From this level on, primary nodes can be non-voting.
+  public static final int NON_VOTERS = 10;
+
+  /// From this level on, zone metadata controls updates, NOTIFY and catalogs. Invitations, HMAC-MD5
+  /// and a secondary server's keys for single zones are also available.
+  public static final int ACCESS_OPTIONS = 10;
+
+  /// From this level on, the cluster stores summaries of changes, the serials of deleted zones, and
+  /// the expiry times that primary servers report.
+  public static final int ZONE_FACTS = 10;
+
+  /// From this level on, backups name the history of the log that they belong to, and single zones
+  /// are restored from zone streams.
+  public static final int ONE_HISTORY = 11;
+
+  /// From this level on, placement groups can have five voters, witnesses also join groups that
+  /// have three copies, and leaders report stalled groups.
+  public static final int PARTIAL_FAILURES = 11;
+
+  /// From this level on, the history stores the source of each change, and the log rejects settings
+  /// with broken references.
+  public static final int ONE_LIFE_CYCLE = 11;
+
+  /// The highest feature level that this build supports.
+  public static final int CURRENT = 11;
+
+  private FeatureLevel() {}
+
+  /// Normalizes a feature level that was read from gossip or a snapshot. The first release reports
+  /// no level, so a missing level (0) is treated as [#FIRST].
+  public static int of(int named) {
+    return Math.max(FIRST, named);
+  }
+}

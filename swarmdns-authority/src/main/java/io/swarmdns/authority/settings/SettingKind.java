@@ -1,0 +1,155 @@
+package io.swarmdns.authority.settings;
+
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// One row of [SettingKinds]. Only that table calls the methods that change a row.
+public final class SettingKind {
+  /// The state that a restore of the cluster gives the settings of a kind.
+  public enum Restore {
+    /// The settings describe the former nodes, or are status.
+    NEVER,
+    AS_SAVED,
+    /// As saved, but the settings permit something, so later revocations are reported.
+    REVOCABLE,
+    /// The last known state, whatever the restored point in time.
+    NEWEST,
+    /// Settings that were added later are restored too.
+    SAVED_OR_NEWEST
+  }
+
+  /// The fate of a zone's own setting when the zone is deleted.
+  public enum Lifetime {
+    INDEPENDENT,
+    ENDS_WITH_ZONE,
+    /// The setting is retained for an undelete, but hidden from a new zone.
+    RETAINED
+  }
+
+  /// The way in which a change affects requests; see [SettingsOrder].
+  enum Effect {
+    NONE,
+    EDITS,
+    ACCESS
+  }
+
+  /// Describes a new or changed setting for the audit log; an empty text is omitted.
+  @FunctionalInterface
+  public interface AuditText {
+    String of(Optional<Setting> before, Setting now);
+  }
+
+  private final Restore restore;
+  private final int featureLevel;
+  private Lifetime lifetime = Lifetime.INDEPENDENT;
+  private Effect effect = Effect.NONE;
+  private Function<SettingKey, String> owningZone = _ -> "";
+  Predicate<String> isValidName = _ -> true;
+  boolean hasReferences;
+  Function<Setting, String> description = _ -> "";
+  Function<Setting, Stream<String>> tsigKeys = _ -> Stream.empty();
+  Function<Setting, List<String>> namedZones = _ -> List.of();
+  public AuditText changed = (_, _) -> "";
+  public Function<Setting, String> removed = _ -> "";
+  private Optional<Consumer<Setting.Builder>> export = Optional.empty();
+
+  SettingKind(Restore restore, int featureLevel) {
+    this.restore = restore;
+    this.featureLevel = featureLevel;
+  }
+
+  /// Names that are parsed whenever they are read must never be stored malformed.
+  SettingKind named(Predicate<String> test) {
+    isValidName = test;
+    return this;
+  }
+
+  /// @param zone extracts the zone's ID from a key, whose name starts with that ID
+  SettingKind ownedBy(Function<SettingKey, String> zone, Lifetime afterDeletion) {
+    owningZone = zone;
+    lifetime = afterDeletion;
+    return this;
+  }
+
+  SettingKind affects(Effect kind) {
+    effect = kind;
+    return this;
+  }
+
+  /// @param as names a setting in lists of the users of a key or view
+  /// @param zones the zones whose views the setting depends on
+  SettingKind refersTo(
+      Function<Setting, String> as,
+      Function<Setting, Stream<String>> keys,
+      Function<Setting, List<String>> zones) {
+    hasReferences = true;
+    description = as;
+    tsigKeys = keys;
+    namedZones = zones;
+    return this;
+  }
+
+  SettingKind audit(AuditText change, Function<Setting, String> removal) {
+    changed = change;
+    removed = removal;
+    return this;
+  }
+
+  /// @param removal a format for the setting's name
+  SettingKind audit(AuditText change, String removal) {
+    return audit(change, withName(removal));
+  }
+
+  SettingKind audit(String change, String removal) {
+    return audit((_, now) -> withName(change).apply(now), removal);
+  }
+
+  static Function<Setting, String> withName(String format) {
+    return setting -> format.formatted(setting.getKey().getName());
+  }
+
+  /// Declares that operators state such settings, as opposed to status.
+  SettingKind exported() {
+    return exportedWithout(_ -> {});
+  }
+
+  SettingKind exportedWithout(Consumer<Setting.Builder> clearSecrets) {
+    export = Optional.of(clearSecrets);
+    return this;
+  }
+
+  /// Returns a setting without its secret fields; empty if this kind is not exported.
+  public Optional<Setting> export(Setting setting) {
+    var copy = setting.toBuilder();
+    export.ifPresent(clear -> clear.accept(copy));
+    return export.map(_ -> copy.build());
+  }
+
+  public Restore restore() {
+    return restore;
+  }
+
+  /// The feature level from which administrators can create such settings.
+  public int featureLevel() {
+    return featureLevel;
+  }
+
+  public Lifetime lifetime() {
+    return lifetime;
+  }
+
+  Effect effect() {
+    return effect;
+  }
+
+  /// Returns the ID of the zone that owns a setting, or an empty string.
+  public String owningZone(SettingKey key) {
+    return owningZone.apply(key);
+  }
+}

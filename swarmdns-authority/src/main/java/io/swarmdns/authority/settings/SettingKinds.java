@@ -1,0 +1,264 @@
+package io.swarmdns.authority.settings;
+
+import static io.swarmdns.authority.settings.SettingKind.withName;
+
+import io.swarmdns.authority.settings.SettingKind.Effect;
+import io.swarmdns.authority.settings.SettingKind.Lifetime;
+import io.swarmdns.authority.settings.SettingKind.Restore;
+import io.swarmdns.proto.Secondary;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.ViewMatch;
+import io.swarmdns.zone.name.ZoneId;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The table of the kinds of settings. Validation, references, the audit log, restores and the
+/// deletion of zones consult it instead of naming kinds, and a new kind does not compile until it
+/// has a row.
+///
+/// The audit texts are stored, and the audit log's zone filter matches those that start with `zone
+/// ORIGIN`.
+public final class SettingKinds {
+  private static final Function<Setting, Stream<String>> NO_KEYS = _ -> Stream.empty();
+  private static final Function<Setting, List<String>> NO_ZONES = _ -> List.of();
+  private static final Map<Kind, SettingKind> ROWS =
+      Arrays.stream(Kind.values()).collect(Collectors.toMap(kind -> kind, SettingKinds::row));
+  private static final List<Kind> DEPENDENT = where(row -> row.lifetime() != Lifetime.INDEPENDENT);
+
+  private SettingKinds() {}
+
+  public static SettingKind of(Kind kind) {
+    return Objects.requireNonNull(ROWS.get(kind));
+  }
+
+  public static List<Kind> where(Predicate<SettingKind> test) {
+    return Arrays.stream(Kind.values())
+        .filter(kind -> kind != Kind.UNRECOGNIZED && test.test(of(kind)))
+        .toList();
+  }
+
+  /// Returns the settings that depend on the existence of a zone.
+  public static Stream<Setting> dependingOn(Settings settings, ZoneId zone) {
+    var id = zone.toString();
+    return DEPENDENT.stream()
+        .flatMap(kind ->
+            Stream.concat(settings.get(kind, id).stream(), settings.startingWith(kind, id + " ")));
+  }
+
+  private static SettingKind row(Kind kind) {
+    return switch (kind) {
+      case KIND_UNSPECIFIED,
+          UNRECOGNIZED,
+          REVOCATION,
+          CATALOG_STANDING,
+          PRIMARY_CONTACT,
+          DELETED_ZONE_SERIAL,
+          SAVED_GROUP,
+          SAVED_JOURNAL,
+          SAVED_FILES,
+          UNSAVED_GROUP ->
+          new SettingKind(Restore.NEVER, FeatureLevel.FIRST);
+      case SWARM ->
+          new SettingKind(Restore.REVOCABLE, FeatureLevel.FIRST)
+              .audit(SettingTexts::policy, "")
+              .exported();
+      case NODE ->
+          new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
+              .audit(SettingTexts::node, "node %s removed");
+      case TOKEN ->
+          new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
+              .audit((_, now) -> SettingTexts.token(now), "token %s removed");
+      case ADMIN ->
+          new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
+              .refersTo(withName("administrator %s"), NO_KEYS, it -> it.getAdmin().getZonesList())
+              .audit(SettingTexts::administrator, "administrator %s revoked");
+      // Misuse of a revoked key might be the reason for a restore.
+      case API_KEY ->
+          new SettingKind(Restore.NEWEST, FeatureLevel.HTTP)
+              .refersTo(withName("API key %s"), NO_KEYS, it -> it.getApiKey().getZonesList())
+              .audit(
+                  (before, now) -> before.isPresent() ? "" : SettingTexts.apiKey(now.getApiKey()),
+                  it -> SettingTexts.removedApiKey(it.getApiKey()))
+              .exportedWithout(it -> it.getApiKeyBuilder().clearSecretHash());
+      case ISSUER ->
+          new SettingKind(Restore.NEVER, FeatureLevel.ISSUER_REPLACED)
+              .audit("certificates are issued by another key", "");
+      case FEATURE_LEVEL ->
+          new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
+              .audit((_, now) -> "feature level " + now.getFeatureLevel(), "");
+      case COOKIE_SECRETS ->
+          new SettingKind(Restore.AS_SAVED, FeatureLevel.FIRST)
+              .audit("secrets of DNS cookies renewed", "");
+      case PLACED_GROUP ->
+          new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
+              .named(name -> name.matches("[1-9][0-9]{0,2}"))
+              .audit((_, now) -> SettingTexts.group(now), "");
+      case PLACED_ZONE ->
+          new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
+              .named(SettingKinds::isZone)
+              .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
+              .audit((_, now) -> SettingTexts.placed(now), "zone %s is in group 0, or gone");
+      case BACKUP_RECIPIENT ->
+          new SettingKind(Restore.REVOCABLE, FeatureLevel.FIRST)
+              .audit("recipient %s of backups added", "recipient %s of backups removed")
+              .exported();
+      case BACKUP_SIGNER ->
+          new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
+              .audit("backups are signed by another key", "");
+      case BACKUP_DRILL ->
+          new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
+              .audit("restoring the backups was tried", "");
+      case TSIG_KEY ->
+          new SettingKind(Restore.REVOCABLE, FeatureLevel.FIRST)
+              .audit(SettingTexts::key, "key %s deleted")
+              .exportedWithout(it -> it.getTsigKeyBuilder().clearSecret());
+      case GRANT ->
+          new SettingKind(Restore.REVOCABLE, FeatureLevel.TRANSFERS)
+              .named(name -> name.matches("[1-9][0-9]{0,8}"))
+              .affects(Effect.ACCESS)
+              .refersTo(
+                  SettingTexts::grant,
+                  it -> it.getGrant().getKeysList().stream(),
+                  it -> it.getGrant().getZonesList())
+              .audit(
+                  (_, now) -> SettingTexts.grant(now) + " made",
+                  it -> SettingTexts.grant(it) + " revoked")
+              .exported();
+      case SECONDARY ->
+          new SettingKind(Restore.AS_SAVED, FeatureLevel.TRANSFERS)
+              .refersTo(
+                  withName("secondary %s"),
+                  SettingKinds::secondaryKeys,
+                  it -> it.getSecondary().getZonesList())
+              .audit("secondary %s is told of changes", "secondary %s removed")
+              .exported();
+      case AUTO_PRIMARY ->
+          new SettingKind(Restore.REVOCABLE, FeatureLevel.HTTP)
+              .audit("autoprimary %s added", "autoprimary %s removed")
+              .exported();
+      case VIEW ->
+          new SettingKind(Restore.REVOCABLE, FeatureLevel.VIEWS)
+              .affects(Effect.ACCESS)
+              .refersTo(
+                  withName("view %s"),
+                  it -> it.getView().getClientsList().stream().map(ViewMatch::getKey),
+                  NO_ZONES)
+              .audit(SettingTexts::view, "view %s deleted")
+              .exported();
+      case PRIVATE_ZONE ->
+          new SettingKind(Restore.SAVED_OR_NEWEST, FeatureLevel.VIEWS)
+              .named(SettingKinds::isZone)
+              .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
+              .affects(Effect.ACCESS)
+              .audit("zone %s is private", "zone %s is no longer private")
+              .exported();
+      case ZONE_METADATA ->
+          new SettingKind(Restore.REVOCABLE, FeatureLevel.HTTP)
+              .ownedBy(SettingKey::getName, Lifetime.ENDS_WITH_ZONE)
+              .affects(Effect.ACCESS)
+              .refersTo(withName("zone %s"), SettingKinds::metadataKeys, NO_ZONES)
+              .audit(
+                  (_, now) ->
+                      SettingTexts.zone(
+                          now,
+                          "has the metadata " + new MetadataEntries(now.getZoneMetadata()).all()),
+                  "zone %s has no metadata any longer")
+              .exported();
+      case FOLLOWED_ZONE ->
+          new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
+              .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
+              .audit(
+                  (_, now) ->
+                      SettingTexts.zone(
+                          now, "follows its file at " + now.getFollowedZone().getNode()),
+                  "zone %s follows no file any longer");
+      case PRIMARY_SOURCE ->
+          new SettingKind(Restore.AS_SAVED, FeatureLevel.TRANSFERS)
+              .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
+              .affects(Effect.EDITS)
+              .refersTo(
+                  SettingTexts::secondaryZone,
+                  it -> Stream.of(it.getPrimarySource().getKey()),
+                  NO_ZONES)
+              .audit(SettingTexts::source, "zone %s comes from no primary any longer")
+              .exported();
+      case FOLLOWED_CATALOG ->
+          new SettingKind(Restore.AS_SAVED, FeatureLevel.TRANSFERS)
+              .named(SettingKinds::isZone)
+              .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
+              .audit((_, now) -> SettingTexts.catalog(now), "catalog %s is not followed any longer")
+              .exported();
+      case CATALOG_TEMPLATE ->
+          new SettingKind(Restore.AS_SAVED, FeatureLevel.TRANSFERS)
+              .refersTo(
+                  withName("catalog template %s"),
+                  it -> Stream.of(it.getCatalogTemplate().getKey()),
+                  NO_ZONES)
+              .audit("template %s of catalogs set", "template %s of catalogs removed")
+              .exported();
+      case OFFERED_CATALOG ->
+          new SettingKind(Restore.AS_SAVED, FeatureLevel.TRANSFERS)
+              .named(SettingKinds::isZone)
+              .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
+              .affects(Effect.EDITS)
+              .refersTo(
+                  withName("catalog %s"), NO_KEYS, it -> it.getOfferedCatalog().getZonesList())
+              .audit("catalog %s lists this swarm's zones", "catalog %s is not kept any longer")
+              .exported();
+      // The DS records in the parent zones refer to the newest keys.
+      case SIGNED_ZONE ->
+          new SettingKind(Restore.NEWEST, FeatureLevel.SIGNING)
+              .ownedBy(SettingKey::getName, Lifetime.RETAINED)
+              .affects(Effect.EDITS)
+              .audit(SettingTexts::signed, "zone %s is signed no longer")
+              .exportedWithout(it -> it.getSignedZoneBuilder().clearKeys().clearPlannedKeys());
+      case DELETED_ZONE_KEYS ->
+          new SettingKind(Restore.NEWEST, FeatureLevel.DNSSEC_SAFETY)
+              .ownedBy(SettingKey::getName, Lifetime.RETAINED)
+              .affects(Effect.EDITS)
+              .audit(SettingTexts::retainedKeys, "");
+      case SIGNING_POLICY ->
+          new SettingKind(Restore.NEWEST, FeatureLevel.SIGNING)
+              .affects(Effect.EDITS)
+              .audit("policy %s for signing set", "policy %s for signing removed")
+              .exported();
+      case KEY_SEAL -> new SettingKind(Restore.NEWEST, FeatureLevel.SIGNING);
+      case POOL, STEERING_POLICY ->
+          new SettingKind(Restore.AS_SAVED, FeatureLevel.STEERING)
+              .ownedBy(SteeringSettings::zone, Lifetime.RETAINED)
+              .affects(Effect.EDITS)
+              .audit(
+                  (_, now) -> SettingTexts.steering(now),
+                  it -> SettingTexts.steeringSubject(it) + " deleted")
+              .exported();
+    };
+  }
+
+  private static boolean isZone(String name) {
+    try {
+      return ZoneId.parse(name).toString().equals(name);
+    } catch (IllegalArgumentException _) {
+      return false;
+    }
+  }
+
+  private static Stream<String> secondaryKeys(Setting setting) {
+    var server = setting.getSecondary();
+    return Stream.concat(
+        Stream.of(server.getKey()),
+        server.getKeyOverridesList().stream().map(Secondary.KeyOverride::getKey));
+  }
+
+  private static Stream<String> metadataKeys(Setting setting) {
+    return Stream.of(MetadataEntries.TRANSFER_KEYS, MetadataEntries.UPDATE_KEYS)
+        .flatMap(kind -> new MetadataEntries(setting.getZoneMetadata()).keys(kind).stream());
+  }
+}

@@ -1,0 +1,86 @@
+package io.swarmdns.authority.settings;
+
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.zone.name.ZoneId;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Finds the settings that refer to TSIG keys and views, as [SettingKinds] declares.
+public record SettingReferences(Settings settings) {
+  /// Maps each TSIG key and view to descriptions of its users, such as `grant 3`.
+  public Map<SettingKey, Set<String>> users() {
+    var users = new HashMap<SettingKey, Set<String>>();
+    for (var setting :
+        SettingKinds.where(row -> row.hasReferences).stream()
+            .map(settings::all)
+            .flatMap(List::stream)
+            .toList()) {
+      var kind = SettingKinds.of(setting.getKey().getKind());
+      var views =
+          kind.namedZones.apply(setting).stream()
+              .map(zone -> Settings.key(Kind.VIEW, ZoneId.viewOf(zone)));
+      Stream.concat(tsigKeys(setting), views)
+          .forEach(key ->
+              users
+                  .computeIfAbsent(key, _ -> new LinkedHashSet<>())
+                  .add(kind.description.apply(setting)));
+    }
+    return users;
+  }
+
+  public List<String> usersOf(SettingKey key) {
+    return List.copyOf(users().getOrDefault(key, Set.of()));
+  }
+
+  private static Stream<SettingKey> tsigKeys(Setting setting) {
+    return SettingKinds.of(setting.getKey().getKind())
+        .tsigKeys
+        .apply(setting)
+        .filter(name -> !name.isEmpty())
+        .map(name -> Settings.key(Kind.TSIG_KEY, name));
+  }
+
+  /// Returns the reference that a change would break. The handlers check this too, but cannot see
+  /// concurrent changes.
+  public Optional<String> violation(SettingsChange change) {
+    var added = change.getSetList().stream().flatMap(this::addedKeys).toList();
+    if (added.isEmpty() && !change.getRemovesOnlyUnused()) {
+      return Optional.empty();
+    }
+    var next = new SettingReferences(settings.with(change));
+    var missing =
+        added.stream()
+            .filter(key -> !next.settings.byKey().containsKey(key))
+            .map(key -> "TSIG key " + key.getName() + " does not exist; see swarmctl key list");
+    var used =
+        change.getRemoveList().stream()
+            .filter(_ -> change.getRemovesOnlyUnused())
+            .flatMap(key ->
+                next.usersOf(key).stream()
+                    .map(user ->
+                        "the setting '"
+                            + SettingsValidator.text(key)
+                            + "' is still used by "
+                            + user));
+    return Stream.concat(missing, used).findFirst();
+  }
+
+  /// A forced deletion leaves references behind. They may stay, and a catalog passes them on to its
+  /// members.
+  private Stream<SettingKey> addedKeys(Setting setting) {
+    return tsigKeys(setting)
+        .filter(key ->
+            !setting.getPrimarySource().hasMember()
+                && Stream.ofNullable(settings.byKey().get(setting.getKey()))
+                    .flatMap(SettingReferences::tsigKeys)
+                    .noneMatch(key::equals));
+  }
+}

@@ -1,0 +1,229 @@
+package io.swarmdns.authority.settings;
+
+import io.swarmdns.proto.ApiKey;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SignedZone;
+import io.swarmdns.proto.SigningKey;
+import io.swarmdns.zone.sign.KeyData;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/// The audit texts of [SettingKinds] that depend on a setting's value.
+final class SettingTexts {
+  private SettingTexts() {}
+
+  static String zone(Setting setting, String fact) {
+    return "zone " + name(setting) + " " + fact;
+  }
+
+  private static String name(Setting setting) {
+    return setting.getKey().getName();
+  }
+
+  static String group(Setting setting) {
+    var group = setting.getPlacedGroup();
+    return "placement group "
+        + name(setting)
+        + (group.hasRecovery()
+            ? " recovered at " + group.getNodes(0)
+            : " is held by " + String.join(", ", group.getNodesList()));
+  }
+
+  static String view(Optional<Setting> before, Setting now) {
+    return "view "
+        + name(now)
+        + (before.isEmpty() ? " created: " : " changed: ")
+        + ViewText.of(now.getView());
+  }
+
+  static String retainedKeys(Optional<Setting> before, Setting now) {
+    return before.isPresent() && now.getSignedZone().getSuperseded()
+        ? ""
+        : zone(now, "is deleted, and its DNSSEC keys are retained");
+  }
+
+  /// Names a catalog once instead of each of its member zones.
+  static String secondaryZone(Setting setting) {
+    var catalog = setting.getPrimarySource().getMember().getCatalog();
+    return catalog.isEmpty() ? "zone " + name(setting) : "catalog " + catalog;
+  }
+
+  static String steeringSubject(Setting setting) {
+    var key = setting.getKey();
+    var zone = SteeringSettings.zone(key);
+    var unowned = SteeringSettings.key(key.getKind(), "", SteeringSettings.name(key));
+    return (zone.isEmpty() ? "" : "zone " + zone + " ") + SteeringSettings.describe(unowned);
+  }
+
+  static String steering(Setting setting) {
+    if (!SteeringSettings.isLive(setting)) {
+      return steeringSubject(setting) + " disabled, because the zone is deleted";
+    }
+    return steeringSubject(setting) + " set: " + SteeringText.of(setting.getSteering());
+  }
+
+  static String removedApiKey(ApiKey key) {
+    if (!key.getInvitedBy().isEmpty()) {
+      return lowerCase(key.getPurpose()) + " of " + key.getCreatedBy() + " removed";
+    }
+    return key.getPurpose() == ApiKey.Purpose.PROGRAM
+        ? "API key " + key.getName() + " revoked"
+        : "";
+  }
+
+  static String apiKey(ApiKey key) {
+    if (key.getPurpose() == ApiKey.Purpose.LINK && !key.getInvitedBy().isEmpty()) {
+      return "link for %s created: %s of %s until %s"
+          .formatted(
+              key.getCreatedBy(),
+              lowerCase(key.getLevel()),
+              key.getZonesCount() == 0 ? "all zones" : String.join(", ", key.getZonesList()),
+              Instant.ofEpochMilli(key.getSessionExpiresMillis()));
+    }
+    return switch (key.getPurpose()) {
+      case LINK -> "a link to the page made";
+      case SESSION -> "signed in to the page as " + lowerCase(key.getLevel());
+      case PROGRAM, UNRECOGNIZED ->
+          "API key " + key.getName() + " made: " + lowerCase(key.getLevel());
+    };
+  }
+
+  static String key(Optional<Setting> before, Setting now) {
+    return "key "
+        + name(now)
+        + before
+            .map(old ->
+                old.getTsigKey().getSecret().equals(now.getTsigKey().getSecret())
+                    ? ": its secret was shown"
+                    : " replaced")
+            .orElse(" made");
+  }
+
+  static String signed(Optional<Setting> before, Setting setting) {
+    var name = name(setting);
+    var now = setting.getSignedZone();
+    if (before.isEmpty()) {
+      return "zone " + name + (now.getDormant() ? " has an unused DNSSEC key" : " is signed");
+    }
+    var then = before.get().getSignedZone();
+    if (then.getEnding() != now.getEnding()) {
+      return "signing of zone " + name + (now.getEnding() ? " is to end" : " is to go on");
+    }
+    if (!manualKeys(then).equals(manualKeys(now))) {
+      return now.getManual()
+          ? "the DNSSEC keys of zone " + name + " are set to " + manualKeys(now)
+          : "the DNSSEC keys of zone " + name + " are managed automatically";
+    }
+    return now.getKeysCount() > then.getKeysCount() ? "zone " + name + " has another key" : "";
+  }
+
+  private static List<String> manualKeys(SignedZone zone) {
+    return zone.getKeysList().stream()
+        .filter(SigningKey::hasManual)
+        .map(SettingTexts::manualKey)
+        .toList();
+  }
+
+  private static String manualKey(SigningKey key) {
+    return KeyData.tag(
+            KeyData.of(key.getFlags(), key.getAlgorithm(), key.getPublicKey().toByteArray()))
+        + (key.getManual().getActive() ? " active" : " inactive")
+        + (key.getManual().getPublished() ? "" : " unpublished");
+  }
+
+  static String catalog(Setting setting) {
+    int removals = setting.getFollowedCatalog().getRemovalsAllowed();
+    return "catalog "
+        + name(setting)
+        + (removals == 0 ? " is followed" : " may delete " + removals + " zones at once");
+  }
+
+  static String grant(Setting setting) {
+    return (setting.getGrant().getException() ? "exception " : "grant ")
+        + setting.getKey().getName();
+  }
+
+  /// Describes a change of a zone's primary servers. A request to refresh the zone modifies the
+  /// same setting, but is not audited.
+  static String source(Optional<Setting> before, Setting setting) {
+    var now = setting.getPrimarySource();
+    boolean isNew =
+        before.filter(known -> known.getPrimarySource().getGiven() == now.getGiven()).isEmpty();
+    return isNew ? zone(setting, "comes from " + String.join(", ", now.getAddressesList())) : "";
+  }
+
+  static String policy(Optional<Setting> old, Setting setting) {
+    var before = old.orElse(Setting.getDefaultInstance()).getSwarm();
+    var now = setting.getSwarm();
+    if (before.getBackupsAsked() != now.getBackupsAsked()) {
+      return "a backup was asked for";
+    }
+    if (before.getHmacMd5Allowed() != now.getHmacMd5Allowed()) {
+      return "hmac-md5 TSIG keys are " + (now.getHmacMd5Allowed() ? "allowed" : "denied");
+    }
+    if (before.getWantedVoters() != now.getWantedVoters()) {
+      return "the wanted number of voters is " + now.getWantedVoters();
+    }
+    if (before.getGuarded() != now.getGuarded()) {
+      return now.getGuarded()
+          ? "witnesses and backup nodes change nothing beyond themselves"
+          : "who may open the socket of any node is an owner";
+    }
+    if (!before.getZoneDefaults().equals(now.getZoneDefaults())) {
+      var defaults = now.getZoneDefaults();
+      return "new zones have the name servers "
+          + String.join(", ", defaults.getNameServersList())
+          + (defaults.getDatedSerials() ? "; serials are dates" : "");
+    }
+    return "new zones go into "
+        + (now.getPlacedGroups() == 0 ? "group 0" : now.getPlacedGroups() + " groups")
+        + (now.getCopies() == 0 ? "" : ", on " + now.getCopies() + " nodes each");
+  }
+
+  static String node(Optional<Setting> before, Setting setting) {
+    var name = name(setting);
+    var now = setting.getNode();
+    if (before.isEmpty()) {
+      return "node " + name + " enrolled as " + lowerCase(now.getRole());
+    }
+    return before.get().getNode().getDraining() == now.getDraining()
+        ? "" // only the node's key was recorded
+        : "node " + name + (now.getDraining() ? " drains" : " is in service");
+  }
+
+  static String token(Setting setting) {
+    var token = setting.getToken();
+    return "token "
+        + name(setting)
+        + (token.getUsedByNode().isEmpty()
+            ? " made, for a " + lowerCase(token.getRole())
+            : " used by " + token.getUsedByNode());
+  }
+
+  static String administrator(Optional<Setting> before, Setting setting) {
+    var policy = setting.getAdmin();
+    return before.isPresent() // only the public key was recorded
+        ? ""
+        : "administrator "
+            + name(setting)
+            + " made: "
+            + lowerCase(policy.getLevel())
+            + (policy.getZonesCount() == 0
+                ? ""
+                : " of " + String.join(", ", policy.getZonesList()));
+  }
+
+  /// Describes the placement group to which a zone is assigned. Only the final assignment is
+  /// audited, not the intermediate steps of moving or creating the zone.
+  static String placed(Setting setting) {
+    var zone = setting.getPlacedZone();
+    boolean isStep = zone.hasMovesTo() || zone.hasMovesFrom() || !zone.getMaker().isEmpty();
+    return isStep ? "" : zone(setting, "is in placement group " + zone.getGroup());
+  }
+
+  private static String lowerCase(Enum<?> value) {
+    return value.name().toLowerCase(Locale.ROOT);
+  }
+}

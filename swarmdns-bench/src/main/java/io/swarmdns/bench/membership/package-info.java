@@ -1,0 +1,6 @@
+/// Benchmarks and soak tests of nodes that join, idle, fail or are upgraded. Start reading with
+/// [JoinBench].
+@NullMarked
+package io.swarmdns.bench.membership;
+
+import org.jspecify.annotations.NullMarked;

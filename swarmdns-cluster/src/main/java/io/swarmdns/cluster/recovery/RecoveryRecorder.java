@@ -1,0 +1,106 @@
+package io.swarmdns.cluster.recovery;
+
+import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.cluster.replica.GroupRecovery;
+import io.swarmdns.cluster.storage.ClusterFiles;
+import io.swarmdns.cluster.storage.LogLocation;
+import io.swarmdns.cluster.storage.RecoveryFile;
+import io.swarmdns.gossip.identity.Identity;
+import io.swarmdns.gossip.identity.NodeStatusClient;
+import io.swarmdns.gossip.log.LogMember;
+import io.swarmdns.gossip.log.ratis.LogLostException;
+import io.swarmdns.gossip.log.ratis.RatisRecovery;
+import io.swarmdns.proto.BranchPoint;
+import io.swarmdns.proto.RecoveryRecord;
+import io.swarmdns.proto.RecoveryState;
+import io.swarmdns.proto.StandingRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/// Records a run of `swarmdnsd recover` in the [RecoveryFile]. The record is written before the log
+/// is changed, so the node never runs as the only voter without it.
+record RecoveryRecorder(ClusterFiles files, Identity identity) {
+  /// Adds a record, unless an interrupted run has already added one.
+  void begin(Settings settings) throws IOException {
+    var file = new RecoveryFile(files);
+    if (file.state().getIncomplete() || files.isStandalone()) {
+      return;
+    }
+    var subject = identity.subject();
+    var end = RatisRecovery.end(files.log(), LogLocation.id(subject.cluster(), 0, 0));
+    var others =
+        end.members().stream()
+            .filter(member -> !PeerIds.node(member.peerId()).equals(subject.name()))
+            .toList();
+    var recovery =
+        RecoveryRecord.newBuilder()
+            .setId(UUID.randomUUID().toString())
+            .setNode(subject.name())
+            .setTimeMillis(System.currentTimeMillis())
+            .addAllLostVoters(lostVoters(others))
+            .putGroups(0, branchPoint(0, end));
+    for (var group : settings.groups().entrySet()) {
+      recovery.putGroups(
+          group.getKey(), branchPoint(group.getKey(), group.getValue().getFounding()));
+    }
+    var addresses = new TreeSet<>(file.state().getFormerMembersList());
+    others.forEach(member ->
+        RecoveryMonitor.controlAddress(member).ifPresent(at -> addresses.add(at.toString())));
+    file.write(
+        RecoveryState.newBuilder()
+            .addAllRecoveries(file.state().getRecoveriesList())
+            .addRecoveries(recovery)
+            .addAllFormerMembers(addresses)
+            .setIncomplete(true));
+  }
+
+  /// Allows the node to start again, and returns the lost voters.
+  List<String> complete() throws IOException {
+    var file = new RecoveryFile(files);
+    Files.deleteIfExists(files.rejoinRequest());
+    file.write(file.state().toBuilder().clearIncomplete());
+    return file.last().getLostVotersList();
+  }
+
+  /// A voter has survived if it is running and has no leader.
+  private List<String> lostVoters(List<LogMember> members) {
+    var client = new NodeStatusClient(identity, InstantSource.system());
+    return members.parallelStream()
+        .filter(member -> member.vote().isVoting())
+        .filter(member ->
+            RecoveryMonitor.controlAddress(member)
+                .flatMap(address ->
+                    client.standing(address, StandingRequest.newBuilder().setRecovery("")))
+                .filter(peer -> peer.node().equals(PeerIds.node(member.peerId())))
+                .filter(peer ->
+                    peer.reply().hasRecovery() && !peer.reply().getRecovery().getHasLeader())
+                .isEmpty())
+        .map(member -> PeerIds.node(member.peerId()))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private BranchPoint branchPoint(int group, int founding) throws IOException {
+    var copy = new GroupRecovery.Copy(group, founding, files.group(group, founding));
+    try {
+      return branchPoint(
+          founding, RatisRecovery.end(copy.log(), copy.logId(identity.subject().cluster())));
+    } catch (LogLostException _) {
+      return BranchPoint.newBuilder().setFounding(founding).build();
+    }
+  }
+
+  private static BranchPoint branchPoint(int founding, RatisRecovery.LogEnd end) {
+    return BranchPoint.newBuilder()
+        .setFounding(founding)
+        .setTerm(end.term())
+        .setNextIndex(end.index() + 1)
+        .build();
+  }
+}

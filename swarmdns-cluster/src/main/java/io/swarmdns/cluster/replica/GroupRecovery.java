@@ -1,0 +1,195 @@
+package io.swarmdns.cluster.replica;
+
+import io.swarmdns.authority.placement.GroupPlacement;
+import io.swarmdns.authority.placement.GroupQuorum;
+import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.authority.restore.RecoverySerials;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.backup.vault.Lineages;
+import io.swarmdns.cluster.storage.ClusterFiles;
+import io.swarmdns.cluster.storage.IncarnationFile;
+import io.swarmdns.cluster.storage.LogLocation;
+import io.swarmdns.cluster.storage.OfflineGroupState;
+import io.swarmdns.gossip.identity.PrivateFiles;
+import io.swarmdns.gossip.log.LogMember;
+import io.swarmdns.gossip.log.LogMember.Vote;
+import io.swarmdns.gossip.log.LogStatus;
+import io.swarmdns.gossip.log.ratis.LogSeeder;
+import io.swarmdns.gossip.log.ratis.RatisRecovery;
+import io.swarmdns.proto.PlacedGroup;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The local steps in the recovery of placement groups that have lost their quorum.
+///
+/// A recovery is a change of the cluster's settings ([GroupPlacement#recover]). Every holder then
+/// fences its copy of the old log: the copy is moved out of use, but not deleted. The chosen node
+/// starts the new log from the state of its fenced copy, with raised serials ([RecoverySerials]).
+public final class GroupRecovery {
+  private static final Logger LOG = LoggerFactory.getLogger(GroupRecovery.class);
+  private static final Pattern DIRECTORY_NAME = Pattern.compile("([0-9]{1,3})\\.([0-9]{1,9})");
+
+  /// The name of the marker file with which `swarmdnsd recover` requests the recovery of a group.
+  private static final String REQUEST = "recover";
+
+  private GroupRecovery() {}
+
+  /// A group's directory on this node.
+  public record Copy(int group, int founding, Path directory) {
+    public Path log() {
+      return directory.resolve("log");
+    }
+
+    public UUID logId(String cluster) {
+      return LogLocation.id(cluster, group, founding);
+    }
+  }
+
+  /// Returns the groups that this node has on disk, except group 0.
+  public static List<Copy> copies(ClusterFiles files) throws IOException {
+    if (!Files.isDirectory(files.groups())) {
+      return List.of();
+    }
+    try (var directories = Files.list(files.groups())) {
+      return directories
+          .flatMap(directory -> parse(directory).stream())
+          .sorted(Comparator.comparingInt(Copy::group))
+          .toList();
+    }
+  }
+
+  static Optional<Copy> parse(Path directory) {
+    var name = DIRECTORY_NAME.matcher(directory.getFileName().toString());
+    return name.matches()
+        ? Optional.of(
+            new Copy(Integer.parseInt(name.group(1)), Integer.parseInt(name.group(2)), directory))
+        : Optional.empty();
+  }
+
+  /// Moves the local copies of replaced logs to the directory of fenced groups. These logs must be
+  /// closed.
+  static void fence(ClusterFiles files, Settings settings) throws IOException {
+    for (var copy : copies(files)) {
+      if (copy.founding < settings.group(copy.group).getFounding()) {
+        setAside(files, copy, "has a new log");
+      }
+    }
+  }
+
+  /// Moves a closed copy to the directory of fenced groups.
+  static void setAside(ClusterFiles files, Copy copy, String reason) throws IOException {
+    PrivateFiles.makeDirectory(files.fencedGroups());
+    var target = files.fencedGroups().resolve(copy.directory.getFileName());
+    ClusterFiles.vacate(target);
+    Files.move(copy.directory, target);
+    LOG.warn(
+        "placement group {} {}. This node's copy of the old log was moved to"
+            + " {}; delete the copy once you have verified that no changes are missing",
+        copy.group,
+        reason,
+        target);
+  }
+
+  /// Creates the group's new log if this node was chosen for the recovery and the log does not
+  /// exist yet.
+  static void startLog(LocalGroup.Context context, LogLocation place, PlacedGroup placed)
+      throws IOException {
+    var node = context.shared().name();
+    if (!placed.hasRecovery()
+        || !placed.getNodes(0).equals(node)
+        || Files.exists(place.directory())) {
+      return;
+    }
+    int source = placed.getRecovery().getSourceFounding();
+    var directory = place.directory().getParent();
+    // After a crash the directory is either complete or absent.
+    var partial =
+        Files.createTempDirectory(Files.createDirectories(context.files().groups()), "partial");
+    var serials = new RecoverySerials(context.settings().get(), context.shared().clock().instant());
+    long seedIndex = Lineages.recoveredLogIndex(placed.getFounding());
+    try (var offline = new OfflineGroupState()) {
+      if (source > 0) {
+        var copy =
+            new Copy(
+                place.group(),
+                source,
+                context.files().fencedGroups().resolve(place.group() + "." + source));
+        RatisRecovery.replay(
+            copy.log(),
+            copy.logId(context.trust().identity().subject().cluster()),
+            offline.state());
+        raiseSerials(offline.state(), serials);
+      }
+      serials.marker().ifPresent(entry -> offline.state().apply(LogSeeder.TERM, seedIndex, entry));
+      var log = partial.resolve(place.directory().getFileName());
+      int incarnation =
+          new IncarnationFile(
+                  partial.resolve(place.incarnationFile().getFileName()), log, place.id())
+              .next(context.admission().predecessors());
+      var self =
+          new LogMember(
+              PeerIds.of(node, incarnation), context.options().host(), place.port(), Vote.VOTER);
+      LogSeeder.seed(log, place.id(), self, offline.state().snapshotWithoutUploads(), seedIndex);
+      LOG.warn(
+          "recovered placement group {} with {} zones",
+          place.group(),
+          offline.store().current().size());
+    }
+    Files.move(partial, directory, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private static void raiseSerials(GroupState state, RecoverySerials serials) {
+    for (byte[] entry : serials.entries(state)) {
+      state.apply(state.position().term(), state.position().index() + 1, entry);
+    }
+  }
+
+  /// Requests that the node recover a group at its next start, unless the group still has a quorum.
+  public static void request(Copy copy) throws IOException {
+    PrivateFiles.write(copy.directory.resolve(REQUEST), "");
+  }
+
+  /// Whether [#request] was called for the group in this directory.
+  static boolean isRequested(Path directory) {
+    return Files.exists(directory.resolve(REQUEST));
+  }
+
+  /// Executes a recovery request once gossip shows that the group has no leader. If the surviving
+  /// nodes form a quorum, the group is not recovered, because these nodes may have newer changes.
+  /// Blocks.
+  ///
+  /// @return true if the group was recovered or needs no recovery; false if the call must be
+  ///   repeated
+  static boolean execute(
+      Path directory, GroupQuorum quorum, LogStatus log, String node, SettingsWriter settingsWriter)
+      throws IOException, InterruptedException {
+    if (log.hasLeaderContact()) {
+      Files.deleteIfExists(directory.resolve(REQUEST));
+      return true;
+    }
+    if (!quorum.isLeaderless() || quorum.hasMajorityWithout("")) {
+      return false;
+    }
+    var source = quorum.sources().stream().findFirst().map(GroupQuorum.Holder::name).orElse(node);
+    int founding = quorum.placed().getFounding();
+    return settingsWriter.tryChange(
+            "node " + node,
+            settings ->
+                settings.group(quorum.group()).getFounding() == founding
+                    ? Optional.of(
+                        GroupPlacement.recover(settings, quorum.group(), source, founding))
+                    : Optional.empty())
+        instanceof SettingsWriter.Outcome.Committed;
+  }
+}
