@@ -177,7 +177,7 @@ public final class NotifyService implements GroupEvents.Listener {
   /// send NOTIFY for the pending zones.
   @Override
   public void leadershipChanged() {
-    for (int number : triggers.keySet()) {
+    for (int number : List.copyOf(triggers.keySet())) {
       if (!events.leads(number)) {
         Objects.requireNonNull(triggers.remove(number)).end();
         sender.forgetIf(zone -> zone.group() == number);
