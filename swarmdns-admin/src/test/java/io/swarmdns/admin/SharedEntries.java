@@ -28,7 +28,9 @@ public final class SharedEntries {
 
   public void elect(String node) {
     leader = node;
-    term++;
+    synchronized (this) {
+      term++;
+    }
     copies.forEach(TestLog::announceLeader);
   }
 }

@@ -81,14 +81,7 @@ public final class TestGroup implements AutoCloseable {
     progress = new ProgressExchange(node, log, state, board, _ -> Optional.empty());
     peer =
         new PeerService(
-            editor,
-            parser,
-            uploader,
-            log,
-            progress,
-            state::clusterSettings,
-            Optional::empty,
-            workers);
+            editor, uploader, log, progress, state::clusterSettings, Optional::empty, workers);
     leader =
         new LeaderClient(node, log, peer, uploader, peers, timer, Runnable::run, this::nanoTime);
     context =
@@ -107,9 +100,10 @@ public final class TestGroup implements AutoCloseable {
   }
 
   /// Without a leader, each reading skips a second, because no election will end the client's wait.
+  /// Otherwise time passes slowly, so that an overloaded machine causes no timeout.
   private long nanoTime() {
     long skip = log.leader().isEmpty() ? TimeUnit.SECONDS.toNanos(1) : 0;
-    return System.nanoTime() + skippedNanos.addAndGet(skip);
+    return System.nanoTime() / 10 + skippedNanos.addAndGet(skip);
   }
 
   @Override

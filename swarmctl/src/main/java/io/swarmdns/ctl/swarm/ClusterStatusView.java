@@ -153,9 +153,9 @@ final class ClusterStatusView {
     COLUMNS.fields(json, status);
     json.field("editable", isEditable(status));
     NodeColumns.COLUMNS.array(json, "nodes", NodeColumns.rows(status));
-    json.field("warnings", List.copyOf(status.getWarningsList()));
     WARNINGS.array(json, "warning_details", status.getWarningDetailsList());
     JOBS.array(json, "jobs", status.getJobsList());
+    json.field("warnings", List.copyOf(status.getWarningsList()));
     json.endObject().end();
   }
 }

@@ -27,6 +27,7 @@ import java.util.Optional;
 /// Any node can handle these calls, because the link between a zone and its file is stored in the
 /// cluster's settings.
 public record FollowFileHandler(AdminContext context) {
+  private static final long LIVE_TIMEOUT_MILLIS = 1000;
 
   /// Detaches a zone from the zone file or primary server that it follows, so that the zone can be
   /// edited. Has no effect on a zone that follows neither.
@@ -40,7 +41,16 @@ public record FollowFileHandler(AdminContext context) {
     if (adoption.isFromFile(zone)) {
       requireCommitted(adoption.release(actor.author(), zone));
     }
-    return context.changeIfNeeded(actor, now -> releaseChange(now, zone));
+    var done = context.changeIfNeeded(actor, now -> releaseChange(now, zone));
+    if (context.locator().groupOf(zone).orElse(0) != 0) {
+      // The client may send its first edit to another node, which must then know of the release.
+      var _ =
+          context
+              .rootGroup()
+              .waits()
+              .awaitAll(context.state().position().index(), LIVE_TIMEOUT_MILLIS);
+    }
+    return done;
   }
 
   private static void requireCommitted(EditOutcome outcome) {

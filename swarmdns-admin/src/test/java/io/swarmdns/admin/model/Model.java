@@ -1,6 +1,6 @@
 package io.swarmdns.admin.model;
 
-import io.swarmdns.admin.model.ModelRRset.Key;
+import io.swarmdns.admin.model.ModelRRset.RRsetKey;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
 import java.util.HashMap;
@@ -103,11 +103,11 @@ final class Model {
     return List.of(id.equals(REVERSE) ? "PTR" : "A", "TXT");
   }
 
-  static List<Key> keys(String id) {
+  static List<RRsetKey> keys(String id) {
     return owners(id).stream()
         .flatMap(owner ->
-            Stream.concat(plainTypes(id).stream(), Key.SOURCE_TYPES.stream())
-                .map(type -> new Key(owner, type)))
+            Stream.concat(plainTypes(id).stream(), RRsetKey.SOURCE_TYPES.stream())
+                .map(type -> new RRsetKey(owner, type)))
         .filter(key -> !key.isSource() || !(id.equals(REVERSE) || key.owner().equals(TARGET)))
         .toList();
   }
@@ -131,19 +131,19 @@ final class Model {
   }
 
   /// Returns an authored RRset, which an overlay may inherit.
-  ModelRRset get(String id, Key key) {
+  ModelRRset get(String id, RRsetKey key) {
     var zone = zone(id);
     if (!zone.isOverlay || zone.rrsets.containsKey(key)) {
       return zone.get(key);
     }
     boolean conflicts =
         (zone.source(key.owner()).isPresent() && !key.type().equals("TXT"))
-            || (key.isSource() && zone.rrsets.containsKey(new Key(key.owner(), "A")));
+            || (key.isSource() && zone.rrsets.containsKey(new RRsetKey(key.owner(), "A")));
     return conflicts ? ModelRRset.NONE : zone(BASE).get(key).withUpdateMark(false);
   }
 
   /// Writes an RRset. Deleting an override that hides nothing leaves no trace.
-  void put(String id, Key key, ModelRRset rrset) {
+  void put(String id, RRsetKey key, ModelRRset rrset) {
     var zone = zone(id);
     boolean isNeeded =
         zone.isOverlay
@@ -158,7 +158,7 @@ final class Model {
     }
   }
 
-  Optional<Key> source(String id, String owner) {
+  Optional<RRsetKey> source(String id, String owner) {
     return keys(id).stream()
         .filter(key -> key.owner().equals(owner) && key.isSource() && get(id, key).exists())
         .findFirst();
@@ -178,7 +178,7 @@ final class Model {
 
   /// Returns the records that a zone serves; empty for an ALIAS record that cannot be resolved,
   /// which keeps its former addresses.
-  Optional<Set<String>> answer(String id, Key key, Client client) {
+  Optional<Set<String>> answer(String id, RRsetKey key, Client client) {
     var source = source(id, key.owner()).filter(_ -> key.type().equals("A"));
     if (source.isEmpty()) {
       return Optional.of(
@@ -197,11 +197,11 @@ final class Model {
             : healthy.isEmpty() ? pool : healthy);
   }
 
-  private Optional<Set<String>> resolve(String id, Key alias) {
+  private Optional<Set<String>> resolve(String id, RRsetKey alias) {
     var origin = get(id, alias).records().iterator().next().substring(TARGET.length() + 1);
     return closest(
             origin, Client.trustedFor(id), target -> target.equals(id) || !zone(target).isPrivate)
-        .map(target -> get(target, new Key(TARGET, "A")).records())
+        .map(target -> get(target, new RRsetKey(TARGET, "A")).records())
         .filter(addresses -> !addresses.isEmpty());
   }
 
@@ -218,7 +218,8 @@ final class Model {
         .filter(id -> zones.containsKey(id) && (zone(REVERSE).isPrivate || !zone(id).isPrivate))
         .flatMap(id ->
             owners(id).stream()
-                .filter(host -> get(id, new Key(host, "A")).records().contains("192.0.2." + owner))
+                .filter(
+                    host -> get(id, new RRsetKey(host, "A")).records().contains("192.0.2." + owner))
                 .map(host -> host + "." + id))
         .collect(Collectors.toSet());
   }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.admin.model.ModelRRset.Key;
+import io.swarmdns.admin.model.ModelRRset.RRsetKey;
 import io.swarmdns.authority.settings.SteeringSettings;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.RRsetComment;
@@ -158,9 +158,9 @@ final class ModelChecks {
 
   private void checkContent(Model model, String id, ZoneVersion version) {
     var zone = model.zone(id);
-    var actual = new TreeMap<Key, ModelRRset>();
-    var overrides = new TreeSet<Key>();
-    var expected = new TreeMap<Key, ModelRRset>();
+    var actual = new TreeMap<RRsetKey, ModelRRset>();
+    var overrides = new TreeSet<RRsetKey>();
+    var expected = new TreeMap<RRsetKey, ModelRRset>();
     for (var rrset : read(id)) {
       if (!Set.of("SOA", "NS").contains(rrset.getType())) {
         actual.put(key(rrset.getOwner(), rrset.getType()), convert(rrset, version));
@@ -193,8 +193,8 @@ final class ModelChecks {
         "the forward zones of " + id);
   }
 
-  private static Key key(String owner, String type) {
-    return new Key(owner.substring(0, owner.indexOf('.')), type);
+  private static RRsetKey key(String owner, String type) {
+    return new RRsetKey(owner.substring(0, owner.indexOf('.')), type);
   }
 
   private static ModelRRset convert(NotedRRset rrset, ZoneVersion zone) {
@@ -238,7 +238,7 @@ final class ModelChecks {
     for (var owner : Model.owners(id)) {
       var name = owner + "." + Model.origin(id);
       model
-          .answer(id, new Key(owner, "A"), Model.Client.PARTNER)
+          .answer(id, new RRsetKey(owner, "A"), Model.Client.PARTNER)
           .ifPresent(expected ->
               assertEquals(
                   expected,

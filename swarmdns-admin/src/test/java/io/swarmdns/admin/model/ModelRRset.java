@@ -22,7 +22,7 @@ record ModelRRset(
   static final String SPELLED = "\"\\111ne\"";
 
   /// @param owner relative to the zone
-  record Key(String owner, String type) implements Comparable<Key> {
+  record RRsetKey(String owner, String type) implements Comparable<RRsetKey> {
     static final List<String> SOURCE_TYPES = List.of("POOL", "STEER", "ALIAS");
 
     boolean isSource() {
@@ -30,7 +30,7 @@ record ModelRRset(
     }
 
     @Override
-    public int compareTo(Key other) {
+    public int compareTo(RRsetKey other) {
       return toString().compareTo(other.toString());
     }
 

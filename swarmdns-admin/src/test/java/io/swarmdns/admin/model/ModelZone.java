@@ -1,6 +1,6 @@
 package io.swarmdns.admin.model;
 
-import io.swarmdns.admin.model.ModelRRset.Key;
+import io.swarmdns.admin.model.ModelRRset.RRsetKey;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -12,7 +12,7 @@ final class ModelZone {
   static final int LOST_GROUP = -1;
 
   /// In an overlay, only the overrides; an override without records hides an RRset.
-  final Map<Key, ModelRRset> rrsets = new TreeMap<>();
+  final Map<RRsetKey, ModelRRset> rrsets = new TreeMap<>();
 
   Set<String> ptrSources = Set.of();
   int group;
@@ -46,13 +46,13 @@ final class ModelZone {
     ptrSources = other.ptrSources;
   }
 
-  ModelRRset get(Key key) {
+  ModelRRset get(RRsetKey key) {
     return rrsets.getOrDefault(key, ModelRRset.NONE);
   }
 
-  Optional<Key> source(String owner) {
-    return Key.SOURCE_TYPES.stream()
-        .map(type -> new Key(owner, type))
+  Optional<RRsetKey> source(String owner) {
+    return RRsetKey.SOURCE_TYPES.stream()
+        .map(type -> new RRsetKey(owner, type))
         .filter(key -> get(key).exists())
         .findFirst();
   }
@@ -62,7 +62,7 @@ final class ModelZone {
     var owners =
         rrsets.keySet().stream()
             .filter(key -> get(key).exists() && (key.isSource() || key.type().equals("A")))
-            .map(Key::owner)
+            .map(RRsetKey::owner)
             .toList();
     return Set.copyOf(owners).size() < owners.size();
   }

@@ -1,6 +1,6 @@
 package io.swarmdns.admin.model;
 
-import io.swarmdns.admin.model.ModelRRset.Key;
+import io.swarmdns.admin.model.ModelRRset.RRsetKey;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.zone.name.ZoneId;
@@ -24,7 +24,7 @@ import org.xbill.DNS.Update;
 final class RecordOperations {
   private RecordOperations() {}
 
-  private static String rrset(Key key, Collection<String> records) {
+  private static String rrset(RRsetKey key, Collection<String> records) {
     return "owner: '%s' type: '%s' ttl_seconds: 60 records: %s"
         .formatted(key.owner(), key.type(), Step.list(records));
   }
@@ -38,7 +38,7 @@ final class RecordOperations {
   }
 
   /// Prefers RRsets that exist, so that operations meet each other's results.
-  private static Key key(Step step, String id, Predicate<Key> isEligible) {
+  private static RRsetKey key(Step step, String id, Predicate<RRsetKey> isEligible) {
     var keys = Model.keys(id).stream().filter(isEligible).toList();
     var first = step.pick(keys);
     var second = step.pick(keys);
@@ -59,13 +59,13 @@ final class RecordOperations {
     return records.stream().filter(each -> !removed.contains(each)).collect(Collectors.toSet());
   }
 
-  private static void putIfChanged(Step step, String id, Key key, ModelRRset next) {
+  private static void putIfChanged(Step step, String id, RRsetKey key, ModelRRset next) {
     if (!next.equals(step.before.get(id, key))) {
       step.model.put(id, key, next);
     }
   }
 
-  private static String set(Step step, String id, Key key) {
+  private static String set(Step step, String id, RRsetKey key) {
     var records = step.records(key);
     step.model.put(id, key, step.model.get(id, key).withRecords(records).withRestriction(false));
     return "set {" + rrset(key, records) + "}";
@@ -120,14 +120,14 @@ final class RecordOperations {
     return "remove_name: '" + owner + "'";
   }
 
-  private static List<Key> keysAt(String id, String owner) {
+  private static List<RRsetKey> keysAt(String id, String owner) {
     return Model.keys(id).stream().filter(key -> key.owner().equals(owner)).toList();
   }
 
   /// Replaces a name with a POOL, STEER or ALIAS record, sometimes with a zone-scoped credential.
   static void steer(Step step) {
     var id = step.zoneToEdit(_ -> true);
-    var key = key(step, id, Key::isSource);
+    var key = key(step, id, RRsetKey::isSource);
     step.skipIf(step.model.zone(id).isOverlay && step.model.hasUnresolvedAlias(Model.BASE));
     var operations = List.of(deleteName(step, id, key.owner()), set(step, id, key));
     if (step.oneIn(3)) {
@@ -156,7 +156,7 @@ final class RecordOperations {
         new ArrayList<>(List.of("remove_name: '%s' move_notes_to: '%s'".formatted(from, to)));
     for (var key : keysAt(id, from)) {
       var moved = step.before.get(id, key);
-      var target = new Key(to, key.type());
+      var target = new RRsetKey(to, key.type());
       if (!moved.equals(ModelRRset.NONE)) {
         step.skipIf(!step.before.get(id, target).equals(ModelRRset.NONE));
         step.model.put(id, key, ModelRRset.NONE);

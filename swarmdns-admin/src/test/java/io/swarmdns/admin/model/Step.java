@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.Message;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.TestNode;
-import io.swarmdns.admin.model.ModelRRset.Key;
+import io.swarmdns.admin.model.ModelRRset.RRsetKey;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
@@ -106,7 +106,7 @@ final class Step {
     return id;
   }
 
-  Set<String> records(Key key) {
+  Set<String> records(RRsetKey key) {
     return switch (key.type()) {
       case "A" -> some(List.of("192.0.2.1", "192.0.2.2", "192.0.2.3"));
       case "TXT" -> some(List.of(ModelRRset.STANDARD, "\"two\""));

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.model;
 
 import io.grpc.Status;
-import io.swarmdns.admin.model.ModelRRset.Key;
+import io.swarmdns.admin.model.ModelRRset.RRsetKey;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
 import io.swarmdns.proto.EndSigningRequest;
 import io.swarmdns.proto.ExportRequest;
@@ -31,7 +31,7 @@ final class ZoneOperations {
   }
 
   /// Draws the content of a zone file, which keeps about half of the present RRsets.
-  private static ModelZone file(Step step, String id, Predicate<Key> isAllowed) {
+  private static ModelZone file(Step step, String id, Predicate<RRsetKey> isAllowed) {
     var file = new ModelZone();
     for (var key : Model.keys(id)) {
       var records = step.records(key);

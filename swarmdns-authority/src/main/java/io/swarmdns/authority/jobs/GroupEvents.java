@@ -19,14 +19,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The one source of the events that the leader's jobs react to: changes of leadership, arrivals of
 /// zones, and changes of zones. Thread-safe.
 public final class GroupEvents {
+  private static final Logger LOG = LoggerFactory.getLogger(GroupEvents.class);
   private static final Duration RETRY = Duration.ofSeconds(1);
 
   private final GroupState rootState;
@@ -142,7 +146,7 @@ public final class GroupEvents {
           .filter(group -> leads(group.number()))
           .map(group -> group.store().current().get(id))
           .map(Zone::held)
-          .ifPresent(zone -> listeners.forEach(listener -> listener.zoneArrived(zone)));
+          .ifPresent(zone -> notifyListeners(listener -> listener.zoneArrived(zone)));
     }
   }
 
@@ -160,14 +164,25 @@ public final class GroupEvents {
     if (isNewLeadership || !now.equals(held)) {
       held = now;
       led = numbers;
-      listeners.forEach(Listener::groupsChanged);
+      notifyListeners(Listener::groupsChanged);
     }
     if (isNewLeadership) {
-      listeners.forEach(Listener::leadershipChanged);
+      notifyListeners(Listener::leadershipChanged);
       elected.forEach(
-          group -> listeners.forEach(listener -> listener.leadershipGained(group.context)));
+          group -> notifyListeners(listener -> listener.leadershipGained(group.context)));
     }
     return JobScheduler.NEVER;
+  }
+
+  /// A failure in one job must not withhold the event from the others.
+  private void notifyListeners(Consumer<Listener> event) {
+    for (var listener : listeners) {
+      try {
+        event.accept(listener);
+      } catch (RuntimeException e) {
+        LOG.error("internal error: a background job has missed an event; restart this node", e);
+      }
+    }
   }
 
   private HeldGroup watch(GroupContext context) {
@@ -175,7 +190,7 @@ public final class GroupEvents {
     context
         .store()
         .addListener((zone, before, after) ->
-            listeners.forEach(
+            notifyListeners(
                 listener -> listener.zoneChanged(context.number(), zone, before, after)));
     context.log().subscribe(group);
     return group;

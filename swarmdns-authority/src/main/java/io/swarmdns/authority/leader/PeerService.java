@@ -3,7 +3,6 @@ package io.swarmdns.authority.leader;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.ChangesetRefused;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.Editor;
@@ -44,7 +43,6 @@ import java.util.function.Supplier;
 public final class PeerService extends PeerGrpc.PeerImplBase {
 
   private final Editor editor;
-  private final ChangesetParser parser;
   private final Uploader uploader;
   private final ReplicatedLog log;
   private final ProgressExchange progress;
@@ -60,7 +58,6 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   /// @param sender runs the tasks that send replies; these tasks do not block
   public PeerService(
       Editor editor,
-      ChangesetParser parser,
       Uploader uploader,
       ReplicatedLog log,
       ProgressExchange progress,
@@ -68,7 +65,6 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
       Supplier<Optional<ClusterCa>> authority,
       Executor sender) {
     this.editor = editor;
-    this.parser = parser;
     this.uploader = uploader;
     this.log = log;
     this.progress = progress;

@@ -15,7 +15,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,8 +26,7 @@ import java.util.stream.Stream;
 /// The audit texts are stored, and the audit log's zone filter matches those that start with `zone
 /// ORIGIN`.
 public final class SettingKinds {
-  private static final Function<Setting, Stream<String>> NO_KEYS = _ -> Stream.empty();
-  private static final Function<Setting, List<String>> NO_ZONES = _ -> List.of();
+
   private static final Map<Kind, SettingKind> ROWS =
       Arrays.stream(Kind.values()).collect(Collectors.toMap(kind -> kind, SettingKinds::row));
   private static final List<Kind> DEPENDENT = where(row -> row.lifetime() != Lifetime.INDEPENDENT);
@@ -78,12 +76,16 @@ public final class SettingKinds {
               .audit((_, now) -> SettingTexts.token(now), "token %s removed");
       case ADMIN ->
           new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
-              .refersTo(withName("administrator %s"), NO_KEYS, it -> it.getAdmin().getZonesList())
+              .refersTo(
+                  withName("administrator %s"),
+                  _ -> Stream.empty(),
+                  it -> it.getAdmin().getZonesList())
               .audit(SettingTexts::administrator, "administrator %s revoked");
       // Misuse of a revoked key might be the reason for a restore.
       case API_KEY ->
           new SettingKind(Restore.NEWEST, FeatureLevel.HTTP)
-              .refersTo(withName("API key %s"), NO_KEYS, it -> it.getApiKey().getZonesList())
+              .refersTo(
+                  withName("API key %s"), _ -> Stream.empty(), it -> it.getApiKey().getZonesList())
               .audit(
                   (before, now) -> before.isPresent() ? "" : SettingTexts.apiKey(now.getApiKey()),
                   it -> SettingTexts.removedApiKey(it.getApiKey()))
@@ -150,7 +152,7 @@ public final class SettingKinds {
               .refersTo(
                   withName("view %s"),
                   it -> it.getView().getClientsList().stream().map(ViewMatch::getKey),
-                  NO_ZONES)
+                  _ -> List.of())
               .audit(SettingTexts::view, "view %s deleted")
               .exported();
       case PRIVATE_ZONE ->
@@ -164,7 +166,7 @@ public final class SettingKinds {
           new SettingKind(Restore.REVOCABLE, FeatureLevel.HTTP)
               .ownedBy(SettingKey::getName, Lifetime.ENDS_WITH_ZONE)
               .affects(Effect.ACCESS)
-              .refersTo(withName("zone %s"), SettingKinds::metadataKeys, NO_ZONES)
+              .refersTo(withName("zone %s"), SettingKinds::metadataKeys, _ -> List.of())
               .audit(
                   (_, now) ->
                       SettingTexts.zone(
@@ -187,7 +189,7 @@ public final class SettingKinds {
               .refersTo(
                   SettingTexts::secondaryZone,
                   it -> Stream.of(it.getPrimarySource().getKey()),
-                  NO_ZONES)
+                  _ -> List.of())
               .audit(SettingTexts::source, "zone %s comes from no primary any longer")
               .exported();
       case FOLLOWED_CATALOG ->
@@ -201,7 +203,7 @@ public final class SettingKinds {
               .refersTo(
                   withName("catalog template %s"),
                   it -> Stream.of(it.getCatalogTemplate().getKey()),
-                  NO_ZONES)
+                  _ -> List.of())
               .audit("template %s of catalogs set", "template %s of catalogs removed")
               .exported();
       case OFFERED_CATALOG ->
@@ -210,7 +212,9 @@ public final class SettingKinds {
               .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
               .affects(Effect.EDITS)
               .refersTo(
-                  withName("catalog %s"), NO_KEYS, it -> it.getOfferedCatalog().getZonesList())
+                  withName("catalog %s"),
+                  _ -> Stream.empty(),
+                  it -> it.getOfferedCatalog().getZonesList())
               .audit("catalog %s lists this swarm's zones", "catalog %s is not kept any longer")
               .exported();
       // The DS records in the parent zones refer to the newest keys.

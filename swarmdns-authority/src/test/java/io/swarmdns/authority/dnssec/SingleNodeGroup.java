@@ -76,8 +76,7 @@ final class SingleNodeGroup {
     never.shutdown();
     var progress = new ProgressExchange(NODE, log, state, board, _ -> Optional.empty(), never);
     var peer =
-        new PeerService(
-            editor, parser, uploader, log, progress, state::settings, Optional::empty, never);
+        new PeerService(editor, uploader, log, progress, state::settings, Optional::empty, never);
     var leader =
         new LeaderClient(NODE, log, peer, uploader, _ -> Optional.empty(), never, Runnable::run);
     return new GroupContext(

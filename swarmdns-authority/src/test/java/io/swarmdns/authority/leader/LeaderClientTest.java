@@ -135,8 +135,7 @@ final class LeaderClientTest {
     var progress =
         new ProgressExchange("a", log, state, new ProgressTracker(), _ -> Optional.empty());
     var here =
-        new PeerService(
-            editor, parser, uploader, log, progress, state::settings, Optional::empty, workers);
+        new PeerService(editor, uploader, log, progress, state::settings, Optional::empty, workers);
     return new LeaderClient(
         "a",
         log,

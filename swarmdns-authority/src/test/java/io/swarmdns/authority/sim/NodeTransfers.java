@@ -69,8 +69,7 @@ final class NodeTransfers {
         new ProgressExchange(node.name(), log, state, board, _ -> Optional.empty(), silent);
     silent.end();
     var peer =
-        new PeerService(
-            editor, parser, uploader, log, progress, state::settings, Optional::empty, timer);
+        new PeerService(editor, uploader, log, progress, state::settings, Optional::empty, timer);
     var leader =
         new LeaderClient(
             node.name(),

@@ -15,6 +15,7 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.Prefix;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -48,22 +49,27 @@ public final class LaterRevocations {
   LaterRevocations(Settings restored, Settings newest) {
     this.restored = restored;
     this.newest = newest;
-    for (var kind : SettingKinds.where(row -> row.restore() == SettingKind.Restore.REVOCABLE)) {
-      switch (kind) {
-        case GRANT -> {
+    // The commands must work in this order: a key, for example, can only be deleted after its
+    // grants.
+    var finders = new LinkedHashMap<Kind, Runnable>();
+    finders.put(
+        Kind.GRANT,
+        () -> {
           findGrants();
           findExceptions();
-        }
-        case VIEW -> findViews();
-        case TSIG_KEY -> findTsigKeys();
-        case ZONE_METADATA -> findMetadata();
-        case AUTO_PRIMARY -> findAutoPrimaries();
-        case BACKUP_RECIPIENT -> findRecipients();
-        case SWARM -> findPolicy();
-        default ->
-            throw new IllegalStateException("the revocations of " + kind + " are not defined");
-      }
+        });
+    finders.put(Kind.VIEW, this::findViews);
+    finders.put(Kind.TSIG_KEY, this::findTsigKeys);
+    finders.put(Kind.ZONE_METADATA, this::findMetadata);
+    finders.put(Kind.AUTO_PRIMARY, this::findAutoPrimaries);
+    finders.put(Kind.BACKUP_RECIPIENT, this::findRecipients);
+    finders.put(Kind.SWARM, this::findPolicy);
+    if (!finders
+        .keySet()
+        .containsAll(SettingKinds.where(row -> row.restore() == SettingKind.Restore.REVOCABLE))) {
+      throw new IllegalStateException("the revocations of a kind of setting are not defined");
     }
+    finders.values().forEach(Runnable::run);
   }
 
   public List<Revocation> list() {

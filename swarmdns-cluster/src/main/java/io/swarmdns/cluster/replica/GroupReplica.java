@@ -223,8 +223,7 @@ public final class GroupReplica implements AutoCloseable {
     var memory = new MemoryAdmission(MemoryGuard.INSTANCE, progress::memoryReports);
     var uploader = new Uploader(editor, parser, state, store.hasher(), shared.workers(), memory);
     var service =
-        new PeerService(
-            editor, parser, uploader, log, progress, settings, authority, senderExecutor);
+        new PeerService(editor, uploader, log, progress, settings, authority, senderExecutor);
     var leader =
         new LeaderClient(
             shared.name(), log, service, uploader, stubs, shared.timer(), senderExecutor);

@@ -1,6 +1,5 @@
 package io.swarmdns.cluster.replica;
 
-import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.gossip.identity.PrivateFiles;

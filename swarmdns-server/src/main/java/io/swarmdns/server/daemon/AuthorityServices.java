@@ -44,8 +44,6 @@ import io.swarmdns.cluster.request.RequestForwarder;
 import io.swarmdns.cluster.request.TransferProxyService;
 import io.swarmdns.cluster.request.UpdateForwardHandler;
 import io.swarmdns.cluster.request.UpdateHandler;
-import io.swarmdns.cluster.status.Metric;
-import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.server.observe.SecondarySummary;
 import io.swarmdns.zone.store.ServedZones;
@@ -280,14 +278,6 @@ final class AuthorityServices {
 
   List<JobScheduler.JobStatus> jobs() {
     return jobStatus.get();
-  }
-
-  void collectJobMetrics(MetricSamples samples) {
-    for (var job : jobs()) {
-      samples.add(Metric.JOB_BACKLOG, job.backlog(), job.name());
-      job.sinceLastSuccess()
-          .ifPresent(age -> samples.addSeconds(Metric.JOB_SUCCESS_AGE, age, job.name()));
-    }
   }
 
   /// The zones from which this node answers queries.

@@ -18,6 +18,7 @@ import io.swarmdns.server.observe.BackupMetrics;
 import io.swarmdns.server.observe.ClusterMetrics;
 import io.swarmdns.server.observe.ClusterReadiness;
 import io.swarmdns.server.observe.HealthMetrics;
+import io.swarmdns.server.observe.JobMetrics;
 import io.swarmdns.server.observe.Metrics;
 import io.swarmdns.server.observe.NodeMetrics;
 import io.swarmdns.server.observe.PlaceholderMonitor;
@@ -177,7 +178,7 @@ public final class Node implements AutoCloseable {
             () -> mode.tasks().flatMap(ClusterTasks::backupSummary),
             () -> mode.tasks().flatMap(ClusterTasks::backups).map(BackupScheduler::journals)));
     sources.add(
-        samples -> mode.tasks().ifPresent(tasks -> tasks.servers().collectJobMetrics(samples)));
+        new JobMetrics(() -> mode.tasks().map(tasks -> tasks.servers().jobs()).orElse(List.of())));
     sources.add(
         new TransferMetrics(
             () -> mode.tasks().flatMap(tasks -> tasks.servers().secondarySummary()),

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.admin.http.ApiMetrics;
 import io.swarmdns.authority.health.CheckStatus;
 import io.swarmdns.authority.health.Verdict;
+import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.leader.EditCounts;
 import io.swarmdns.cluster.health.KnownPool;
 import io.swarmdns.cluster.health.PoolReport;
@@ -132,6 +133,8 @@ class MetricsTest {
               new BackupMetrics(
                   () -> Optional.of(backups),
                   () -> Optional.of(new JournalSummary(2_500, 4711, 1))),
+              new JobMetrics(() ->
+                  List.of(new JobScheduler.JobStatus("signing", Optional.of(Duration.ZERO), 2))),
               new RequestMetrics(),
               new HealthMetrics(() -> health),
               new TransferMetrics(
