@@ -27,6 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 class LifeCycleModelTest {
   private static final int SEEDS_IN_CI = 48;
 
+  /// These seeds reach rare combinations, for as long as the generators stay the same.
+  private static final long[] RARE_SEEDS = {631, 1838, 1952, 2467};
+
   /// A run often waits for other threads, so several runs share the processors.
   private static final int PARALLEL_RUNS = 4;
 
@@ -42,7 +45,7 @@ class LifeCycleModelTest {
     Set<Enum<?>> seen = ConcurrentHashMap.newKeySet();
     var failures = new CopyOnWriteArrayList<Throwable>();
     try (var runs = Executors.newFixedThreadPool(PARALLEL_RUNS)) {
-      LongStream.range(first, first + count)
+      LongStream.concat(LongStream.range(first, first + count), LongStream.of(RARE_SEEDS))
           .forEach(seed ->
               runs.execute(() -> {
                 try {

@@ -91,13 +91,8 @@ final class RestoreOperations {
                     && step.model.zone(id).group == ModelCluster.LAST_GROUP)
             .toList();
     step.skipIf(lost.isEmpty());
-    // A secondary zone may be transferred again first, and then has no notes.
-    step.skipIf(
-        lost.stream()
-            .map(step.model::zone)
-            .filter(zone -> zone.isSecondary)
-            .flatMap(zone -> zone.rrsets.values().stream())
-            .anyMatch(rrset -> !rrset.equals(ModelRRset.NONE.withRecords(rrset.records()))));
+    // The restore of a secondary zone would race with its next transfer.
+    step.skipIf(lost.stream().anyMatch(id -> step.model.zone(id).isSecondary));
     var backup = ModelBackup.take(step);
     step.cluster.loseLastGroup();
     var at = step.cluster.node(step.at.name).node;

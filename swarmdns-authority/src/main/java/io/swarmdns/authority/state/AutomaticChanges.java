@@ -47,7 +47,9 @@ public final class AutomaticChanges {
       GroupContents state, SubmitRequest request, ZoneVersion text, Reach reach) {
     try (var zone = state.store.lease(text.id()).orElse(null)) {
       var current = Optional.ofNullable(zone).map(Lease::get);
-      var next = DerivedData.carryOver(text, current, reach, state.store.hasher());
+      var next =
+          DerivedData.carryOver(
+              text, current, reach, request.getFromBackup(), state.store.hasher());
       if (next.isSigned() && !state.isSignedHere(next.id())) {
         return next; // The cluster could not sign the derived records.
       }

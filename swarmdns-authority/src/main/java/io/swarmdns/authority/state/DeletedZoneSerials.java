@@ -28,13 +28,16 @@ public record DeletedZoneSerials(Settings cluster) {
   ///
   /// @param others the other groups that this node holds
   public IntStream outside(int group, ZoneId zone, Stream<? extends GroupContents> others) {
-    var stored =
-        cluster.get(Kind.DELETED_ZONE_SERIAL, zone.toString()).stream()
-            .map(Setting::getDeletedZoneSerial)
-            .filter(last -> last.getGroup() != group);
+    var stored = stored(zone).stream().filter(last -> last.getGroup() != group);
     return IntStream.concat(
         stored.mapToInt(DeletedZoneSerial::getSerial),
         others.flatMap(other -> other.deletedZone(zone).stream()).mapToInt(DeletedZone::serial));
+  }
+
+  Optional<DeletedZoneSerial> stored(ZoneId zone) {
+    return cluster
+        .get(Kind.DELETED_ZONE_SERIAL, zone.toString())
+        .map(Setting::getDeletedZoneSerial);
   }
 
   /// Returns the setting that stores a zone's last serial; empty if older nodes do not support it.

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.authority.health.Verdict;
 import io.swarmdns.authority.settings.DeletedZoneKeys;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.proto.DeletedZoneSerial;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.RRsetChange;
@@ -259,7 +260,15 @@ public abstract sealed class GroupContents permits GroupState {
   /// Returns the serial that a new zone must exceed, because a zone of the same name was deleted
   /// from any placement group. Empty if the zone exists, or if no such zone is known.
   public Optional<Integer> deletedSerial(ZoneId zone) {
-    var here = deletedZone(zone).stream().map(DeletedZone::serial);
+    // A group that was lost and restored no longer knows its own deletions.
+    var here =
+        deletedZone(zone)
+            .map(DeletedZone::serial)
+            .or(() ->
+                new DeletedZoneSerials(clusterSettings())
+                    .stored(zone)
+                    .map(DeletedZoneSerial::getSerial))
+            .stream();
     return Stream.concat(here, deletedElsewhere.apply(zone).boxed())
         .reduce(SerialArithmetic::higher)
         .filter(_ -> !has(zone));

@@ -7,6 +7,7 @@ import io.swarmdns.authority.submit.TransferSubmitter;
 import io.swarmdns.zone.canonical.ZoneDiff;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.sign.SigningPlan;
+import io.swarmdns.zone.store.NoteRule;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.Soa;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -77,6 +78,9 @@ record InlineSignedZone(OptionalInt primarySerial, GroupContext group, ZoneLocks
   /// Whether two versions are equal apart from their serials and the DNSSEC records that the signer
   /// maintains.
   static boolean hasSameData(ZoneVersion local, ZoneVersion remote) {
+    if (hasPrimaryOnlyNotes(local) != hasPrimaryOnlyNotes(remote)) {
+      return false;
+    }
     boolean[] same = {true};
     ZoneDiff.each(
         local,
@@ -86,6 +90,11 @@ record InlineSignedZone(OptionalInt primarySerial, GroupContext group, ZoneLocks
           return same[0];
         });
     return same[0];
+  }
+
+  /// Whether the zone has notes that its first transfer removes, such as an ALIAS record.
+  private static boolean hasPrimaryOnlyNotes(ZoneVersion zone) {
+    return !zone.notes().filter(NoteRule.KEPT_BY_TRANSFER::excludes).isEmpty();
   }
 
   private int nextSerial(ZoneVersion local) {

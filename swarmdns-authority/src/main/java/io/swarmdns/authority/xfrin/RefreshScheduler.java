@@ -150,11 +150,21 @@ public final class RefreshScheduler implements GroupEvents.Listener {
       switch (key.getKind()) {
         case PRIMARY_SOURCE, PRIMARY_CONTACT, PLACED_ZONE ->
             changed.add(ZoneId.parse(key.getName()));
+        case SIGNED_ZONE -> recordPrimarySerial(ZoneId.parse(key.getName()));
         default -> {}
       }
     }
     if (hasSourceChanged) {
       poll.wake();
+    }
+  }
+
+  /// Signing gives a secondary zone its own serials. A refresh records that fact, which is still
+  /// needed after the signing has ended.
+  private void recordPrimarySerial(ZoneId zone) {
+    if (context.cluster().primaryContact(zone).filter(contact -> !contact.hasSerial()).isPresent()
+        && isLed(zone)) {
+      requestRefresh(zone);
     }
   }
 

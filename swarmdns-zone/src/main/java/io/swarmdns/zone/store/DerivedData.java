@@ -1,5 +1,6 @@
 package io.swarmdns.zone.store;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
@@ -84,6 +85,19 @@ public final class DerivedData {
   /// @return the content with derived data, but without its signatures
   public static ZoneVersion carryOver(
       ZoneVersion text, Optional<ZoneVersion> current, Reach reach, NameHash hasher) {
+    return carryOver(text, current, reach, false, hasher);
+  }
+
+  /// Like the other overload, for content that may come from a backup.
+  ///
+  /// @param isRestore whether an unrestricted author also reverts the reach of unchanged records
+  @Internal
+  public static ZoneVersion carryOver(
+      ZoneVersion text,
+      Optional<ZoneVersion> current,
+      Reach reach,
+      boolean isRestore,
+      NameHash hasher) {
     var sources = SourceRecord.in(text);
     if (sources.isEmpty()) {
       return text;
@@ -94,7 +108,10 @@ public final class DerivedData {
       var owner = source.owner();
       Map<Integer, RRsetData> old =
           current.isPresent() ? rrsets(current.get(), owner, lookup) : Map.of();
-      var unchanged = SourceRecord.of(owner, old).filter(it -> isSameRecord(it, source));
+      var unchanged =
+          SourceRecord.of(owner, old)
+              .filter(it -> isSameRecord(it, source))
+              .filter(_ -> !isRestore || reach != Reach.ANY);
       if (unchanged.map(SourceRecord::reach).orElse(reach) == Reach.PUBLIC_ONLY) {
         draft.put(owner, NoteKind.RESTRICTED.on(source.type()), SourceRecord.RESTRICTED);
       }
