@@ -208,7 +208,8 @@ class TransferFromPrimaryTest {
       assertTrue(pin.find(), failure);
       assertTrue(
           failureWith(request, Trust.newBuilder().setName("ns1.example.net"))
-              .contains("the server's certificate is not signed by a trusted CA"));
+              .matches(
+                  ".*the server's certificate is not signed by a trusted CA.*use --tls-pin.*"));
 
       var known = Base64.getDecoder().decode(pin.group(1));
       assertEquals("", failureWith(request, Trust.newBuilder().setPin(ByteString.copyFrom(known))));

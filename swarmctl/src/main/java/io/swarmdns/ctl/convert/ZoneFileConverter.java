@@ -205,7 +205,7 @@ public final class ZoneFileConverter implements AutoCloseable {
     for (var problem : problems.list()) {
       if (problem.severity() == severity) {
         var advice =
-            problem.message().startsWith("cannot include")
+            problems.isFailedInclude(problem)
                 ? "name the directory of included files with --include-dir"
                 : problem.advice();
         var text = TextProblem.newBuilder().setMessage(problem.message()).setAdvice(advice);

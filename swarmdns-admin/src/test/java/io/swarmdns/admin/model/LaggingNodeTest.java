@@ -80,6 +80,19 @@ class LaggingNodeTest {
   }
 
   @Test
+  void aSenderThatStartsFromASnapshotStillRequiresTheZonesSettings() throws Exception {
+    cluster.holder().node.log.pause();
+    step.call(AdminBlockingStub::signZone, SignZoneRequest.class, "origin: 'a.test.'");
+    ClusterOperations.snapshot(step);
+    cluster.restart("n1");
+    step.at = cluster.node("n1").node;
+    var refusal = assertThrows(AssertionError.class, () -> setAddress("192.0.2.2"));
+    assertTrue(refusal.toString().contains("MOVING"), refusal.toString());
+    cluster.holder().node.log.resume();
+    setAddress("192.0.2.2");
+  }
+
+  @Test
   void anUpdateThatWasResolvedWithOldViewsDoesNotChangeThePublicZone() throws Exception {
     create(Model.IN_VIEW, 1, "");
     cluster.log(1).elect("n1");

@@ -91,8 +91,7 @@ final class RestoreOperations {
                     && step.model.zone(id).group == ModelCluster.LAST_GROUP)
             .toList();
     step.skipIf(lost.isEmpty());
-    // The restore of a secondary zone would race with its next transfer.
-    step.skipIf(lost.stream().anyMatch(id -> step.model.zone(id).isSecondary));
+
     var backup = ModelBackup.take(step);
     step.cluster.loseLastGroup();
     var at = step.cluster.node(step.at.name).node;

@@ -163,7 +163,7 @@ final class ZoneOperations {
     zone.isSecondary = true;
     zone.ptrSources = Set.of();
     if (serial == 1) {
-      step.backups.clear(); // A restored cluster could not know that this serial has been reused.
+
       zone.versions.clear();
     }
   }

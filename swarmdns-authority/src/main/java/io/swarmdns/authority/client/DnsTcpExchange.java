@@ -150,7 +150,7 @@ public final class DnsTcpExchange implements AutoCloseable {
   /// Returns the reason for a TLS failure, with advice if the certificate is not trusted.
   private static String tlsReason(SSLException e) {
     var message = String.valueOf(e.getMessage());
-    return message.contains(TrustStore.UNTRUSTED)
+    return e.getCause() instanceof TrustStore.UntrustedException
         ? message + "; use --tls-pin to trust its public key instead"
         : message;
   }

@@ -50,7 +50,7 @@ public final class SettingsBarrier {
 
   private static long lastChange(SettingsOrder order, Changeset changeset) {
     try {
-      long last = 0;
+      long last = order.forgotten();
       for (var zone : order.byOrigin().isEmpty() ? List.<ZoneEdit>of() : changeset.getZonesList()) {
         last = Math.max(last, order.of(OwnerText.zone(zone.getOrigin())));
       }

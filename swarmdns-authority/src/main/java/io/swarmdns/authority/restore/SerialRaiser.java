@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.swarmdns.authority.state.SnapshotPartSink;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.HistoryRecord;
+import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.SnapshotPart;
 import io.swarmdns.proto.SnapshotZone;
 import io.swarmdns.zone.canonical.SerialChange;
@@ -96,6 +97,7 @@ final class SerialRaiser implements SnapshotPartSink {
             change.map(SerialChange::after).map(ZoneMessages::state).orElse(before.getState()))
         .setTimeMillis(options.timeMillis())
         .setAuthor(options.author())
+        .setSource(Source.RESTORE)
         .setComment(options.comment())
         .setChanges(ZoneMessages.message(change.map(SerialChange::changes).orElse(List.of())))
         .build();

@@ -50,7 +50,7 @@ public final class Settings {
           TreePMap.empty(keyOrder()),
           HashTreePMap.empty(),
           new SettingsLookup.Cache(),
-          SettingsOrder.startingAt(0));
+          SettingsOrder.startingAt(0, 0));
 
   private static final SettingsLookup<Map<String, EnrolledNode>> NODES =
       new SettingsLookup<>(Kind.NODE, Settings::nodesByName);

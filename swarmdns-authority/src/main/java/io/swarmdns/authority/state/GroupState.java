@@ -5,7 +5,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.SettingReferences;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.authority.settings.SettingsOrder;
 import io.swarmdns.authority.settings.SettingsValidator;
 import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.gossip.log.LogStateMachine;
@@ -424,6 +423,9 @@ public final class GroupState extends GroupContents implements LogStateMachine {
     if (level >= FeatureLevel.ONE_HISTORY) {
       header.setLineage(lineage());
     }
+    if (level >= FeatureLevel.ONE_LIFE_CYCLE) {
+      header.setSettingsIndex(settings.order().latest());
+    }
     return SnapshotWriter.freeze(header.build(), settings, ledger, zones, store);
   }
 
@@ -494,7 +496,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
       uploads.clear();
       level = restored.level();
       lineage.reset(restored.lineage());
-      setSettings(restored.settings().withOrder(SettingsOrder.startingAt(last.index())));
+      setSettings(restored.settings().withOrder(restored.settingsOrder()));
       // Use the same position as the nodes that applied every entry, because nodes compare their
       // positions.
       setPosition(last.term(), last.index(), last.timeMillis());

@@ -2,6 +2,7 @@ package io.swarmdns.authority.state;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.proto.HistoryRecord;
+import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.RRsetChange;
 import io.swarmdns.proto.ZoneState;
 import java.util.LinkedHashMap;
@@ -25,8 +26,8 @@ final class HistoryMerger {
   private HistoryMerger() {}
 
   /// Returns the net changes between the zone versions with two serials. Returns empty if the
-  /// history does not reach back far enough, if the whole zone was replaced or made public in
-  /// between, or if there are too many changes.
+  /// history does not reach back far enough, if the whole zone was replaced, restored or made
+  /// public in between, or if there are too many changes.
   ///
   /// @param changesMax the maximum number of changed RRsets to keep in memory
   static Optional<List<RRsetChange>> between(
@@ -38,7 +39,11 @@ final class HistoryMerger {
       if (merged.expected == null && step.getAfter().getSerial() != toSerial) {
         continue; // newer than the requested version
       }
-      if (madePublic(step) || !merged.add(step) || merged.changes.size() > changesMax) {
+      // A restored cluster cannot know which serials were reused after its backup.
+      if (step.getSource() == Source.RESTORE
+          || madePublic(step)
+          || !merged.add(step)
+          || merged.changes.size() > changesMax) {
         return Optional.empty();
       }
       if (step.getBefore().getSerial() == fromSerial) {

@@ -3,6 +3,7 @@ package io.swarmdns.authority.state;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.settings.SettingsOrder;
 import io.swarmdns.authority.state.DeletedZoneStore.Tombstone;
 import io.swarmdns.authority.state.GroupState.Position;
 import io.swarmdns.authority.state.ZoneLedger.ReplicatedZone;
@@ -95,6 +96,10 @@ public final class SnapshotReader implements AutoCloseable {
   Position position() {
     return new Position(
         header.getTerm(), header.getIndex(), header.getTimeMillis(), ByteString.EMPTY);
+  }
+
+  SettingsOrder settingsOrder() {
+    return SettingsOrder.startingAt(header.getIndex(), header.getSettingsIndex());
   }
 
   Lineage lineage() {

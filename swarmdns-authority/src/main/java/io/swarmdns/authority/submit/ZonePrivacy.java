@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Makes the zones of a placement group private or public. A private zone has a mark in its content
@@ -124,8 +125,12 @@ public record ZonePrivacy(GroupContext group, SettingsWriter settings) {
 
   /// Returns the zones that an edit requests to be private.
   static List<ZoneId> privateZones(SubmitRequest edit) {
+    return zones(edit, ZoneEdit::getPrivate);
+  }
+
+  private static List<ZoneId> zones(SubmitRequest edit, Predicate<ZoneEdit> condition) {
     return edit.getChangeset().getZonesList().stream()
-        .filter(ZoneEdit::getPrivate)
+        .filter(condition)
         .flatMap(zone -> ZoneLocator.parseOrigin(zone.getOrigin()).stream())
         .toList();
   }
@@ -137,7 +142,7 @@ public record ZonePrivacy(GroupContext group, SettingsWriter settings) {
         .filter(zone -> cluster().isPrivate(zone) && !privateZones(edit).contains(zone))
         .filter(zone ->
             !isPrivate(ZoneId.of(zone.origin()))
-                || edit.getChangeset().getZonesList().stream().noneMatch(ZoneEdit::hasOverlay))
+                || !zones(edit, ZoneEdit::hasOverlay).contains(zone))
         .toList();
   }
 

@@ -144,8 +144,7 @@ public final class CheckZoneCommand implements Callable<Integer> {
   }
 
   private static boolean hasMissingInclude(LoadedZone loaded) {
-    return loaded.problems().list().stream()
-        .anyMatch(problem -> problem.message().startsWith("cannot include"));
+    return loaded.problems().list().stream().anyMatch(loaded.problems()::isFailedInclude);
   }
 
   private int printResult(

@@ -24,7 +24,6 @@ import io.swarmdns.server.daemon.LocalHostAddress;
 import io.swarmdns.server.daemon.NodeOptions;
 import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.server.log.Logging;
-import io.swarmdns.zone.name.ZoneId;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -77,9 +76,6 @@ import picocli.CommandLine.Spec;
     })
 public final class RestoreCommand implements Callable<Integer> {
   private static final String PASSPHRASE = "SWARMDNS_PASSPHRASE";
-
-  /// The maximum number of externally signed zones that the output lists by name.
-  private static final int SIGNED_SHOWN = 20;
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private final ConfigOption config = new ConfigOption();
@@ -286,26 +282,10 @@ public final class RestoreCommand implements Callable<Integer> {
       out.println("created cluster " + founded + " with this machine as node " + node);
       out.println("  root key:       " + rootKey + "  (move it to a safe place off this machine)");
       out.println("  administrator:  " + admin + "  (for swarmctl --identity)");
-      printWarnings(backup, out);
+      new RestoreWarnings(backup, until != null, keepRevocations).print(out);
       out.println(
           "the existing backup recipients can decrypt the new"
               + " cluster's backups with the same keys");
-    }
-  }
-
-  private void printWarnings(ClusterRestore backup, PrintWriter out) {
-    printSignedZones(backup.signedZones(), out);
-    if (backup.hasDnssecKeys()) {
-      out.println(
-          "warning: zones that were signed or had a key rollover after this backup lack their current DNSSEC keys,"
-              + " so validating resolvers reject them until you replace their DS records; compare each zone"
-              + " with its parent: swarmctl dnssec check ZONE --ds \"$(dig +short DS ZONE)\"");
-    }
-    printRevocations(backup, out);
-    if (until != null && backup.producesCatalogs()) {
-      out.println(
-          "warning: the restored catalogs do not list zones that were created after the --until"
-              + " time, so secondary servers will delete those zones when this node starts");
     }
   }
 
@@ -364,28 +344,6 @@ public final class RestoreCommand implements Callable<Integer> {
     }
   }
 
-  private void printRevocations(ClusterRestore backup, PrintWriter out) {
-    var revocations = backup.revocations().list();
-    if (!revocations.isEmpty()) {
-      out.println(
-          keepRevocations
-              ? "kept these later revocations:"
-              : "warning: the restore has undone these later revocations. Repeat them with the"
-                  + " commands shown, or restore again with --keep-revocations:");
-    }
-    for (var revocation : revocations) {
-      out.println("  " + revocation.description());
-      if (!keepRevocations) {
-        out.println("    " + revocation.command());
-      }
-    }
-    if (!backup.knowsAllRevocations()) {
-      out.println(
-          "warning: the newest backups are damaged, so revoked keys and grants may be valid again;"
-              + " check swarmctl key list, swarmctl grants and swarmctl api-key list");
-    }
-  }
-
   private void restoreFiles(Vault vault, BackupIdentity identity, Path directory, PrintWriter out)
       throws IOException {
     if (sourceNode == null || !NodeName.isValid(sourceNode)) {
@@ -408,16 +366,6 @@ public final class RestoreCommand implements Callable<Integer> {
   /// Wraps the snapshot in a progress display if the command runs on a terminal.
   private static LogSnapshot withProgress(ClusterRestore backup, PrintWriter out) {
     return terminal().isPresent() ? new RestoreProgress(backup, backup.bytes(), out) : backup;
-  }
-
-  private static void printSignedZones(List<ZoneId> signed, PrintWriter out) {
-    if (!signed.isEmpty()) {
-      out.printf(
-          "%d zones are signed by an external signer and keep their old"
-              + " serials: sign them again with higher serials%n",
-          signed.size());
-      signed.stream().limit(SIGNED_SHOWN).forEach(zone -> out.println("  " + zone));
-    }
   }
 
   private long untilMillis() {

@@ -1,11 +1,9 @@
 package io.swarmdns.server.zones;
 
-import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.leader.NodePermissions;
-import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.ImportTracker;
 import io.swarmdns.authority.submit.Refusals;
@@ -13,12 +11,8 @@ import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneFileGuard;
 import io.swarmdns.authority.submit.ZoneImport;
 import io.swarmdns.proto.Changeset;
-import io.swarmdns.proto.FollowedZone;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.Refused;
-import io.swarmdns.proto.Setting;
-import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.system.ExceptionText;
@@ -39,10 +33,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Function;
-import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,8 +49,6 @@ import org.slf4j.LoggerFactory;
 ///
 /// Thread-safe: loads run one at a time.
 public final class FollowedDirectory {
-  /// The maximum number of zones that one settings change marks or unmarks as following a file.
-  private static final int MARKS_MAX = 500;
 
   private static final int COMMENT_NAME_MAX = 200;
 
@@ -73,6 +61,7 @@ public final class FollowedDirectory {
   private final ZoneFileLayout zoneFiles;
   private final Context context;
   private final StableFileReader reader;
+  private final FollowedZoneMarks marks;
   private final Map<ZoneId, ZoneFileState> known = new HashMap<>();
 
   /// The components through which zones and settings are changed.
@@ -97,24 +86,11 @@ public final class FollowedDirectory {
   ///
   /// @return false if the cluster could not accept edits
   public boolean release() throws InterruptedException {
-    for (var zones = List.copyOf(followedZones()); !zones.isEmpty(); ) {
-      var batch = zones.subList(0, Math.min(MARKS_MAX, zones.size()));
-      try {
-        change(now -> unmarkChange(now, batch));
-      } catch (EditsUnavailableException e) {
-        return false;
-      }
-      zones = zones.subList(batch.size(), zones.size());
-    }
-    return true;
-  }
-
-  /// Thrown when the cluster temporarily cannot accept edits.
-  private static final class EditsUnavailableException extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    EditsUnavailableException(String why) {
-      super(why);
+    try {
+      marks.remove(marks.zones());
+      return true;
+    } catch (EditsUnavailableException _) {
+      return false;
     }
   }
 
@@ -122,6 +98,7 @@ public final class FollowedDirectory {
   public FollowedDirectory(ZoneFileLayout zoneFiles, Context context, InstantSource clock) {
     this.zoneFiles = zoneFiles;
     this.context = context;
+    marks = new FollowedZoneMarks(context);
     reader =
         new StableFileReader(
             new ZoneFileLoader(zoneFiles.reader(), context.store().hasher(), clock));
@@ -138,7 +115,7 @@ public final class FollowedDirectory {
     int unchanged = 0;
     boolean complete = true;
     try {
-      remove(scan.removedZones(followedZones(), ALL_GONE_ADVICE, builder::problem), builder);
+      remove(scan.removedZones(marks.zones(), ALL_GONE_ADVICE, builder::problem), builder);
       for (var file : markFiles(scan.files().values(), builder)) {
         unchanged += importIfChanged(file, builder) ? 0 : 1;
       }
@@ -156,16 +133,6 @@ public final class FollowedDirectory {
     var report = builder.report(unchanged);
     LOG.info("checked the followed zone files; {}", report);
     return new Outcome(report, complete);
-  }
-
-  private Set<ZoneId> followedZones() {
-    var zones = new TreeSet<ZoneId>();
-    for (var setting : context.state().settings().all(Kind.FOLLOWED_ZONE)) {
-      if (setting.getFollowedZone().getNode().equals(context.node())) {
-        zones.add(ZoneId.parse(setting.getKey().getName()));
-      }
-    }
-    return zones;
   }
 
   private void remove(Collection<ZoneId> zones, LoadReportBuilder builder)
@@ -196,18 +163,8 @@ public final class FollowedDirectory {
         builder.removed(1);
       }
       known.remove(zone);
-      change(now -> unmarkChange(now, List.of(zone)));
+      marks.remove(List.of(zone));
     }
-  }
-
-  private Optional<SettingsChange.Builder> unmarkChange(Settings now, List<ZoneId> zones) {
-    var change = SettingsChange.newBuilder();
-    for (var zone : zones) {
-      now.get(Kind.FOLLOWED_ZONE, zone.toString())
-          .filter(setting -> setting.getFollowedZone().getNode().equals(context.node()))
-          .ifPresent(setting -> change.addExpected(setting).addRemove(setting.getKey()));
-    }
-    return change.getRemoveCount() == 0 ? Optional.empty() : Optional.of(change);
   }
 
   /// Marks new zones as following this node's zone files. Returns the files that this node is
@@ -217,12 +174,12 @@ public final class FollowedDirectory {
     var sorted = files.stream().sorted(Comparator.comparing(ZoneFileEntry::zone)).toList();
     boolean creates = !NodePermissions.isRestricted(context.state().settings(), context.node());
     if (creates) {
-      markNewZones(sorted.stream().map(ZoneFileEntry::zone).toList());
+      marks.markNewZones(sorted.stream().map(ZoneFileEntry::zone).toList());
     }
     var marked = new ArrayList<ZoneFileEntry>();
     for (var file : sorted) {
       var obstacle =
-          !creates && isNew(context.state().settings(), file.zone())
+          !creates && marks.isNew(context.state().settings(), file.zone())
               ? Optional.of(notCreated(file.zone()))
               : ZoneFileGuard.rejection(context.state(), file.zone(), context.node());
       if (obstacle.isEmpty()) {
@@ -234,30 +191,6 @@ public final class FollowedDirectory {
     return marked;
   }
 
-  /// Marks the zones that do not exist yet. A mark allows the file to replace the zone's content,
-  /// so it must never remain on a zone that was created in another way. This node may not have
-  /// applied such a creation yet, or the creation may be committed just before the mark.
-  private void markNewZones(List<ZoneId> zones)
-      throws InterruptedException, EditsUnavailableException {
-    if (newZones(zones).isEmpty()) {
-      return;
-    }
-    try {
-      context.imports().group().catchUp();
-    } catch (StatusRuntimeException e) {
-      throw new EditsUnavailableException("this node has not caught up with a leader");
-    }
-    for (var batch : newZones(zones).stream().gather(Gatherers.windowFixed(MARKS_MAX)).toList()) {
-      change(now -> markChange(now, batch));
-      var created = batch.stream().filter(context.state()::has).toList();
-      change(now -> unmarkChange(now, created));
-    }
-  }
-
-  private List<ZoneId> newZones(List<ZoneId> zones) {
-    return zones.stream().filter(zone -> isNew(context.state().settings(), zone)).toList();
-  }
-
   private Refused notCreated(ZoneId zone) {
     return Refusals.of(
         Refused.Kind.NOT_ALLOWED,
@@ -267,46 +200,6 @@ public final class FollowedDirectory {
             + zone
             + " --node "
             + context.node());
-  }
-
-  private boolean isNew(Settings settings, ZoneId zone) {
-    return context.store().current().get(zone) == null
-        && settings.zoneFileNode(zone.toString()).isEmpty()
-        && settings.primarySource(zone).isEmpty()
-        && !settings.placedZones().containsKey(zone);
-  }
-
-  private Setting mark(ZoneId zone) {
-    return Setting.newBuilder()
-        .setKey(Settings.key(Kind.FOLLOWED_ZONE, zone.toString()))
-        .setFollowedZone(FollowedZone.newBuilder().setNode(context.node()))
-        .build();
-  }
-
-  private Optional<SettingsChange.Builder> markChange(Settings now, List<ZoneId> zones) {
-    var change = SettingsChange.newBuilder();
-    for (var zone : zones) {
-      if (isNew(now, zone)) {
-        var mark = mark(zone);
-        change
-            .addSet(mark)
-            .addAbsent(mark.getKey())
-            .addAbsent(Settings.key(Kind.PLACED_ZONE, mark.getKey().getName()));
-      }
-    }
-    return change.getSetCount() == 0 ? Optional.empty() : Optional.of(change);
-  }
-
-  private void change(Function<Settings, Optional<SettingsChange.Builder>> decide)
-      throws InterruptedException, EditsUnavailableException {
-    if (context.settings().tryChange(author(), decide)
-        instanceof SettingsWriter.Outcome.Failed(var _, String why)) {
-      throw new EditsUnavailableException(why);
-    }
-  }
-
-  private String author() {
-    return "node " + context.node();
   }
 
   /// @return whether the file is new or has changed, even if its import failed
@@ -416,7 +309,7 @@ public final class FollowedDirectory {
   private SubmitRequest.Builder submission(Changeset changeset) {
     return SubmitRequest.newBuilder()
         .setChangeset(changeset)
-        .setAuthor(author())
+        .setAuthor(marks.author())
         .setAllZonesAllowed(true)
         .setFileAt(context.node());
   }

@@ -30,8 +30,14 @@ import org.jspecify.annotations.Nullable;
 public final class TrustStore implements X509TrustManager {
   public static final TrustStore SYSTEM = system(System.getenv(), Path.of("/"));
 
-  /// The start of the error message for a certificate from an unknown CA.
-  public static final String UNTRUSTED = "the server's certificate is not signed by a trusted CA";
+  /// Reports a certificate from an unknown CA.
+  public static final class UntrustedException extends CertificateException {
+    private static final long serialVersionUID = 1L;
+
+    private UntrustedException(String reason, Throwable cause) {
+      super("the server's certificate is not signed by a trusted CA: " + reason, cause);
+    }
+  }
 
   private static final System.Logger LOG = System.getLogger(TrustStore.class.getName());
 
@@ -215,7 +221,7 @@ public final class TrustStore implements X509TrustManager {
     } catch (CertificateException e) {
       if (e.getCause() instanceof CertPathBuilderException) {
         var issuer = chain[chain.length - 1].getIssuerX500Principal();
-        throw new CertificateException(UNTRUSTED + ": " + issuer + " is not in " + name, e);
+        throw new UntrustedException(issuer + " is not in " + name, e);
       }
       throw e;
     }

@@ -8,7 +8,6 @@ import io.swarmdns.zone.store.Soa;
 
 /// Checks the records that are required at the zone apex, and the SOA and NSEC3 parameters.
 final class ApexChecks {
-  static final String NO_NS = "the zone has no NS records at its apex";
 
   /// RFC 2308 §5: caching negative answers for more than a day has been found to cause problems.
   private static final long NEGATIVE_TTL_MAX_SECONDS = 86_400;
@@ -46,7 +45,7 @@ final class ApexChecks {
           apex.owner(),
           0,
           1,
-          NO_NS,
+          "the zone has no NS records at its apex",
           "add an NS record for each name server of the zone; see RFC 1035 §5.2",
           true);
     }

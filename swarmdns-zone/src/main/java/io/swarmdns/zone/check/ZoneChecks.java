@@ -15,6 +15,7 @@ import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneValidator;
 import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.Problem.Severity;
 import java.lang.ref.Reference;
 import java.time.Instant;
 import java.util.List;
@@ -136,8 +137,14 @@ public record ZoneChecks(NameHash hasher, WholeZones wholeZones) implements Zone
   public List<String> errors(ZoneVersion version) {
     if (wholeZones == WholeZones.LOADED) {
       var updated = version.updated().all().stream().map(UpdatedRRsets.Key::owner).distinct();
-      return errorsAt(version, updated.toList()).stream()
-          .filter(error -> !error.contains(ApexChecks.NO_NS))
+      var atApex =
+          new Findings(_ -> true); // The loader may have accepted an apex without NS records.
+      ApexChecks.errors(new CheckedNode(version.origin()).at(version.apex()), atApex);
+      var findings = new Findings();
+      findErrorsAt(version, updated.toList(), findings);
+      return Stream.concat(atApex.list().stream(), findings.list().stream())
+          .filter(finding -> finding.severity() == Severity.ERROR)
+          .map(Finding::toString)
           .toList();
     }
     var findings = new Findings();
@@ -155,8 +162,13 @@ public record ZoneChecks(NameHash hasher, WholeZones wholeZones) implements Zone
   @Override
   public List<String> errorsAt(ZoneVersion version, List<DomainName> edited) {
     var findings = new Findings();
+    ApexChecks.errors(new CheckedNode(version.origin()).at(version.apex()), findings);
+    findErrorsAt(version, edited, findings);
+    return texts(findings);
+  }
+
+  private void findErrorsAt(ZoneVersion version, List<DomainName> edited, Findings findings) {
     var node = new CheckedNode(version.origin());
-    ApexChecks.errors(node.at(version.apex()), findings);
     var names = new NodeFinder(version, new ParsedName(hasher));
     for (var name : edited) {
       long at = names.setName(name.wire()) ? names.find(0) : 0;
@@ -164,7 +176,6 @@ public record ZoneChecks(NameHash hasher, WholeZones wholeZones) implements Zone
         NodeChecks.errors(node.at(at), findings);
       }
     }
-    return texts(findings);
   }
 
   @Override

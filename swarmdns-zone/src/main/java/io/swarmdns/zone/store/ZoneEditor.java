@@ -25,10 +25,6 @@ import java.util.function.Consumer;
 final class ZoneEditor {
   private static final int OCCLUDING = OwnerNode.CUT | OwnerNode.DNAME | OwnerNode.OCCLUDED;
 
-  /// A search for a name's descendants saves its position for later searches only if it had to skip
-  /// at least this many edited names.
-  private static final int REMEMBERED_STEPS_MIN = 8;
-
   private final DomainName origin;
   private final ZoneImage image;
   private final EditMemory memory;
@@ -286,7 +282,7 @@ final class ZoneEditor {
   /// Returns whether the name has any descendants. Deleted names that an earlier search skipped are
   /// not visited again.
   private boolean hasDescendants(DomainName owner) {
-    var below = new Descendants(owner);
+    var below = descendants(owner);
     return below.isAny();
   }
 
@@ -309,7 +305,7 @@ final class ZoneEditor {
   /// removed.
   private void occlude(DomainName owner, boolean hidden) {
     var names = new ArrayList<DomainName>();
-    var below = new Descendants(owner);
+    var below = descendants(owner);
     below.begin();
     for (long node = below.next(); node != 0; node = below.next()) {
       names.add(NodeNames.absolute(node, origin));
@@ -381,98 +377,11 @@ final class ZoneEditor {
     return name.labelCount() - origin.labelCount();
   }
 
-  /// Iterates over the existing descendants of a name in canonical order.
-  private final class Descendants {
-    private final byte[] key;
-    private final long parent;
-    private long base;
-    private byte[] last;
-
-    Descendants(DomainName owner) {
-      parse(owner);
-      int length = name.offset(apexLabel());
-      byte[] relative = new byte[length];
-      Memory.copyToArray(name.lower(), relative, 0, length);
-      key = SortKey.of(relative);
-      last = key;
-      parent = findInImage(length);
-    }
-
-    /// Positions the iterator before the first descendant.
-    void begin() {
-      base = parent;
-      advanceBase();
-    }
-
-    /// Returns whether at least one descendant exists.
-    boolean isAny() {
-      var entry = overlay.presentAbove(key);
-      return (entry != null && isBelow(entry.sortKey())) || isAnyInImage();
-    }
-
-    private boolean isAnyInImage() {
-      if (parent == 0) {
-        return false;
-      }
-      long node = memory.passedBelow(parent);
-      if (node == 0) {
-        node = image.nodeAfter(parent);
-      }
-      long last = node;
-      int steps = 0;
-      while (node != 0 && isBelow(keyOf(node)) && isEdited(node)) {
-        last = node;
-        node = image.nodeAfter(node);
-        steps++;
-      }
-      if (steps >= REMEMBERED_STEPS_MIN) {
-        memory.passedBelow(parent, last);
-      }
-      return node != 0 && isBelow(keyOf(node));
-    }
-
-    private void advanceBase() {
-      while (base != 0) {
-        base = image.nodeAfter(base);
-        if (base == 0 || !isBelow(keyOf(base))) {
-          base = 0;
-        } else if (!isEdited(base)) {
-          return;
-        }
-      }
-    }
-
-    long next() {
-      while (true) {
-        var entry = overlay.higher(last);
-        if (entry != null && !isBelow(entry.sortKey())) {
-          entry = null;
-        }
-        byte[] baseKey = base == 0 ? null : keyOf(base);
-        if (entry == null
-            || (baseKey != null && Arrays.compareUnsigned(baseKey, entry.sortKey()) < 0)) {
-          long node = base;
-          advanceBase();
-          return node;
-        }
-        last = entry.sortKey();
-        if (entry.node() != 0) {
-          return entry.node();
-        }
-      }
-    }
-
-    private boolean isEdited(long node) {
-      byte[] nodeKey = keyOf(node);
-      return overlay.withKey(nodeKey, nodeKey.length) != null;
-    }
-
-    private boolean isBelow(byte[] other) {
-      return other.length > key.length && Arrays.equals(other, 0, key.length, key, 0, key.length);
-    }
-
-    private static byte[] keyOf(long node) {
-      return SortKey.of(OwnerNode.nameBytes(node));
-    }
+  private Descendants descendants(DomainName owner) {
+    parse(owner);
+    int length = name.offset(apexLabel());
+    byte[] relative = new byte[length];
+    Memory.copyToArray(name.lower(), relative, 0, length);
+    return new Descendants(image, memory, overlay, SortKey.of(relative), findInImage(length));
   }
 }

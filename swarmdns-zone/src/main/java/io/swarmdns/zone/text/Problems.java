@@ -1,5 +1,6 @@
 package io.swarmdns.zone.text;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.text.Problem.Severity;
 import java.util.ArrayList;
@@ -19,9 +20,12 @@ public final class Problems {
   private final List<Problem> list = new ArrayList<>();
   private final Set<DomainName> namesWithAllowedErrors = new HashSet<>();
   private final Set<DomainName> publicOnlyNames = new HashSet<>();
+  private final Set<Position> failedIncludes = new HashSet<>();
   private boolean isPrivate;
   private int errors;
   private int warnings;
+
+  private record Position(String file, int line) {}
 
   public Problems() {
     this(EACH_DEFAULT);
@@ -91,6 +95,16 @@ public final class Problems {
   /// Returns the names in `$PUBLIC-ONLY` directives ([ZoneTextWriter#publicOnly]).
   public Set<DomainName> publicOnlyNames() {
     return Set.copyOf(publicOnlyNames);
+  }
+
+  void addFailedInclude(String file, int line) {
+    failedIncludes.add(new Position(file, line));
+  }
+
+  /// Returns whether a problem concerns an `$INCLUDE` directive whose file cannot be read.
+  @Internal
+  public boolean isFailedInclude(Problem problem) {
+    return failedIncludes.contains(new Position(problem.file(), problem.line()));
   }
 
   void markPrivate() {

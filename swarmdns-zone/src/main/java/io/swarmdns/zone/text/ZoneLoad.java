@@ -286,6 +286,7 @@ final class ZoneLoad {
       records.origin(innerOrigin);
       readFile(directory.get().resolve(included, Path.of(file)), directory.get());
     } catch (IOException e) {
+      problems.addFailedInclude(file, tokens.line(1));
       throw new SyntaxException(
           1, "cannot include " + tokens.shown(1) + ": " + SourceDirectory.reason(e), "");
     } finally {

@@ -1,0 +1,35 @@
+package io.swarmdns.authority.state;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.MetadataEntries;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.proto.AuditEntry;
+import io.swarmdns.proto.LogEntry;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.zone.name.ZoneId;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class AuditEntriesTest {
+  @Test
+  void aChangedSettingNamesItsZoneInAField() {
+    var change =
+        SettingsChange.newBuilder()
+            .addSet(
+                MetadataEntries.setting(
+                    ZoneId.parse("a.test..office"), Map.of("X-TEAM", List.of("web"))));
+    var entry =
+        AuditEntries.of(
+                1,
+                LogEntry.newBuilder().setFormat(FeatureLevel.ONE_LIFE_CYCLE).build(),
+                change.build(),
+                Settings.EMPTY)
+            .orElseThrow();
+    assertEquals(
+        List.of("a.test..office"),
+        entry.getSettingZonesList().stream().map(AuditEntry.Owner::getOrigin).toList());
+  }
+}
