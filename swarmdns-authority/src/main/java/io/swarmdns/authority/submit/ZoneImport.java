@@ -83,9 +83,11 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
             "the zone was changed by another request during the import",
             "");
       }
+      if (isBeingCreated(outcome)) {
+        Thread.sleep(SETTLE_MILLIS << i); // The other request has not been committed yet.
+      }
     }
-    return outcome instanceof EditOutcome.Rejected(var refused)
-            && refused.getKind() == Refused.Kind.ZONE_EXISTS
+    return isBeingCreated(outcome)
         ? EditOutcome.rejected(
             Refused.Kind.MOVING,
             job.zone(),
@@ -106,6 +108,11 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
                   new EditOutcome.Committed(index, zones, true);
               case ApplyResult.Denied(long _, var refused) -> new EditOutcome.Rejected(refused);
             });
+  }
+
+  private static boolean isBeingCreated(EditOutcome outcome) {
+    return outcome instanceof EditOutcome.Rejected(var refused)
+        && refused.getKind() == Refused.Kind.ZONE_EXISTS;
   }
 
   private static boolean isConflict(Job job, EditOutcome outcome) {
