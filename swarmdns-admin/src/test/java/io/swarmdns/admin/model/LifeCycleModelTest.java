@@ -28,7 +28,7 @@ class LifeCycleModelTest {
   private static final int SEEDS_IN_CI = 48;
 
   /// These seeds reach rare combinations, for as long as the generators stay the same.
-  private static final long[] RARE_SEEDS = {631, 1838, 1952, 2467};
+  private static final long[] RARE_SEEDS = {145, 216, 631, 1838, 1952, 2467};
 
   /// A run often waits for other threads, so several runs share the processors.
   private static final int PARALLEL_RUNS = 4;

@@ -1,9 +1,11 @@
 package io.swarmdns.admin.model;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.admin.backup.SavedZoneStreams;
+import io.swarmdns.authority.restore.RecoverySerials;
 import io.swarmdns.authority.restore.RestoreOptions;
 import io.swarmdns.authority.restore.RestoredDeletions;
 import io.swarmdns.authority.restore.RestoredGroup;
@@ -120,6 +122,14 @@ final class RestoreOperations {
                 at.header(id).setLost(true).setRestoreKeys(true).setGroup(ModelCluster.LAST_GROUP),
                 stream);
         assertTrue(outcome.hasCommitted(), outcome::toString);
+        if (step.model.zone(id).isSecondary
+            && !version.get().isSigned()
+            && !RecoverySerials.controlsSerial(step.cluster.settings(), version.get())) {
+          try (var restored = step.cluster.lease(id)) {
+            assertEquals(
+                version.get().serial(), restored.get().serial(), "the primary server's serial");
+          }
+        }
       }
     }
   }

@@ -15,9 +15,14 @@ import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.NoteRule;
 import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.SavedZone;
 import io.swarmdns.zone.store.Soa;
+import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -144,7 +149,7 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
       if (base.isNew()) {
         return create(job, base, loaded);
       }
-      return isLostReadOnly(job) ? raiseSerial(job, base, loaded) : change(job, base, loaded);
+      return isLostReadOnly(job) ? completeLost(job, base, loaded) : change(job, base, loaded);
     }
   }
 
@@ -156,16 +161,39 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
   }
 
   /// Keeps the newer content of a lost zone that has already been transferred or produced again.
-  private EditOutcome raiseSerial(Job job, ImportBase base, LoadedZoneText loaded)
+  /// Only the notes and the serial come from the backup.
+  private EditOutcome completeLost(Job job, ImportBase base, LoadedZoneText loaded)
       throws InterruptedException {
     var current = base.version().orElseThrow();
-    if (!RecoverySerials.controlsSerial(group.state().clusterSettings(), current)) {
-      return unchanged();
+    var changes = new ArrayList<RRsetChange>();
+    SavedZone.noteChanges(current.notes(), loaded.version().notes())
+        .filter(note ->
+            note.before() == null
+                && NoteRule.KEPT_BY_TRANSFER.includes(note.type())
+                && !NoteKind.PRIVATE.has(note.type()))
+        .forEach(changes::add);
+    if (RecoverySerials.controlsSerial(group.state().clusterSettings(), current)) {
+      changes.add(Soa.change(current, loaded.serial()).orElseThrow());
     }
-    var soa = ZoneMessages.message(Soa.change(current, loaded.serial()).orElseThrow());
-    var edit =
-        submission(job, unmoved(job, base), ZoneEdit.newBuilder().setOrigin(job.zone().toString()));
-    return Submissions.await(group.leader().submit(edit.addDifference(soa).build()));
+    var zone = ZoneEdit.newBuilder().setOrigin(job.zone().toString());
+    if (changes.stream().allMatch(Soa::isOfSerialAlone)) {
+      var edit =
+          submission(job, unmoved(job, base), zone)
+              .addAllDifference(ZoneMessages.message(changes).getChangesList());
+      return changes.isEmpty()
+          ? unchanged()
+          : Submissions.await(group.leader().submit(edit.build()));
+    }
+    // Unlike a difference, a whole zone can keep the serial of the primary server.
+    var completed = SavedZone.editedCopy(current, changes, group.state().hasher());
+    try {
+      return send(
+          job,
+          submission(job, unmoved(job, base), zone.setReplace(ZoneText.getDefaultInstance())),
+          completed);
+    } finally {
+      completed.release();
+    }
   }
 
   private static Precondition.Builder unmoved(Job job, ImportBase base) {
@@ -207,7 +235,9 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
         job.header().getRestoreKeys()
             ? names.lifetimes().restoreSteering(edit.getAuthor(), job.zone())
             : Optional.<Refused>empty();
-    return refused.isPresent() ? new EditOutcome.Rejected(refused.get()) : send(job, edit, loaded);
+    return refused.isPresent()
+        ? new EditOutcome.Rejected(refused.get())
+        : send(job, edit, loaded.version());
   }
 
   private EditOutcome change(Job job, ImportBase base, LoadedZoneText loaded)
@@ -254,7 +284,7 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
       }
     }
     zone.setReplace(ZoneText.getDefaultInstance());
-    return send(job, submission(job, unmoved, zone), loaded);
+    return send(job, submission(job, unmoved, zone), loaded.version());
   }
 
   /// Whether the change leaves the zone's data unchanged: it only assigns a serial, or sets the
@@ -285,9 +315,9 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
         : request;
   }
 
-  private EditOutcome send(Job job, SubmitRequest.Builder edit, LoadedZoneText loaded)
+  private EditOutcome send(Job job, SubmitRequest.Builder edit, ZoneVersion content)
       throws InterruptedException {
-    try (var stream = SpooledZone.of(loaded.version(), group.state())) {
+    try (var stream = SpooledZone.of(content, group.state())) {
       if (!stream.isSmall()) {
         var request = job.header().getRequestId();
         job.tracker().replicating(stream.bytes(), () -> group.state().uploadedBytes(request));

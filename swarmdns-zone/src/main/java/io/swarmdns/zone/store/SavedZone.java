@@ -113,4 +113,11 @@ public record SavedZone(ZoneVersion zone, ZoneId as) {
   private static <T> Stream<T> union(Set<T> one, Set<T> other) {
     return Stream.concat(one.stream(), other.stream()).distinct();
   }
+
+  /// Like [#edited], for a published version, whose memory only its store may extend. The caller
+  /// keeps its reference.
+  public static ZoneVersion editedCopy(
+      ZoneVersion zone, List<RRsetChange> changes, NameHash hasher) {
+    return edited(ImageCompaction.imageOf(zone, hasher), changes, hasher);
+  }
 }
