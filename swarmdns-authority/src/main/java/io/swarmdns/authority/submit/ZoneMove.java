@@ -241,11 +241,27 @@ public final class ZoneMove {
             author,
             now ->
                 now.placedZone(zone).equals(seen)
-                    ? Optional.of(change(zone, seen, next))
+                    ? Optional.of(
+                        withPrimarySource(change(zone, seen, next), now, zone, next.getGroup()))
                     : Optional.empty());
     return outcome instanceof SettingsWriter.Outcome.Failed(var kind, var reason)
         ? Optional.of(Refusals.of(kind, zone, reason, ""))
         : Optional.empty();
+  }
+
+  /// If its placement group is lost, a secondary zone is transferred again into the group that its
+  /// setting names.
+  private static SettingsChange.Builder withPrimarySource(
+      SettingsChange.Builder change, Settings now, ZoneId zone, int group) {
+    now.get(Kind.PRIMARY_SOURCE, zone.toString())
+        .filter(setting -> setting.getPrimarySource().getGroup() != group)
+        .ifPresent(setting ->
+            change
+                .addExpected(setting)
+                .addSet(
+                    setting.toBuilder()
+                        .setPrimarySource(setting.getPrimarySource().toBuilder().setGroup(group))));
+    return change;
   }
 
   /// Builds the settings change from one placement to the next. A zone in group 0 has a placement
