@@ -72,7 +72,7 @@ public final class TestGroup implements AutoCloseable {
     log.open();
     var parser =
         new ChangesetParser(
-            new ZoneTextLoader(hasher, clock), state::deletedSerial, store::serialAfter);
+            new ZoneTextLoader(hasher, clock), state::precedingSerial, store::serialAfter);
     var random = new SecureRandom();
     var editor =
         new Editor(state, own, log, serial, clock, random::nextLong, () -> FeatureLevel.CURRENT);

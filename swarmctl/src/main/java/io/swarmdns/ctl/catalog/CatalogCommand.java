@@ -128,8 +128,8 @@ public final class CatalogCommand extends CommandGroup {
       footer = {"", "Example:", "  swarmctl catalog release catalog.example"})
   void release(@Mixin ZoneArgument zone) throws InterruptedException {
     var request = zone.request();
-    session.cluster().callOnce(admin -> admin.forgetCatalog(request));
-    session.done(zone.id() + " is now an ordinary zone");
+    var advice = session.cluster().callOnce(admin -> admin.forgetCatalog(request)).getAdvice();
+    session.done(zone.id() + " is now an ordinary zone" + (advice.isEmpty() ? "" : "; " + advice));
   }
 
   @Command(
@@ -185,7 +185,7 @@ public final class CatalogCommand extends CommandGroup {
         "Running the command again for the same catalog replaces its selection of zones."
             + " A catalog lists only zones of its own view, and a private zone only if --zone"
             + " names exactly that zone or --include-private is given. Grants and secondary"
-            + " servers cover a catalog with --include-private as they cover a private zone.",
+            + " servers cover a catalog of private zones as they cover a private zone.",
         "",
         "Examples:",
         "  swarmctl catalog create catalog.example.net",

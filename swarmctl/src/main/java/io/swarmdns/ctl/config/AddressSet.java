@@ -8,6 +8,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collector;
+import java.util.stream.Collectors;
 
 /// An immutable set of IP addresses, stored as ranges of integers. IPv6 addresses are numbered from
 /// 0, and IPv4 addresses from 2^128.
@@ -17,6 +20,12 @@ public final class AddressSet {
 
   public static final AddressSet NONE = new AddressSet(List.of());
   public static final AddressSet ALL = new AddressSet(List.of(new Range(BigInteger.ZERO, END)));
+
+  /// Collects the [#union] of a stream; empty if the stream is empty.
+  public static final Collector<AddressSet, ?, Optional<AddressSet>> UNION =
+      Collectors.collectingAndThen(
+          Collectors.toList(),
+          sets -> sets.isEmpty() ? Optional.empty() : Optional.of(union(sets)));
 
   /// A range of addresses, as integers.
   ///
@@ -73,8 +82,13 @@ public final class AddressSet {
   }
 
   public AddressSet or(AddressSet other) {
-    var all = new ArrayList<>(ranges);
-    all.addAll(other.ranges);
+    return union(List.of(this, other));
+  }
+
+  /// Unlike repeated calls of [#or], sorts the ranges only once.
+  public static AddressSet union(List<AddressSet> sets) {
+    var all = new ArrayList<Range>();
+    sets.forEach(set -> all.addAll(set.ranges));
     all.sort(Comparator.comparing(Range::begin));
     var joined = new ArrayList<Range>();
     for (var range : all) {

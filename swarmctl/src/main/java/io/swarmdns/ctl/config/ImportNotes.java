@@ -3,6 +3,7 @@ package io.swarmdns.ctl.config;
 import io.swarmdns.ctl.config.UnsupportedSetting.Effect;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ public final class ImportNotes {
 
   private final Map<String, SortedSet<ConfigLocation>> messages = new TreeMap<>();
   private final Map<String, SortedSet<ConfigLocation>> ignoredSettings = new TreeMap<>();
+  private final Set<String> warnings = new HashSet<>();
   private final List<UnsupportedSetting> global = new ArrayList<>();
   private final Map<String, List<UnsupportedSetting>> byZone = new HashMap<>();
   private final Map<Effect, Map<String, Set<Omission>>> omissions = new TreeMap<>();
@@ -29,6 +31,16 @@ public final class ImportNotes {
   /// Adds a note about a difference between the old server and SwarmDNS.
   public void add(ConfigLocation place, String sentence) {
     messages.computeIfAbsent(sentence, _ -> new TreeSet<>()).add(place);
+  }
+
+  /// Adds a note that needs the operator's attention before the clients move.
+  public void warn(ConfigLocation place, String sentence) {
+    add(place, sentence);
+    warnings.add(sentence);
+  }
+
+  public boolean isWarning(String sentence) {
+    return warnings.contains(sentence);
   }
 
   /// Reports a setting that is known to be harmless: it neither restricts access to a zone nor

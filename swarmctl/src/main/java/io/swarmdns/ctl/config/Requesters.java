@@ -1,6 +1,7 @@
 package io.swarmdns.ctl.config;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -50,6 +51,48 @@ public record Requesters(SortedMap<String, AddressSet> byKey, AddressSet others)
 
   public Requesters or(Requesters other) {
     return combine(other, AddressSet::or);
+  }
+
+  /// One element of an ACL, or several consecutive ones.
+  ///
+  /// @param allowed the matching clients that are not denied
+  public record Rule(Requesters matching, Requesters allowed) {
+    public static Rule allow(Requesters clients) {
+      return new Rule(clients, clients);
+    }
+
+    public static Rule deny(Requesters clients) {
+      return new Rule(clients, NOBODY);
+    }
+  }
+
+  /// Returns the clients that an ACL allows if its first matching rule decides.
+  public static Requesters firstMatch(List<Rule> rules) {
+    return rules.isEmpty() ? NOBODY : merge(rules).allowed;
+  }
+
+  /// Merges halves, because adding one rule at a time takes quadratic time.
+  private static Rule merge(List<Rule> rules) {
+    if (rules.size() == 1) {
+      return rules.getFirst();
+    }
+    var first = merge(rules.subList(0, rules.size() / 2));
+    var second = merge(rules.subList(rules.size() / 2, rules.size()));
+    return new Rule(
+        first.matching.or(second.matching), first.allowed.or(second.allowed.minus(first.matching)));
+  }
+
+  public static Requesters union(List<Requesters> sets) {
+    return firstMatch(sets.stream().map(Rule::allow).toList());
+  }
+
+  /// Returns the clients with one of the keys and one of the networks. As in a grant, an empty list
+  /// matches all.
+  public static Requesters of(List<String> keys, List<String> networks) {
+    var signing = keys.isEmpty() ? ANYBODY : union(keys.stream().map(Requesters::withKey).toList());
+    return networks.isEmpty()
+        ? signing
+        : signing.and(from(AddressSet.union(networks.stream().map(AddressSet::network).toList())));
   }
 
   public Requesters and(Requesters other) {

@@ -8,6 +8,8 @@ import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.text.ExportComments;
 import io.swarmdns.zone.text.MergedRRsets;
 import io.swarmdns.zone.text.Problem;
 import io.swarmdns.zone.text.Problems;
@@ -22,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Prepares files for an import. A plain zone file is uploaded as it is. Any other file is parsed
@@ -35,22 +38,53 @@ public final class ZoneFileConverter implements AutoCloseable {
   /// @param directories the directories from which the file may include other files
   public record ZoneFile(Path path, String name, String zone, List<Path> directories) {}
 
+  private static final Pattern VIEW_IN_NAME = Pattern.compile("[^.]\\.\\.([^.]+)\\.");
+
   private final List<Path> includeDirectories;
   private final List<Path> temporaryFiles = new ArrayList<>();
   private final Set<Path> includedFiles = new HashSet<>();
+  private boolean changesViews;
 
   /// @param includeDirectories further directories from which all files may include other files
   public ZoneFileConverter(List<Path> includeDirectories) {
     this.includeDirectories = List.copyOf(includeDirectories);
   }
 
+  /// Allows files that were exported from another view.
+  void allowViewChanges() {
+    changesViews = true;
+  }
+
+  /// Returns the view in a file name such as `example.org..office.zone`, or an empty string.
+  public static String viewOfName(Path path) {
+    var named = VIEW_IN_NAME.matcher(String.valueOf(path.getFileName()));
+    return named.find() ? named.group(1) : "";
+  }
+
+  /// The exports of earlier releases name their view only in the file name.
+  public static void requireViewOfName(Path path, String zone) {
+    var view = viewOfName(path);
+    if (!view.isEmpty() && !view.equalsIgnoreCase(ZoneOrigins.view(zone))) {
+      throw CommandFailure.refused(
+          "%s belongs to view %s, so it cannot be loaded into %s; add --view %2$s, or serve its records to other clients with swarmctl zone import --change-view"
+              .formatted(path, view, zone));
+    }
+  }
+
+  private void checkName(ZoneFile file) {
+    if (!changesViews) {
+      requireViewOfName(file.path(), file.zone());
+    }
+  }
+
   /// Returns the zone file to upload.
   public Conversion<ZoneFileUpload> convert(ZoneFile file) throws IOException {
+    checkName(file);
     var path = rereadable(file.path());
     var original = ZoneFileUpload.of(path, file.name());
     try {
       var source = new ImportSource(path, file.name());
-      return source.isPlain()
+      return source.isPlain() && !changesViews
           ? new Conversion<>(original, List.of(), List.of())
           : convert(file, source);
     } catch (IOException | UncheckedIOException e) {
@@ -79,9 +113,14 @@ public final class ZoneFileConverter implements AutoCloseable {
       for (var name : problems.namesWithAllowedErrors()) {
         writer.allowErrors(name);
       }
+      for (var name : problems.publicOnlyNames()) {
+        writer.publicOnly(name);
+      }
       if (problems.isPrivate()) {
         writer.privateZone();
       }
+      problems.comments().check(id(file), file.name(), problems);
+      problems.comments().write(writer);
       writer.flush();
       warnOfNameServers(
           nameServers,
@@ -118,6 +157,7 @@ public final class ZoneFileConverter implements AutoCloseable {
 
   /// Returns the operations that replace the RRsets in the file and leave all others unchanged.
   public Conversion<Operations> merge(ZoneFile file) throws IOException {
+    checkName(file);
     var problems = new Problems();
     var source = new ImportSource(rereadable(file.path()), file.name());
     var provider = new ProviderRecords(source, origin(file), problems);
@@ -141,13 +181,7 @@ public final class ZoneFileConverter implements AutoCloseable {
     read(file, source, records, problems);
     warnOfNameServers(
         nameServers, "the NS records for the provider's servers are skipped: ", "", problems);
-    if (problems.isPrivate()) {
-      problems.error(
-          file.name(),
-          0,
-          "the file contains the records of a private zone",
-          "to merge them, remove the line $PRIVATE");
-    }
+    ExportComments.checkMerge(id(file), file.name(), problems);
     var operations = Operations.newBuilder();
     for (var rrset : rrsets.rrsets()) {
       var set = operations.addOperationsBuilder().getSetBuilder();
@@ -173,6 +207,9 @@ public final class ZoneFileConverter implements AutoCloseable {
     for (var included : source.read(origin(file), directories, records, problems)) {
       includedFiles.add(included.path().toAbsolutePath().normalize());
     }
+    if (changesViews) {
+      problems.comments().moveTo(id(file).view());
+    }
   }
 
   private static void warnOfNameServers(
@@ -182,6 +219,10 @@ public final class ZoneFileConverter implements AutoCloseable {
       var first = records.getFirst();
       problems.warning(first.file(), first.line(), message + names, advice);
     }
+  }
+
+  private static ZoneId id(ZoneFile file) {
+    return new ZoneId(origin(file), ZoneOrigins.view(file.zone()));
   }
 
   private static DomainName origin(ZoneFile file) {

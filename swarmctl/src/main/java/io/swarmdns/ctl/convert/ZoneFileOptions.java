@@ -15,11 +15,18 @@ public final class ZoneFileOptions {
               + " zone file. Can be repeated.")
   private List<Path> directories = new ArrayList<>();
 
-  @Option(names = "--change-view", description = "Load a file that was exported from another view. The clients of the new view get its records.")
-private boolean changeView;
+  @Option(
+      names = "--change-view",
+      description =
+          "Load a file that was exported from another view. The clients of the new view get its records.")
+  private boolean changeView;
 
-/// Returns a converter that may read from these directories. The caller must close it.
+  /// Returns a converter that may read from these directories. The caller must close it.
   public ZoneFileConverter converter() {
-    var converter = new ZoneFileConverter(directories); if (changeView) { converter.allowViewChanges(); } return converter;
+    var converter = new ZoneFileConverter(directories);
+    if (changeView) {
+      converter.allowViewChanges();
+    }
+    return converter;
   }
 }

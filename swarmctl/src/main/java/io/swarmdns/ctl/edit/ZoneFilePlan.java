@@ -24,7 +24,7 @@ public record ZoneFilePlan(ImportHeader header, ZoneFileUpload text, ZoneChangeP
 
   public ZoneImportCall toImport() {
     PlanSummary summary = plan.summary();
-    var fixed = header.toBuilder();
+    var fixed = header.toBuilder().clearPlannedBase();
     if (summary.getZoneIsNew()) {
       fixed.setMustBeNew(true).clearExpectedSerial();
     } else {

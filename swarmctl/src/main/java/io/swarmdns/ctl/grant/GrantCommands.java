@@ -323,10 +323,20 @@ public final class GrantCommands {
         description = "TSIG key that signs the request. Default: unsigned.")
     private String key = "";
 
+    @Option(
+        names = "--zone",
+        paramLabel = "ZONE",
+        description =
+            "For update: the zone that the request names. Default: the closest zone above NAME.")
+    private String zone = "";
+
     @Mixin private ViewOption view = new ViewOption();
 
     @Override
     protected void checkArguments() {
+      if (!zone.isEmpty() && verb != GrantVerb.update) {
+        throw CommandFailure.usage("--zone can be used only with update");
+      }
       if (!type.isEmpty() && verb != GrantVerb.update) {
         throw CommandFailure.usage(
             "TYPE can be used only with update; query, transfer and notify apply to whole zones");
@@ -342,7 +352,7 @@ public final class GrantCommands {
               .setKey(key.isEmpty() ? "" : ZoneOrigins.absolute(key))
               .setType(type);
       if (verb == GrantVerb.update) {
-        request.setName(view.zone(name));
+        request.setName(view.zone(name)).setZone(zone.isEmpty() ? "" : view.zone(zone));
       } else {
         request.setZone(view.zone(name));
       }

@@ -27,18 +27,18 @@ final class KnotConfigTemplate implements PeerConfigTemplate {
               zone:
                 - domain: %s
                   master: swarm
-                  acl: swarm\
+                  acl: swarm%2$s\
               """;
           case CONSUMER ->
               """
               template:
                 - id: member
                   master: swarm
-                  acl: swarm
+                  acl: swarm%2$s
               zone:
                 - domain: %s
                   master: swarm
-                  acl: swarm
+                  acl: swarm%2$s
                   catalog-role: interpret
                   catalog-template: member\
               """;
@@ -46,24 +46,30 @@ final class KnotConfigTemplate implements PeerConfigTemplate {
               """
               zone:
                 - domain: %s
-                  acl: swarm
+                  acl: swarm%2$s
                   notify: swarm\
               """;
           case PRODUCER ->
               """
               template: # for the catalog's member zones
                 - id: listed
-                  acl: swarm
+                  acl: swarm%2$s
                   notify: swarm
                   catalog-role: member
                   catalog-zone: %1$s
               zone:
                 - domain: %1$s
-                  acl: swarm
+                  acl: swarm%2$s
                   notify: swarm
                   catalog-role: generate\
               """;
         };
-    return text.formatted(params.zone());
+    if (!params.isRestricted()) {
+      return text.formatted(params.zone(), "");
+    }
+    var id = params.zone().replace('/', '_');
+    return "mod-queryacl:\n  - id: %s\n    address: [%s]\n"
+            .formatted(id, String.join(", ", params.clientsAndNodes()))
+        + text.formatted(params.zone(), "\n    module: mod-queryacl/" + id);
   }
 }

@@ -1,6 +1,9 @@
 package io.swarmdns.ctl.peer;
 
+import java.util.stream.Collectors;
+
 /// Generates sections for NSD's `nsd.conf`.
+
 final class NsdConfigTemplate implements PeerConfigTemplate {
   @Override
   public String globalSection(PeerParameters params) {
@@ -25,16 +28,21 @@ final class NsdConfigTemplate implements PeerConfigTemplate {
 
   @Override
   public String zoneSection(PeerParameters params) {
-    var zone = "zone:\n  name: %s\n  zonefile: %s\n".formatted(params.zone(), params.file());
+    var zone =
+        "zone:\n  name: %s\n  zonefile: %s\n".formatted(params.zone(), params.file())
+            + queryAcl(params);
     return switch (params.role()) {
       case SECONDARY -> zone + "  include-pattern: swarm";
-      case CONSUMER ->
-          zone
-              + """
-              include-pattern: swarm
-              catalog: consumer # requires NSD 4.9 or later
-              catalog-member-pattern: swarm\
-              """;
+      case CONSUMER -> {
+        var pattern = params.isRestricted() ? params.zone() : "swarm";
+        yield (params.isRestricted()
+                ? "pattern:\n  name: %s\n  include-pattern: swarm\n".formatted(pattern)
+                    + queryAcl(params)
+                : "")
+            + zone
+            + "  include-pattern: swarm\n  catalog: consumer # requires NSD 4.9 or later\n  catalog-member-pattern: "
+            + pattern;
+      }
       case PRIMARY -> zone + access(params);
       case PRODUCER ->
           """
@@ -43,12 +51,23 @@ final class NsdConfigTemplate implements PeerConfigTemplate {
             catalog-producer-zone: %s
           """
                   .formatted(params.zone())
+              + queryAcl(params)
               + access(params)
               + "\n"
               + zone
               + "  catalog: producer\n"
               + access(params);
     };
+  }
+
+  private static String queryAcl(PeerParameters params) {
+    return params.isRestricted()
+        ? lines(params, "allow-query", "")
+            + "\n"
+            + params.clients().networks().stream()
+                .map("  allow-query: %s NOKEY\n"::formatted)
+                .collect(Collectors.joining())
+        : "";
   }
 
   private static String access(PeerParameters params) {

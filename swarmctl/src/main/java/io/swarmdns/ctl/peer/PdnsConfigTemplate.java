@@ -30,10 +30,31 @@ final class PdnsConfigTemplate implements PeerConfigTemplate {
           case PRIMARY -> Stream.of("set-kind %s primary", "set-meta %s ALSO-NOTIFY " + nodes);
           case PRODUCER -> Stream.of("set-kind %s producer", "set-meta %s ALSO-NOTIFY " + nodes);
         };
-    return Stream.concat(commands, Stream.of(access(params)))
-        .filter(command -> !command.isEmpty())
-        .map(command -> "pdnsutil " + command.formatted(params.zone()))
-        .collect(Collectors.joining("\n", "", params.role() == PeerRole.CONSUMER ? UNSIGNED : ""));
+    var text =
+        Stream.concat(commands, Stream.of(access(params)))
+            .filter(command -> !command.isEmpty())
+            .map(command -> "pdnsutil " + command.formatted(params.zone()))
+            .collect(
+                Collectors.joining("\n", "", params.role() == PeerRole.CONSUMER ? UNSIGNED : ""));
+    return params.isRestricted()
+        ? (dnsdistRule(params) + text).replaceAll("(?m)^(?!#)", "# ")
+        : text;
+  }
+
+  /// The views of PowerDNS 5 are no substitute for an ACL, because a client can select one with
+  /// ECS.
+  private static String dnsdistRule(PeerParameters params) {
+    var networks =
+        params.clientsAndNodes().stream()
+            .map("\"%s\""::formatted)
+            .collect(Collectors.joining(", "));
+    boolean isCatalog = params.role() == PeerRole.CONSUMER || params.role() == PeerRole.PRODUCER;
+    return """
+    PowerDNS has no query ACL, and would publish this zone. Make it reachable only through
+    dnsdist with this rule, or only from these networks. Then run the commands below.
+      addAction(AndRule({makeRule("%s"), NotRule(makeRule({%s}))}), RCodeAction(DNSRCode.REFUSED))
+    """
+        .formatted(isCatalog ? "." : params.zone(), networks);
   }
 
   /// Returns the command that sets up authorization for transfers in either direction, or an empty

@@ -60,12 +60,12 @@ record PeerConfigLookup(CommandSession session, String origin, Optional<String> 
               + " TLS settings to the printed configuration");
     }
     var key = Optional.of(source.getKey()).filter(name -> !name.isEmpty());
-    return parameters(isCatalog() ? PeerRole.PRODUCER : PeerRole.PRIMARY, key);
+    return parameters(catalog().isPresent() ? PeerRole.PRODUCER : PeerRole.PRIMARY, key);
   }
 
   private PeerParameters forSecondary() throws InterruptedException {
     var info = session.cluster().call(admin -> admin.getZone(zone())); // fails for an unknown zone
-    var role = isCatalog() ? PeerRole.CONSUMER : PeerRole.SECONDARY;
+    var role = catalog().isPresent() ? PeerRole.CONSUMER : PeerRole.SECONDARY;
     var key = new TransferGrantLookup(session, origin, info.getPrivate(), role, requestedKey).key();
     if (!hasNotifyTarget(key.orElse(""), info)) {
       session.warn(
@@ -89,11 +89,11 @@ record PeerConfigLookup(CommandSession session, String origin, Optional<String> 
     return ZoneOrigins.view(origin);
   }
 
-  private boolean isCatalog() throws InterruptedException {
+  private Optional<CatalogInfo> catalog() throws InterruptedException {
     var request = ListCatalogsRequest.getDefaultInstance();
     return session.cluster().call(admin -> admin.listCatalogs(request)).getCatalogsList().stream()
-        .map(CatalogInfo::getOrigin)
-        .anyMatch(origin::equalsIgnoreCase);
+        .filter(each -> each.getOrigin().equalsIgnoreCase(origin))
+        .findFirst();
   }
 
   private boolean hasNotifyTarget(String key, ZoneInfo zone) throws InterruptedException {
@@ -124,8 +124,26 @@ record PeerConfigLookup(CommandSession session, String origin, Optional<String> 
 
   private PeerParameters parameters(PeerRole role, Optional<String> key)
       throws InterruptedException {
+    var nodes = nodes();
+    var clients =
+        new QueryClientLookup(
+                session, session.cluster().call(admin -> admin.getZone(zone())), catalog())
+            .clients();
+    // The other server knows only the printed key.
+    var networks = clients.others();
+    if (clients.byKey().entrySet().stream()
+        .anyMatch(each ->
+            !key.equals(Optional.of(each.getKey())) && !each.getValue().isWithin(networks))) {
+      session.warn(
+          "the printed query ACL omits the clients that need a TSIG key; add their keys by hand");
+    }
     return new PeerParameters(
-        plain(ZoneOrigins.origin(origin)), view(), role, key.map(PeerConfigLookup::plain), nodes());
+        plain(ZoneOrigins.origin(origin)),
+        view(),
+        role,
+        key.map(PeerConfigLookup::plain),
+        nodes,
+        networks);
   }
 
   private List<NodeDnsAddress> nodes() throws InterruptedException {

@@ -35,6 +35,10 @@ public record PeerConfigPrinter(
                     "# Add once, for all zones" + inView(params) + ":\n",
                     "\n\n# For " + origin + "\n"));
     var configuration = text + program.template().zoneSection(params);
+    if (program == PeerSoftware.pdns && params.isRestricted()) {
+      session.warn(
+          "PowerDNS cannot restrict the queries for a zone, so the commands are printed as comments");
+    }
     session.printJson(json -> json.field("configuration", configuration));
     session.print(configuration);
   }

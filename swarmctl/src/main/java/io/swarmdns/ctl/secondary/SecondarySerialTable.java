@@ -24,6 +24,9 @@ public final class SecondarySerialTable {
                 "state",
                 each -> each.getProblem().isEmpty() ? state.apply(each) : "failed")
             .with("PROBLEM", "problem", each -> Cells.orNull(each.getProblem()));
+    if (zone.getSecondariesList().stream().anyMatch(each -> !each.getView().isEmpty())) {
+      columns = columns.with("VIEW", "view", each -> Cells.orNull(each.getView()));
+    }
     session.list(
         columns,
         "secondaries",

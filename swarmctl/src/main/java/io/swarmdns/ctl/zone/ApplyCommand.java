@@ -7,8 +7,8 @@ import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.command.YesOption;
-import io.swarmdns.ctl.convert.IncludeOption;
 import io.swarmdns.ctl.convert.ZoneFileConverter.ZoneFile;
+import io.swarmdns.ctl.convert.ZoneFileOptions;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.edit.PlacementOption;
@@ -24,6 +24,7 @@ import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.steer.ChangeTypesOption;
 import io.swarmdns.ctl.steer.SteeringFiles;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.ctl.zone.ZoneFileArguments.Selection;
 import io.swarmdns.ctl.zone.ZoneFileArguments.Skipped;
 import io.swarmdns.proto.BatchItem;
@@ -32,8 +33,13 @@ import io.swarmdns.proto.WholeImport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -73,7 +79,7 @@ public final class ApplyCommand extends SwarmCommand {
   @Mixin private PrivateOption privacy = new PrivateOption();
 
   @Mixin private YesOption yes = new YesOption();
-  @Mixin private IncludeOption includes = new IncludeOption();
+  @Mixin private ZoneFileOptions fileOptions = new ZoneFileOptions();
   @Mixin private ChangeTypesOption changeTypes = new ChangeTypesOption();
 
   @Mixin private ViewOption view = new ViewOption();
@@ -149,15 +155,19 @@ public final class ApplyCommand extends SwarmCommand {
     }
     privacy.requireSupport(session);
     steering = SteeringFiles.plan(session, selection.steering(), changeTypes);
-    try (var converter = includes.converter()) {
+    try (var converter = fileOptions.converter()) {
       var plans = new ArrayList<ZoneFilePlan>();
       var calls = new ArrayList<ZoneImportCall>();
+      var zones = selection.files().stream().map(ZoneFile::zone).collect(Collectors.toSet());
       for (var file : selection.files()) {
         var text = converter.convert(file);
         var header =
             placement
                 .applyTo(edit.header(file.zone(), file.name()))
                 .setPrivate(privacy.isGiven())
+                .setPlannedBase(
+                    !ZoneOrigins.view(file.zone()).isEmpty()
+                        && zones.contains(ZoneOrigins.origin(file.zone())))
                 .addAllPlannedSteering(steering.plannedRecords(file.zone()))
                 .build();
         var refused = text.report(session, file.zone(), file.name());
@@ -203,7 +213,7 @@ public final class ApplyCommand extends SwarmCommand {
         session, plans, "%,d of %,d zones would change".formatted(wanted.size(), plans.size()));
     boolean isDone = edit.dryRun() || (wanted.isEmpty() && steering.changes().isEmpty());
     if (isDone || !session.confirmed(question(wanted.size()), yes)) {
-      writeJson(session, plans, List.of());
+      writeJson(session, plans, Map.of());
       return isDone ? ExitCode.DONE : ExitCode.FAILED;
     }
     steering.commit(session);
@@ -254,7 +264,7 @@ public final class ApplyCommand extends SwarmCommand {
   }
 
   private ExitCode abort(CommandSession session, List<ZoneFilePlan> plans, int broken) {
-    writeJson(session, plans, List.of());
+    writeJson(session, plans, Map.of());
     String of =
         plans.size() == 1 ? "" : " (%d of %d files were rejected)".formatted(broken, plans.size());
     throw new CommandFailure(ExitCode.REFUSED, "nothing was changed" + of);
@@ -265,23 +275,57 @@ public final class ApplyCommand extends SwarmCommand {
   private ExitCode commit(
       CommandSession session, List<ZoneFilePlan> plans, List<ZoneFilePlan> wanted)
       throws InterruptedException {
-    var results = new ArrayList<Result>();
+    var results = new LinkedHashMap<String, Result>();
+    for (var phase :
+        wanted.stream()
+            .collect(Collectors.groupingBy(Phase::of, TreeMap::new, Collectors.toList()))
+            .values()) {
+      if (results.values().stream().allMatch(Result::allowsMore)) {
+        commitPhase(session, phase, wanted.size(), results);
+      }
+    }
+    writeJson(session, plans, results);
+    long made = results.values().stream().filter(result -> result.code().isCommitted()).count();
+    printSummary(session, plans, BulkReport.summary("committed", made, wanted.size() - made));
+    return results.values().stream().map(Result::code).reduce(ExitCode.DONE, ExitCode::worst);
+  }
+
+  /// The order of the imports. A change of a base zone raises the serials of its overlays, which
+  /// would invalidate their previews. A new overlay needs its base zone.
+  private enum Phase {
+    BEFORE_BASE,
+    OTHER,
+    AFTER_BASE;
+
+    static Phase of(ZoneFilePlan file) {
+      if (!file.header().getPlannedBase()) {
+        return OTHER;
+      }
+      return file.plan().summary().getZoneIsNew() ? AFTER_BASE : BEFORE_BASE;
+    }
+  }
+
+  private void commitPhase(
+      CommandSession session, List<ZoneFilePlan> phase, int total, Map<String, Result> results)
+      throws InterruptedException {
+    var plans = phase.iterator();
     BatchRunner.run(
         session,
         "committed",
-        wanted.size(),
-        wanted.stream().map(ZoneFilePlan::toImport).iterator(),
+        phase.size(),
+        phase.stream().map(ZoneFilePlan::toImport).iterator(),
         call -> item(session, call, BatchItem.Builder::setImport),
         (call, ofBatch) -> {
-          var summary = wanted.get(results.size()).plan().summary();
+          var summary = plans.next().plan().summary();
           var report = new EditRunner(session, edit, call.text().name());
           var outcome =
-              wanted.size() == 1
+              total == 1
                   ? report.submit(call)
                   : report.submit(
                       call, summary.getOrigin(), ofBatch.map(call.text()::withSourceLines));
           var code = report.report(outcome, call.requestId());
-          results.add(new Result(call.requestId(), outcome, code));
+          var result = new Result(call.requestId(), outcome, code);
+          results.put(call.header().getOrigin(), result);
           if (code == ExitCode.DONE && !summary.getZoneIsNew()) {
             session.terminal().out().flush();
             session
@@ -292,31 +336,31 @@ public final class ApplyCommand extends SwarmCommand {
                     Printable.of(summary.getOrigin()),
                     Integer.toUnsignedLong(summary.getFromSerial()));
           }
-          return code != ExitCode.UNREACHABLE && !outcome.isOutOfCapacity();
+          return result.allowsMore();
         });
-    writeJson(session, plans, results);
-    long made = results.stream().filter(result -> result.code().isCommitted()).count();
-    printSummary(session, plans, BulkReport.summary("committed", made, wanted.size() - made));
-    return results.stream().map(Result::code).reduce(ExitCode.DONE, ExitCode::worst);
   }
 
-  private record Result(RequestId request, SubmissionResult outcome, ExitCode code) {}
+  private record Result(RequestId request, SubmissionResult outcome, ExitCode code) {
+    boolean allowsMore() {
+      return code != ExitCode.UNREACHABLE && !outcome.isOutOfCapacity();
+    }
+  }
 
-  /// @param results one result for each attempted plan that changes a zone, in plan order
-  private void writeJson(CommandSession session, List<ZoneFilePlan> plans, List<Result> results) {
+  /// @param results the result of each attempted import, by zone
+  private void writeJson(
+      CommandSession session, List<ZoneFilePlan> plans, Map<String, Result> results) {
     if (!session.isJson()) {
       return;
     }
     var json = session.json().object().array("zones");
-    var tried = results.iterator();
+
     for (ZoneFilePlan plan : plans) {
       json.object().field("file", plan.text().name());
       json.object("plan");
       plan.plan().fields(json);
       json.endObject();
-      if (!plan.plan().changesNothing() && tried.hasNext()) {
-        result(json, tried.next());
-      }
+      Optional.ofNullable(results.get(plan.header().getOrigin()))
+          .ifPresent(result -> result(json, result));
       json.endObject();
     }
     json.endArray();

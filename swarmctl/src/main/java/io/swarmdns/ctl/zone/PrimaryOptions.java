@@ -54,6 +54,15 @@ public final class PrimaryOptions {
               + " 8976) whose digest matches the zone's content.")
   private boolean zonemd;
 
+  @Option(
+      names = "--forward-updates",
+      split = ",",
+      paramLabel = "KEY",
+      description =
+          "With views: also forward the updates with these TSIG keys, because the primary server"
+              + " selects the same view for them as for transfers. KEY can be 'unsigned' or 'all'.")
+  private List<String> updateKeys = new ArrayList<>();
+
   /// Whether `--from` was given.
   public boolean areGiven() {
     return !addresses.isEmpty();
@@ -70,6 +79,9 @@ public final class PrimaryOptions {
     if (addresses.isEmpty() && zonemd) {
       throw CommandFailure.usage("--zonemd requires --from");
     }
+    if (addresses.isEmpty() && !updateKeys.isEmpty()) {
+      throw CommandFailure.usage("--forward-updates requires --from");
+    }
     if (!name.isEmpty() && !pin.isEmpty()) {
       throw CommandFailure.usage("--tls and --tls-pin cannot be used together");
     }
@@ -85,7 +97,8 @@ public final class PrimaryOptions {
             .setOrigin(origin)
             .addAllAddresses(addresses)
             .setKey(key)
-            .setZonemd(zonemd);
+            .setZonemd(zonemd)
+            .addAllUpdateKeys(updateKeys);
     return (name + pin).isEmpty() ? request : request.setTrust(trust());
   }
 

@@ -323,8 +323,10 @@ public final class ZoneCommand extends CommandGroup {
             .show();
         return ExitCode.DONE;
       }
-      var request = zone.request();
-      session.show(ZoneColumns.DETAILS, session.cluster().call(admin -> admin.getZone(request)));
+      var request = zone.request().toBuilder().setWarnings(true).build();
+      var info = session.cluster().call(admin -> admin.getZone(request));
+      session.show(ZoneColumns.DETAILS, info);
+      info.getWarningsList().forEach(warning -> session.warn(warning.getText()));
       return ExitCode.DONE;
     }
   }
@@ -360,6 +362,7 @@ public final class ZoneCommand extends CommandGroup {
                 "PTR SOURCES",
                 "ptr_sources",
                 zone -> Cells.orNull(String.join(",", zone.getPtrSourcesList())))
+            .withDetail("PTR NETWORK", "ptr_network", zone -> Cells.orNull(zone.getPtrNetwork()))
             .withDetail("DIGEST", "digest", zone -> digest(zone))
             .withDetail(
                 "PRESIGNED UNTIL",

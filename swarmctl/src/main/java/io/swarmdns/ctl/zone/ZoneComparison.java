@@ -11,12 +11,12 @@ import java.util.List;
 /// The differences between a zone in the cluster and the same zone on another server.
 ///
 /// @param lines the records that only the other server has ('-') or only the cluster has ('+')
-record ZoneComparison(String server, PlanSummary summary, List<String> lines) {
+public record ZoneComparison(String server, PlanSummary summary, List<String> lines) {
   /// A node responds only when the comparison is complete, and allows an hour for a transfer.
   private static final Duration RESPONSE_TIMEOUT = Duration.ofHours(1);
 
   /// Requests a comparison from a node.
-  static ZoneComparison fetch(CommandSession session, CompareZoneRequest request)
+  public static ZoneComparison fetch(CommandSession session, CompareZoneRequest request)
       throws InterruptedException {
     var summary = PlanSummary.getDefaultInstance();
     var lines = new ArrayList<String>();
@@ -30,7 +30,7 @@ record ZoneComparison(String server, PlanSummary summary, List<String> lines) {
     return new ZoneComparison(request.getAddress(), summary, lines);
   }
 
-  boolean isSame() {
+  public boolean isSame() {
     return summary.getRecordsAdded() == 0 && summary.getRecordsRemoved() == 0;
   }
 

@@ -4,6 +4,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.NamePrompt;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ZoneArgument;
+import io.swarmdns.ctl.convert.ZoneFileConverter;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.edit.PlacementOption;
@@ -137,6 +138,7 @@ final class ZoneCreateCommand extends SwarmCommand {
       return create(session, ZoneEdit.newBuilder().setOverlay(true));
     }
     if (file != null) {
+      ZoneFileConverter.requireViewOfName(file, zone.id());
       var text = ZoneFileUpload.of(file);
       var header =
           edit.header(zone.id(), text.name()).setMustBeNew(true).setPrivate(privacy.isGiven());

@@ -60,6 +60,12 @@ final class ZoneExportCommand extends SwarmCommand {
               + " steering policies are written to DIR/steering.yaml.")
   private @Nullable Path directory;
 
+  @Option(
+      names = "--differences",
+      description =
+          "Export only the overrides of an overlay, for version control. With --all, other zones are complete.")
+  private boolean differences;
+
   @Override
   protected void checkArguments() {
     if (directory == null && zonesOption.isGiven()) {
@@ -72,15 +78,23 @@ final class ZoneExportCommand extends SwarmCommand {
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
+    var request = ExportRequest.newBuilder().setDifferences(differences);
     if (directory != null) {
       var zones = zonesOption.zones(session, zone.view());
-      var outcome = ZoneExporter.toDirectory(session, zones, directory);
+      var outcome = ZoneExporter.toDirectory(session, zones, request.build(), directory);
       if (outcome != ExitCode.UNREACHABLE) {
         SteeringFiles.export(session, zones, directory);
       }
       return outcome;
     }
-    var request = ExportRequest.newBuilder().setOrigin(zone.id());
+    if (differences
+        && !session.cluster().call(admin -> admin.getZone(zone.request())).getOverlay()) {
+      throw CommandFailure.refused(
+          "--differences needs an overlay, but "
+              + zone.id()
+              + " is not one; see swarmctl zone list");
+    }
+    request.setOrigin(zone.id());
     if (serial != null) {
       request.setSerial(serial);
     }

@@ -50,7 +50,8 @@ final class ZoneExporter {
   }
 
   /// Writes one file per zone. Other files in the directory are left unchanged.
-  static ExitCode toDirectory(CommandSession session, List<String> zones, Path directory)
+  static ExitCode toDirectory(
+      CommandSession session, List<String> zones, ExportRequest options, Path directory)
       throws InterruptedException, IOException {
     if (Files.exists(directory) && !Files.isDirectory(directory)) {
       throw CommandFailure.failed(directory + " is not a directory");
@@ -65,7 +66,7 @@ final class ZoneExporter {
           session,
           "written",
           zones.size(),
-          zones.stream().map(zone -> ExportRequest.newBuilder().setOrigin(zone).build()).iterator(),
+          zones.stream().map(zone -> options.toBuilder().setOrigin(zone).build()).iterator(),
           request -> BatchItem.newBuilder().setExportZone(request).build(),
           (request, result) ->
               report.add(

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.convert.ImportSource;
+import io.swarmdns.ctl.convert.ZoneFileConverter;
 import io.swarmdns.ctl.convert.ZoneFileConverter.ZoneFile;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.steer.SteeringFiles;
@@ -19,7 +20,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Maps file and directory arguments to zones. In a directory, the file name determines the zone,
@@ -36,7 +36,6 @@ final class ZoneFileArguments {
 
   static final String SUFFIX = ".zone";
   private static final String ROOT = "@";
-  private static final Pattern VIEW_IN_NAME = Pattern.compile("[^.]\\.\\.([^.]+)\\.");
   private static final int DEPTH_MAX = 16;
   private static final int FILES_MAX = 1_000_000;
 
@@ -228,12 +227,12 @@ final class ZoneFileArguments {
     return view.zone(zone.startsWith(ROOT + "..") ? zone.substring(ROOT.length()) : zone);
   }
 
-  /// The content of a file names only the origin. The view comes from the file name, so that the
+  /// The records of a file name only the origin. The view comes from the file name, so that the
   /// export of a zone in a view, or a copy of that file, cannot replace the public zone by
   /// accident.
   private String inViewOfName(Path path, String origin) {
-    var named = VIEW_IN_NAME.matcher(nameOf(path));
-    return view.zone(ZoneOrigins.inView(origin, named.find() ? named.group(1) : ""));
+
+    return view.zone(ZoneOrigins.inView(origin, ZoneFileConverter.viewOfName(path)));
   }
 
   private static String nameOf(Path path) {

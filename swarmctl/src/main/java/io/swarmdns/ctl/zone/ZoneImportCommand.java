@@ -5,8 +5,8 @@ import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.convert.Conversion;
-import io.swarmdns.ctl.convert.IncludeOption;
 import io.swarmdns.ctl.convert.ZoneFileConverter.ZoneFile;
+import io.swarmdns.ctl.convert.ZoneFileOptions;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditCall;
 import io.swarmdns.ctl.edit.EditOptions;
@@ -48,7 +48,7 @@ import picocli.CommandLine.Parameters;
 final class ZoneImportCommand extends SwarmCommand {
   @Mixin private EditOptions edit = new EditOptions();
   @Mixin private PlacementOption placement = new PlacementOption();
-  @Mixin private IncludeOption includes = new IncludeOption();
+  @Mixin private ZoneFileOptions fileOptions = new ZoneFileOptions();
 
   @Mixin private PrivateOption privacy = new PrivateOption();
 
@@ -105,7 +105,7 @@ final class ZoneImportCommand extends SwarmCommand {
 
   private ExitCode importFile(CommandSession session, ZoneFile file)
       throws InterruptedException, IOException {
-    try (var converter = includes.converter()) {
+    try (var converter = fileOptions.converter()) {
       if (merge) {
         var rrsets = converter.merge(file);
         var zone = ZoneEdit.newBuilder().setOrigin(file.zone()).setOperations(rrsets.content());

@@ -49,12 +49,22 @@ final class ZonePtrCommand extends SwarmCommand {
   @Option(names = "--off", description = "Remove all automatic PTR records.")
   private boolean off;
 
+  @Option(
+      names = "--network",
+      paramLabel = "NETWORK",
+      description =
+          "The addresses of a classless zone (RFC 2317) whose name does not state them, such as 192.0.2.128/26.")
+  private String network = "";
+
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     if (off != from.isEmpty()) {
       throw CommandFailure.usage("specify either --from FORWARD or --off");
     }
-    var sources = PtrSources.newBuilder();
+    if (off && !network.isEmpty()) {
+      throw CommandFailure.usage("--network requires --from");
+    }
+    var sources = PtrSources.newBuilder().setNetwork(network);
     for (var typed : from) {
       // The cluster accepts a zone that does not exist, because a followed zone can be deleted.
       var request = ZoneRequest.newBuilder().setOrigin(ZoneOrigins.id(typed)).build();

@@ -8,6 +8,8 @@ import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
+import io.swarmdns.cluster.request.UpdateTarget;
+import io.swarmdns.cluster.request.ZoneResolver;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.proto.RightDecision;
 import io.swarmdns.proto.RightRequest;
@@ -18,9 +20,10 @@ import io.swarmdns.zone.view.Views;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Tests whether a query, zone transfer, NOTIFY or UPDATE would be allowed for a given address and
-/// TSIG key. Uses the same ACL as real DNS requests.
+/// TSIG key. Uses the same code as real DNS requests.
 public record AclTestHandler(AdminContext context) {
   public RightDecision test(RightRequest request) {
     if (request.getVerb() == Verb.VERB_UNSPECIFIED || request.getVerb() == Verb.UNRECOGNIZED) {
@@ -40,11 +43,9 @@ public record AclTestHandler(AdminContext context) {
     var named = Arguments.zone(request.getZone().isEmpty() ? request.getName() : request.getZone());
     var matched = views().match(requester.address(), Views.UNKNOWN_ADDRESS, key);
     var view = named.isInDefaultView() ? matched : named.view();
-    var target = new ZoneId(named.origin(), view);
-    var decision =
-        request.getName().isEmpty()
-            ? testZone(request, testedZone(request.getVerb(), target), requester)
-            : testRecords(request, target, requester);
+    var resolver =
+        new ZoneResolver(context.served(), context.clusterSettings(), acl(), requester, view);
+    var decision = decide(request, named.origin(), resolver);
     var note =
         view.equals(matched) ? "" : "; note that this address and key do not select view " + view;
     return decision.toBuilder().setWhy(decision.getWhy() + note).build();
@@ -54,34 +55,41 @@ public record AclTestHandler(AdminContext context) {
     return ViewSettings.views(context.clusterSettings());
   }
 
-  private boolean exists(ZoneId zone) {
-    return context.locator().groupOf(zone).isPresent()
-        || context.clusterSettings().primarySource(zone).isPresent();
-  }
-
-  /// Returns the zone that a view serves under a name, which may belong to another view. A zone
-  /// that does not exist is assumed to be inherited if the view allows that.
-  private ZoneId resolve(ZoneId named) {
-    return views()
-        .resolve(named.view(), named.origin(), this::exists)
-        .or(() -> views().resolve(named.view(), named.origin(), ZoneId::isInDefaultView))
-        .orElse(named);
-  }
-
-  /// A query may name a host instead of a zone.
-  private ZoneId testedZone(Verb verb, ZoneId named) {
-    return (verb == Verb.QUERY ? enclosingZone(named) : Optional.<ZoneId>empty())
-        .orElseGet(() -> resolve(named));
-  }
-
-  private Optional<ZoneId> enclosingZone(ZoneId named) {
-    return named
-        .origin()
-        .upwards()
-        .map(named::withOrigin)
-        .map(this::resolve)
-        .filter(this::exists)
-        .findFirst();
+  private RightDecision decide(RightRequest request, DomainName name, ZoneResolver resolver) {
+    // A query, or an UPDATE without a zone, may name a host.
+    boolean mayBeHost = request.getVerb() == Verb.QUERY || request.getZone().isEmpty();
+    var enclosing = resolver.closest(name, _ -> mayBeHost).map(ZoneId::origin);
+    if (enclosing.isEmpty() && request.getZone().isEmpty()) {
+      return reply(new Decision(false, "no zone in this cluster contains " + name), List.of());
+    }
+    var zone = resolver.find(request.getVerb(), enclosing.orElse(name));
+    // An administrator needs to know why a zone is hidden.
+    var tested = zone.hidden().orElse(zone.id());
+    var decision =
+        request.getName().isEmpty()
+            ? testZone(request, tested, resolver.requester())
+            : testRecords(request, tested, resolver.requester());
+    if (!decision.getAllowed() || request.getVerb() != Verb.UPDATE) {
+      return decision;
+    }
+    if (!resolver.acl().decide(Verb.QUERY, tested, resolver.requester()).allowed()) {
+      decision =
+          decision.toBuilder()
+              .setWhy(
+                  decision.getWhy()
+                      + "; without a query grant, the client cannot discover "
+                      + tested
+                      + " and must name that zone")
+              .build();
+    }
+    var target = new UpdateTarget(zone);
+    var owner =
+        request.getName().isEmpty() ? tested.origin() : Arguments.zone(request.getName()).origin();
+    return target
+        .obstacle()
+        .or(() -> target.additionObstacle(owner, type(request), Set.of()))
+        .map(reason -> reply(new Decision(false, reason), List.of()))
+        .orElse(decision);
   }
 
   private Acl acl() {
@@ -124,17 +132,16 @@ public record AclTestHandler(AdminContext context) {
             .contains(MetadataEntries.AUTO_NS);
   }
 
-  private RightDecision testRecords(RightRequest request, ZoneId target, Requester requester) {
+  private RightDecision testRecords(RightRequest request, ZoneId zone, Requester requester) {
     var name = Arguments.zone(request.getName()).origin();
-    int type = request.getType().isEmpty() ? Acl.DEFAULT_TYPES : Arguments.type(request.getType());
-    var zone = request.getZone().isEmpty() ? enclosingZone(target) : Optional.of(resolve(target));
     var acl = acl();
-    return zone.map(id ->
-            reply(
-                acl.decideUpdate(id, requester, name, type),
-                acl.updateNearMisses(id, requester, name, type)))
-        .orElseGet(() ->
-            reply(new Decision(false, "no zone in this cluster contains " + name), List.of()));
+    return reply(
+        acl.decideUpdate(zone, requester, name, type(request)),
+        acl.updateNearMisses(zone, requester, name, type(request)));
+  }
+
+  private static int type(RightRequest request) {
+    return request.getType().isEmpty() ? Acl.DEFAULT_TYPES : Arguments.type(request.getType());
   }
 
   private static RightDecision reply(Decision decision, List<String> nearMisses) {

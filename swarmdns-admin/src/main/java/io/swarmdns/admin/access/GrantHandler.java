@@ -6,6 +6,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.GrantValidator;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.admin.rpc.ZoneListCheck;
+import io.swarmdns.admin.zone.ViewWarnings;
 import io.swarmdns.authority.acl.MetadataAcl;
 import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.authority.settings.FeatureLevel;
@@ -48,11 +49,18 @@ public record GrantHandler(AdminContext context) {
             .setCreatedMillis(context.clock().millis())
             .build();
     ZoneListCheck.requireViews(context.clusterSettings(), grant.getZonesList());
+    var ofViews = new ViewWarnings(context);
+    var before = ofViews.ofUpdates();
     context.changeIfNeeded(
         actor, now -> find(now, grant).isPresent() ? Optional.empty() : addChange(now, grant));
     var overridden = OverriddenGrants.warning(grant, numbered()).orElse("");
     var warnings =
-        Stream.of(overridden, advice(grant), privacyAdvice(grant)).filter(text -> !text.isEmpty());
+        Stream.of(
+                overridden,
+                advice(grant),
+                privacyAdvice(grant),
+                String.join("; ", ofViews.ofUpdatesSince(before)))
+            .filter(text -> !text.isEmpty());
     return find(context.clusterSettings(), grant)
         .map(GrantHandler::info)
         .orElseGet(GrantInfo::newBuilder)

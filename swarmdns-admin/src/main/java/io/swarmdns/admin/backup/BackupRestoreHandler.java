@@ -209,7 +209,8 @@ public final class BackupRestoreHandler {
             var change =
                 Soa.change(zone, serial)
                     .filter(_ -> RecoverySerials.controlsSerial(context.clusterSettings(), zone));
-            ExportHandler.write(ZoneContent.of(zone, change.stream().toList()), responses);
+            ExportHandler.write(
+                ZoneContent.of(zone, change.stream().toList()), as.view(), responses);
           } else {
             var deleted =
                 new DeletedSteering(saved, context.clusterSettings()).withoutRestrictions(zone, as);
@@ -268,7 +269,7 @@ public final class BackupRestoreHandler {
   private void write(ZoneVersion zone, int serial, ZoneId as, ResponseStream<TextPiece> responses)
       throws IOException, InterruptedException {
     if (!zone.isOverlay() || !as.equals(zone.id())) {
-      ExportHandler.write(content(zone, serial, as), responses);
+      ExportHandler.write(content(zone, serial, as), as.view(), responses);
       return;
     }
     var group = context.groups().apply(context.locator().groupOrRoot(as.toString()));
@@ -282,7 +283,7 @@ public final class BackupRestoreHandler {
       var hasher = state.orElseThrow().hasher();
       var overlay = OverlayBuilder.restore(base.get(), zone, SerialArithmetic.next(serial), hasher);
       try {
-        ExportHandler.write(ZoneContent.of(overlay, List.of()), responses);
+        ExportHandler.write(ZoneContent.of(overlay, List.of()), as.view(), responses);
       } finally {
         overlay.release();
       }

@@ -3,6 +3,7 @@ package io.swarmdns.admin.dnssec;
 import com.google.protobuf.ByteString;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.zone.ViewWarnings;
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.proto.CheckSigningRequest;
 import io.swarmdns.proto.SignedZone;
@@ -66,7 +67,7 @@ public record DnssecCheckHandler(AdminContext context, DnssecHandler signing) {
         .filter(each -> !reply.getProblemsList().contains(each))
         .limit(DnssecHandler.WARNINGS_MAX)
         .forEach(reply::addWarnings);
-    return reply.build();
+    return reply.addAllWarnings(new ViewWarnings(context).ofUnsignedTwins(id)).build();
   }
 
   /// Returns the DS RRset from the request, or else from each source that has answered.

@@ -4,6 +4,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.zone.ViewWarnings;
 import io.swarmdns.admin.zone.ZoneNotFound;
 import io.swarmdns.authority.dnssec.DnssecOperations;
 import io.swarmdns.authority.dnssec.DnssecOperations.KeyRole;
@@ -203,6 +204,7 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
               .orElseThrow(() -> notSignedFailure(id))
               .toBuilder()
               .addAllWarnings(context.parents().missingDelegations(id).limit(WARNINGS_MAX).toList())
+              .addAllWarnings(new ViewWarnings(context).ofUnsignedTwins(id))
               .build();
     }
   }

@@ -201,11 +201,16 @@ public final class ApiCall implements AutoCloseable {
       }
     }
     try {
-      return JsonFields.parse(
-          StandardCharsets.UTF_8
-              .newDecoder()
-              .decode(ByteBuffer.wrap(bytes.toByteArray()))
-              .toString());
+      var fields =
+          JsonFields.parse(
+              StandardCharsets.UTF_8
+                  .newDecoder()
+                  .decode(ByteBuffer.wrap(bytes.toByteArray()))
+                  .toString());
+      if (route.path().contains("zones")) {
+        IgnoredRestrictions.checkFields(fields.object());
+      }
+      return fields;
     } catch (CharacterCodingException _) {
       throw ApiException.invalid("the request body is not valid UTF-8");
     }

@@ -93,6 +93,7 @@ public final class ApiRouter implements WebServer.Handler {
             "this operation is not available to an API key that is restricted to specific "
                 + (call.scope().coversWholeZones() ? "zones" : "records"));
       }
+      IgnoredRestrictions.checkParameters(route, exchange.parameters().keySet());
       if (route.path().contains("{zone}")) {
         call.requireZone(call.zone());
       }

@@ -5,6 +5,7 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.admin.zone.ViewWarnings;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.DeleteViewRequest;
@@ -41,12 +42,18 @@ public record ViewHandler(AdminContext context) {
 
     var view = ViewValidator.validate(request.getView());
     var before = context.clusterSettings();
+    var ofViews = new ViewWarnings(context);
+    var earlier = ofViews.ofUpdates();
     context.changeIfNeeded(actor, now -> putChange(now, view, request));
 
     var stored = context.clusterSettings().get(Kind.VIEW, view.getName()).map(Setting::getView);
     var report = new ViewReport(context);
     // The change may also have shadowed later views.
-    var info = report.info(stored.orElse(view)).addAllWarnings(report.shadowed().values());
+    var info =
+        report
+            .info(stored.orElse(view))
+            .addAllWarnings(report.shadowed().values())
+            .addAllWarnings(ofViews.ofUpdatesSince(earlier));
     var permissions = new ViewUses(context, before, view.getName()).permissions();
     if (before.get(Kind.VIEW, view.getName()).isEmpty() && !permissions.isEmpty()) {
       info.addWarnings(

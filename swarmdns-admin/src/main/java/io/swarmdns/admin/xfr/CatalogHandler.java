@@ -5,8 +5,10 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.admin.rpc.ZoneListCheck;
+import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.submit.ZonePrivacy;
 import io.swarmdns.proto.CatalogInfo;
 import io.swarmdns.proto.CatalogTemplateSetting;
 import io.swarmdns.proto.Done;
@@ -89,7 +91,7 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
             .setByMetadata(request.getByMetadata())
             .setIncludePrivate(request.getIncludePrivate());
     request.getZonesList().forEach(zone -> offered.addZones(member(id, zone).toString()));
-    var setting = SettingsChanges.setting(Kind.OFFERED_CATALOG, id.toString());
+
     return context.change(
         actor,
         now -> {
@@ -100,8 +102,23 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
                 "a zone with this name already exists; choose another"
                     + " name for the catalog, or delete the zone");
           }
-          return SettingsChange.newBuilder().addSet(setting.setOfferedCatalog(offered));
+          return offerChange(now, id, offered);
         });
+  }
+
+  private SettingsChange.Builder offerChange(
+      Settings now, ZoneId id, OfferedCatalog.Builder offered) {
+    var change = SettingsChange.newBuilder();
+    if (!ZoneSelection.listsPrivateZones(now, offered.build())) {
+      offered.setListedPrivate(
+          ZoneSelection.listsPrivateZones(now, id)
+              && now.featureLevel() >= FeatureLevel.ONE_LIFE_CYCLE);
+    } else if (now.isPrivate(id) && context.locator().groupOf(id).isEmpty()) {
+      // The mark of a released predecessor would deny the consumers' SOA queries.
+      change.addRemove(ZonePrivacy.setting(id).getKey());
+    }
+    return change.addSet(
+        SettingsChanges.setting(Kind.OFFERED_CATALOG, id.toString()).setOfferedCatalog(offered));
   }
 
   private static ZoneId member(ZoneId catalog, String text) {
@@ -131,21 +148,29 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
     }
   }
 
-  /// Turns a catalog zone and its member zones into ordinary zones.
+  /// Turns a catalog zone and its member zones into ordinary zones. A catalog of private zones
+  /// becomes a private zone.
   public Done forget(Actor actor, ZoneRequest request) throws InterruptedException {
     var zone = actor.requireZone(request.getOrigin());
-    return context.change(
-        actor,
-        now -> {
-          var change = SettingsChange.newBuilder();
-          Stream.of(Kind.FOLLOWED_CATALOG, Kind.OFFERED_CATALOG, Kind.CATALOG_STANDING)
-              .flatMap(kind -> now.get(kind, zone.toString()).stream())
-              .forEach(setting -> change.addRemove(setting.getKey()));
-          if (change.getRemoveCount() == 0) {
-            throw Arguments.notFound("catalog " + zone + " not found; see swarmctl catalog list");
-          }
-          return change;
-        });
+    var done =
+        context.change(
+            actor,
+            now -> {
+              var change = SettingsChange.newBuilder();
+              Stream.of(Kind.FOLLOWED_CATALOG, Kind.OFFERED_CATALOG, Kind.CATALOG_STANDING)
+                  .flatMap(kind -> now.get(kind, zone.toString()).stream())
+                  .forEach(setting -> change.addRemove(setting.getKey()));
+              if (change.getRemoveCount() == 0) {
+                throw Arguments.notFound(
+                    "catalog " + zone + " not found; see swarmctl catalog list");
+              }
+              return ZoneSelection.listsPrivateZones(now, zone)
+                  ? change.addSet(ZonePrivacy.setting(zone))
+                  : change;
+            });
+    return context.clusterSettings().isPrivate(zone)
+        ? done.toBuilder().setAdvice("it stays private").build()
+        : done;
   }
 
   /// Confirms the pending deletion of a catalog's member zones. The confirmation covers as many

@@ -15,6 +15,7 @@ import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneLifetimes;
 import io.swarmdns.authority.submit.ZonePrivacy;
 import io.swarmdns.authority.tsig.TsigSharedKey;
+import io.swarmdns.cluster.request.UpdateTarget;
 import io.swarmdns.proto.AutoPrimaryChange;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.FollowPrimariesRequest;
@@ -44,15 +45,7 @@ public record PrimaryServerHandler(AdminContext context) {
   public PrimaryStatus follow(Actor actor, FollowPrimariesRequest request)
       throws InterruptedException {
     var zone = actor.requireZone(request.getOrigin());
-    var source =
-        PrimarySource.newBuilder()
-            .addAllAddresses(externalAddresses(request.getAddressesList(), request.hasTrust()))
-            .setKey(key(request.getKey()))
-            .setZonemd(request.getZonemd())
-            .setGroup(group(zone, request));
-    if (request.hasTrust()) {
-      source.setTrust(trust(request.getTrust()));
-    }
+    var source = source(request).setGroup(group(zone, request));
     checkCreation(zone, request);
     if (request.getMustBeNew()) {
       var lifetimes = new ZoneLifetimes(context.rootGroup(), context.settings());
@@ -130,6 +123,23 @@ public record PrimaryServerHandler(AdminContext context) {
           "a public key pin must be the SHA-256 hash of the key (" + PIN_BYTES + " bytes)");
     }
     return wanted;
+  }
+
+  /// Validates the primary servers of a request.
+  public PrimarySource.Builder source(FollowPrimariesRequest request) {
+    var source =
+        PrimarySource.newBuilder()
+            .addAllAddresses(externalAddresses(request.getAddressesList(), request.hasTrust()))
+            .setKey(key(request.getKey()))
+            .setZonemd(request.getZonemd());
+    for (var name : request.getUpdateKeysList()) {
+      context.requireLevel(FeatureLevel.ONE_LIFE_CYCLE);
+      source.addUpdateKeys(
+          name.equals(UpdateTarget.ALL_KEYS) || name.equals(UpdateTarget.UNSIGNED)
+              ? name
+              : key(name));
+    }
+    return request.hasTrust() ? source.setTrust(trust(request.getTrust())) : source;
   }
 
   /// Like [#addresses], but rejects the DNS addresses of this cluster's nodes.

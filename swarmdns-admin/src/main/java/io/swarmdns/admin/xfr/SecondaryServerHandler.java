@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Adds and removes secondary servers, and sends them NOTIFY messages and SOA queries on request.
 public record SecondaryServerHandler(AdminContext context, GroupHandlerRegistry groups) {
@@ -233,11 +234,16 @@ public record SecondaryServerHandler(AdminContext context, GroupHandlerRegistry 
       serial = zone.get().serial();
     }
     var shown = ZoneAtSecondaries.newBuilder().setOrigin(id.toString()).setSerial(serial);
-    context
-        .secondaries()
-        .send(action, id, group.number(), serial)
-        .forEach((server, reply) ->
-            shown.addSecondaries(toProto(reply).setAddress(server.address().toString())));
+    for (var served :
+        Stream.concat(Stream.of(id), context.locator().servedAs(id).stream()).toList()) {
+      var view = served.equals(id) ? "" : served.view();
+      context
+          .secondaries()
+          .send(action, served, group.number(), serial)
+          .forEach((server, reply) ->
+              shown.addSecondaries(
+                  toProto(reply).setAddress(server.address().toString()).setView(view)));
+    }
     return shown.build();
   }
 

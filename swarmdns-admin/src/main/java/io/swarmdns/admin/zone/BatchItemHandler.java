@@ -133,11 +133,11 @@ public record BatchItemHandler(
             changeset -> actor.submission(changeset, header.getWait()).setBulk(true),
             header,
             zone(actor, whole),
-            source(whole),
+            source(actor, whole),
             "",
             tracker);
     var outcome = handlers.imports().run(job);
-    handlers.edits().validationWarning(outcome, job.zone()).ifPresent(tracker::addWarning);
+    handlers.edits().warningsAfter(outcome, job.zone()).forEach(tracker::addWarning);
     return BufferedResponses.collect(responses -> {
       if (!tracker.warning().isEmpty() || !tracker.warnings().isEmpty()) {
         responses.send(EditReplies.of(tracker.message()));
@@ -150,7 +150,7 @@ public record BatchItemHandler(
       throws Exception {
     var header = whole.getHeader();
     var zone = zone(actor, whole);
-    var source = source(whole);
+    var source = source(actor, whole);
     return BufferedResponses.collect(responses ->
         handlers.plans().planImport(header, zone, source, new ImportTracker(), responses));
   }
@@ -161,7 +161,7 @@ public record BatchItemHandler(
     return zone;
   }
 
-  private ZoneSource source(WholeImport whole) {
+  private ZoneSource source(Actor actor, WholeImport whole) {
     // Exclude $GENERATE, because a single line can expand to a large zone.
     var bytes = whole.getText();
     if (bytes.size() > TEXT_BYTES_MAX
@@ -169,7 +169,7 @@ public record BatchItemHandler(
       throw TOO_LARGE.asRuntimeException();
     }
     var text = new TextSource("text", bytes.size(), bytes::newInput);
-    return (zone, progress, serial) -> context.loader().load(text, zone, progress, serial);
+    return new UploadedZoneText(context, actor.scope(), text);
   }
 
   private static void requireSmall(GroupHandlers handlers, String name) {

@@ -3,9 +3,12 @@ package io.swarmdns.admin.zone;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.xfr.PrimaryServerHandler;
+import io.swarmdns.authority.catalog.CatalogReader;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.TargetServer;
 import io.swarmdns.authority.client.TransferFailed;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.RrsigLookup;
 import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.authority.xfrin.ZoneComparer;
@@ -17,7 +20,9 @@ import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Handles the admin call that compares a zone with another server. The comparison runs on a node,
 /// because that server usually allows transfers only to the nodes and with one of the cluster's
@@ -29,19 +34,68 @@ public record CompareHandler(AdminContext context, GroupHandlerRegistry groups) 
     var server = server(actor, id, request);
     var group = groups.current().group();
     group.catchUp();
-    try (var zone = group.store().lease(id).orElseThrow(() -> missing(id))) {
-      var comparer = context.comparer().get();
-      var result =
-          request.getAxfrOnly()
-              ? comparer.byAxfr(group, zone.get(), server, responses::isClosed)
-              : comparer.byAxfrOrQueries(group, zone.get(), server, responses::isClosed);
-      PlanBuilder.of(result.changes(), names -> RrsigLookup.rrsetsAt(zone.get(), names))
-          .send(summary(zone.get(), result), responses);
+    var comparison = new Comparison(context.comparer().get(), group, server, request, responses);
+    try {
+      if (request.hasSource()) {
+        actor.require(Level.OWNER);
+        var source = new PrimaryServerHandler(context).source(request.getSource()).build();
+        comparison.ofSource(id, TargetServer.primaries(source, key(source.getKey())));
+      } else {
+        try (var zone = group.store().lease(id).orElseThrow(() -> missing(id))) {
+          comparison.send(zone.get(), comparison.of(zone.get()));
+        }
+      }
       responses.complete();
     } catch (TransferFailed e) {
       throw Arguments.failedPrecondition(
           "node %s cannot compare %s with %s: %s"
               .formatted(context.node(), id, server, e.reason()));
+    }
+  }
+
+  private record Comparison(
+      ZoneComparer comparer,
+      GroupContext group,
+      TargetServer server,
+      CompareZoneRequest request,
+      ResponseStream<PlanPiece> responses) {
+    ZoneComparer.Result of(ZoneVersion zone) throws TransferFailed, InterruptedException {
+      return request.getAxfrOnly()
+          ? comparer.byAxfr(group, zone, server, responses::isClosed)
+          : comparer.byAxfrOrQueries(group, zone, server, responses::isClosed);
+    }
+
+    void send(ZoneVersion zone, ZoneComparer.Result result) throws InterruptedException {
+      PlanBuilder.of(result.changes(), names -> RrsigLookup.rrsetsAt(zone, names))
+          .send(summary(zone, result), responses);
+    }
+
+    /// Compares zones that the cluster does not serve yet, and sends the first difference.
+    void ofSource(ZoneId id, List<TargetServer> primaries)
+        throws TransferFailed, InterruptedException {
+      for (var zones = (request.getMembers() ? members(id, primaries) : Set.of(id)).iterator();
+          zones.hasNext() && !responses.isClosed(); ) {
+        var zone = comparer.fetch(group, zones.next(), primaries);
+        try {
+          var result = of(zone);
+          if (!result.changes().isEmpty() || !zones.hasNext()) {
+            send(zone, result);
+            return;
+          }
+        } finally {
+          zone.release();
+        }
+      }
+    }
+
+    private Set<ZoneId> members(ZoneId id, List<TargetServer> primaries)
+        throws TransferFailed, InterruptedException {
+      var catalog = comparer.fetch(group, id, primaries);
+      try {
+        return CatalogReader.memberZones(catalog);
+      } finally {
+        catalog.release();
+      }
     }
   }
 

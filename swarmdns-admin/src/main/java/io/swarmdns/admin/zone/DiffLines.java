@@ -31,7 +31,11 @@ public final class DiffLines {
     text.append(sign);
     try {
       if (type == AutomaticPtrs.SOURCES) {
-        text.append("; automatic PTR records for %s\n".formatted(AutomaticPtrs.source(record)));
+        text.append(
+            "; automatic PTR records for %s\n"
+                .formatted(
+                    AutomaticPtrs.source(record)
+                        + AutomaticPtrs.network(record).map(it -> " in " + it).orElse("")));
       } else if (type == AutomaticPtrs.MARK) {
         text.append("; %s PTR is automatic\n".formatted(owner));
       } else if (NoteKind.COMMENTS.has(type)) {

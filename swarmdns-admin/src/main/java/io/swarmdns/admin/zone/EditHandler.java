@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Submits edits for the zones of one placement group to the group's leader, and reports the
@@ -45,7 +46,11 @@ public record EditHandler(
     }
     var submission = actor.submission(request.getChangeset(), request.getWait()).build();
     if (names.needsReservation(submission)
-        || createdZones(request).anyMatch(this::mayFailValidation)
+        || zones(request, EditHandler::createsZone)
+            .anyMatch(zone ->
+                new ViewWarnings(context).concerns(zone)
+                    || context.parents().missingDelegation(zone).isPresent())
+        || zones(request, ZoneEdit::getRemove).anyMatch(zone -> !zone.isInDefaultView())
         || !privacyWarnings(request).isEmpty()) {
       calls.run(responses, () -> submit(submission, request, responses));
       return;
@@ -81,8 +86,8 @@ public record EditHandler(
             HistoryAccess.ofCaller(context.clusterSettings()).rejection(group.state(), changeset));
   }
 
-  private boolean mayFailValidation(ZoneId zone) {
-    return !zone.isInDefaultView() || context.parents().missingDelegation(zone).isPresent();
+  private static boolean createsZone(ZoneEdit edit) {
+    return edit.hasCreate() || edit.hasOverlay();
   }
 
   private List<String> privacyWarnings(EditRequest request) {
@@ -92,9 +97,9 @@ public record EditHandler(
         .toList();
   }
 
-  private static Stream<ZoneId> createdZones(EditRequest request) {
+  private static Stream<ZoneId> zones(EditRequest request, Predicate<ZoneEdit> isWanted) {
     return request.getChangeset().getZonesList().stream()
-        .filter(ZoneEdit::hasCreate)
+        .filter(isWanted)
         .flatMap(zone -> ZoneLocator.parseOrigin(zone.getOrigin()).stream());
   }
 
@@ -104,9 +109,11 @@ public record EditHandler(
 
     var warnings = new ArrayList<>(names.warnings(submission));
     warnings.addAll(privacyWarnings(request));
+    zones(request, ZoneEdit::getRemove)
+        .forEach(zone -> warnings.addAll(new ViewWarnings(context).ofDeleting(zone)));
     var outcome = names.submit(submission);
-    for (var zone : createdZones(request).toList()) {
-      validationWarning(outcome, zone).ifPresent(warnings::add);
+    for (var zone : zones(request, EditHandler::createsZone).toList()) {
+      warnings.addAll(warningsAfter(outcome, zone));
     }
     var warning = String.join("; ", warnings);
     if (outcome instanceof EditOutcome.Committed && !warning.isEmpty()) {
@@ -115,16 +122,17 @@ public record EditHandler(
     sendOutcome(outcome, request, responses);
   }
 
-  /// Returns a warning if validating resolvers reject a zone that was just created or imported.
-  /// Blocks.
-  Optional<String> validationWarning(EditOutcome outcome, ZoneId zone) throws InterruptedException {
-    if (!(outcome instanceof EditOutcome.Committed committed)) {
-      return Optional.empty();
+  /// Returns the warnings about a zone that was just created or imported. Blocks.
+  List<String> warningsAfter(EditOutcome outcome, ZoneId zone) throws InterruptedException {
+    var warnings = new ArrayList<String>();
+    if (outcome instanceof EditOutcome.Committed committed) {
+      if (new ViewWarnings(context).concerns(zone)) {
+        context.settings(group).awaitApplied(committed.index()); // The checks read the zone.
+        warnings.addAll(new ViewWarnings(context).ofContent(zone));
+      }
+      new ValidationWarnings(context).of(zone).ifPresent(warnings::add);
     }
-    if (!zone.isInDefaultView() || context.served().isPrivate(zone)) {
-      context.settings(group).awaitApplied(committed.index()); // The check reads the zone's keys.
-    }
-    return new ValidationWarnings(context).of(zone);
+    return warnings;
   }
 
   /// Runs on the editor's thread. A rejection is passed to a worker, because searching for a

@@ -3,6 +3,7 @@ package io.swarmdns.admin.zone;
 import io.grpc.Status;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.HistoryAccess;
+import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.authority.submit.RrsigLookup;
@@ -26,6 +27,8 @@ import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.ExportComments;
+import io.swarmdns.zone.text.ExportComments.Form;
 import io.swarmdns.zone.text.ZoneTextWriter;
 import java.io.IOException;
 import java.util.List;
@@ -47,12 +50,24 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
       throws InterruptedException, IOException {
     var zone = Arguments.zone(request.getOrigin());
     var wanted = filter(request, zone);
+    if (request.getDifferences() && !wanted.isWholeZone()) {
+      throw Arguments.invalid("the differences of an overlay cannot be filtered by owner or type");
+    }
     for (int i = 0; i < ATTEMPTS_MAX; i++) {
       try (var held = lease(zone)) {
         int serial = request.hasSerial() ? request.getSerial() : held.get().serial();
         var back = changesBackTo(zone, serial, held.get());
         if (back.isPresent()) {
-          write(ZoneContent.of(held.get(), back.get()), wanted, responses);
+          var content = ZoneContent.of(held.get(), back.get());
+          var form = request.getDifferences() ? Form.DIFFERENCES : Form.OVERLAY;
+          var overlay =
+              Optional.of(content)
+                  .filter(_ -> held.get().isOverlay() && wanted.isWholeZone())
+                  .map(it ->
+                      OverlayExport.of(it, back.get(), form, new OwnerLookup(store.hasher())));
+          boolean isPrivate =
+              held.get().isPrivate() || ZoneVisibility.isPrivate(locator.settings().get(), zone);
+          write(content, new Heading(zone.view(), isPrivate, overlay), wanted, responses);
           return;
         }
       }
@@ -87,6 +102,22 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
 
     boolean matches(int rrType, boolean atApex) {
       return type == 0 ? !isSignedHere || !SigningPlan.isOurs(rrType, atApex) : type == rrType;
+    }
+  }
+
+  /// The lines that keep the restrictions of a zone when its export is imported.
+  private record Heading(String view, boolean isPrivate, Optional<OverlayExport> overlay) {
+    void write(ZoneTextWriter writer) throws IOException {
+      if (isPrivate) {
+        writer.privateZone();
+      }
+      if (!view.isEmpty()) {
+        writer.comment(
+            ExportComments.header(view, overlay.map(OverlayExport::form).orElse(Form.ZONE)));
+      }
+      if (overlay.isPresent()) {
+        overlay.get().writeOverrides(writer);
+      }
     }
   }
 
@@ -136,24 +167,43 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
   }
 
   /// Sends a zone as a zone file, and completes the call.
-  public static void write(ZoneContent content, ResponseStream<TextPiece> responses)
+  public static void write(ZoneContent content, String view, ResponseStream<TextPiece> responses)
       throws InterruptedException, IOException {
     // Only the cluster can have signed a zone with derived records, and it must sign them again.
     boolean isSignedHere =
         SourceRecord.anyIn(content.version()) || !AutomaticPtrs.owners(content.version()).isEmpty();
-    write(content, new RecordFilter(Optional.empty(), 0, isSignedHere), responses);
+    write(
+        content,
+        new Heading(view, content.version().isPrivate(), Optional.empty()),
+        new RecordFilter(Optional.empty(), 0, isSignedHere),
+        responses);
   }
 
   private static void write(
-      ZoneContent content, RecordFilter wanted, ResponseStream<TextPiece> responses)
+      ZoneContent content,
+      Heading heading,
+      RecordFilter wanted,
+      ResponseStream<TextPiece> responses)
       throws InterruptedException, IOException {
     var writer = new ZoneTextWriter(new TextChunkSink(responses));
     writer.origin(content.origin());
-    if (wanted.isWholeZone() && content.version().isPrivate()) {
-      writer.privateZone();
-    }
     try {
-      wanted.forEach(content, (owner, rrsets) -> write(writer, owner, rrsets, wanted));
+      if (wanted.isWholeZone()) {
+        heading.write(writer);
+      }
+      wanted.forEach(
+          content,
+          (owner, rrsets) -> {
+            if (wanted.isWholeZone() && ZoneChecks.needsAllowErrors(rrsets)) {
+              writer.allowErrors(owner);
+            }
+            heading.overlay.ifPresent(
+                overlay -> rrsets.keySet().removeIf(type -> overlay.omits(owner, type)));
+            write(writer, owner, rrsets, wanted);
+          });
+      if (heading.overlay.isPresent()) {
+        heading.overlay.get().writeInherited(writer);
+      }
       writer.flush();
     } catch (TextChunkSink.Interrupted e) {
       throw new InterruptedException("interrupted while sending a zone");
@@ -164,11 +214,8 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
   private static void write(
       ZoneTextWriter writer, DomainName owner, Map<Integer, RRsetData> rrsets, RecordFilter wanted)
       throws IOException {
-    boolean isWholeZone = wanted.isWholeZone();
-    if (isWholeZone && ZoneChecks.needsAllowErrors(rrsets)) {
-      writer.allowErrors(owner);
-    }
-    if (rrsets.keySet().removeIf(NoteKind.RESTRICTED::has) && isWholeZone) {
+
+    if (rrsets.keySet().removeIf(NoteKind.RESTRICTED::has) && wanted.isWholeZone()) {
       writer.publicOnly(owner);
     }
     // A zone file starts with the SOA record (RFC 1035 §5.2).

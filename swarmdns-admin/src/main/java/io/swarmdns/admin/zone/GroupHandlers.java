@@ -28,10 +28,11 @@ public record GroupHandlers(
         group,
         index,
         new ZoneInfoHandler(context, group, index),
-        new HistoryHandler(group.store(), group.state(), context.locator()),
+        new HistoryHandler(
+            group.store(), group.state(), context.locator(), new ViewWarnings(context)),
         new ExportHandler(group.store(), group.state(), context.locator()),
         edits,
-        new PlanHandler(group, context::clusterSettings),
+        new PlanHandler(group, context::clusterSettings, new ViewWarnings(context)),
         new UndeleteHandler(group, imports, edits, context.timer()),
         imports);
   }

@@ -27,10 +27,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Returns the change history of a zone, and the differences between two of its serials.
-public record HistoryHandler(ZoneStore store, GroupState state, ZoneLocator locator) {
+public record HistoryHandler(
+    ZoneStore store, GroupState state, ZoneLocator locator, ViewWarnings ofViews) {
   private static final int PAGE_DEFAULT = 100;
   private static final int PAGE_MAX = 1_000;
 
@@ -156,7 +158,10 @@ public record HistoryHandler(ZoneStore store, GroupState state, ZoneLocator loca
   private List<TextProblem> warnings(ZoneId zone, int serial, List<RRsetChange> changes) {
     try (var held = store.lease(zone).orElse(null)) {
       return held != null && held.get().serial() == serial
-          ? ChangeWarnings.of(held.get(), store.hasher(), changes)
+          ? Stream.concat(
+                  ChangeWarnings.of(held.get(), store.hasher(), changes).stream(),
+                  ofViews.ofCommitted(held.get(), changes).stream())
+              .toList()
           : List.of();
     }
   }

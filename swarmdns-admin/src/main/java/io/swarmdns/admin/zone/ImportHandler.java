@@ -96,7 +96,7 @@ public final class ImportHandler {
                     "",
                     tracker);
             var outcome = handlers.imports().run(job);
-            handlers.edits().validationWarning(outcome, zone).ifPresent(tracker::addWarning);
+            handlers.edits().warningsAfter(outcome, zone).forEach(tracker::addWarning);
             boolean warns = !tracker.warning().isEmpty() || !tracker.warnings().isEmpty();
             if (outcome instanceof EditOutcome.Committed && warns) {
               // Send the warnings, because the last progress message may have been sent before
@@ -159,7 +159,7 @@ public final class ImportHandler {
     if (header.getLost()) {
       throw Arguments.invalid("the field 'lost' requires 'zone_stream'");
     }
-    return (zone, progress, serial) -> context.loader().load(text.source(), zone, progress, serial);
+    return new UploadedZoneText(context, actor.scope(), text.source());
   }
 
   private Optional<StreamObserver<ImportRequest>> requestStream(

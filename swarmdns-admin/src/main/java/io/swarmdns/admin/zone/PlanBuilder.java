@@ -10,6 +10,7 @@ import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.CanonicalRdata;
 import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.Placeholders;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -102,6 +103,9 @@ final class PlanBuilder {
           .forEach((owner, rrsets) ->
               plan.add(
                   rrsets.entrySet().stream()
+                      .filter(rrset ->
+                          !version.isOverlay()
+                              || !Placeholders.matches(rrset.getKey(), rrset.getValue()))
                       .map(rrset -> change.of(owner, rrset.getKey(), rrset.getValue()))
                       .toList()));
     } catch (IOException e) {

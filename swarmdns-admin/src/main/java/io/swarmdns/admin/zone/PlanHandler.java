@@ -37,7 +37,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /// Reports the changes that an edit or an import would make, without applying them. Blocks.
-public record PlanHandler(GroupContext group, Supplier<Settings> cluster) {
+public record PlanHandler(GroupContext group, Supplier<Settings> cluster, ViewWarnings ofViews) {
   /// The summary and the diff for one zone.
   private record ZonePlan(PlanSummary.Builder summary, PlanBuilder lines) {}
 
@@ -104,15 +104,21 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster) {
       case ZoneResult.Edited(var _, var _, var _, var all) -> {
         var changes = group.state().withoutDnssec(zone, all);
         var after = Objects.requireNonNull(proposal.version(zone));
-        summary.addAllWarnings(ChangeWarnings.of(after, group.store().hasher(), changes));
+        summary
+            .addAllWarnings(ChangeWarnings.of(after, group.store().hasher(), changes))
+            .addAllWarnings(ofViews.ofChanges(after, changes));
         yield new ZonePlan(
             summary, PlanBuilder.of(changes, signed -> RrsigLookup.rrsetsAt(after, signed)));
       }
       case ZoneResult.Replaced(var _, var _, var version) ->
           new ZonePlan(
-              summary.addAllWarnings(ChangeWarnings.ofApex(version, group.store().hasher())),
+              summary
+                  .addAllWarnings(ChangeWarnings.ofApex(version, group.store().hasher()))
+                  .addAllWarnings(ofViews.ofProposed(version)),
               PlanBuilder.ofNewZone(version));
-      case ZoneResult.Removed _ -> new ZonePlan(summary, deletionPlan(zone));
+      case ZoneResult.Removed _ ->
+          new ZonePlan(
+              summary.setWarning(String.join("; ", ofViews.ofDeleting(zone))), deletionPlan(zone));
     };
   }
 
@@ -148,7 +154,8 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster) {
         var summary =
             PlanSummary.newBuilder()
                 .setWarning(tracker.warning())
-                .addAllWarnings(tracker.warnings());
+                .addAllWarnings(tracker.warnings())
+                .addAllWarnings(ofViews.ofProposed(loaded.version()));
         sendPlan(base, loaded, summary, responses);
       }
     }

@@ -41,7 +41,7 @@ public record PrivacyHandler(AdminContext context, GroupHandlerRegistry groups) 
     reply.setChanged(privacy.isPrivate(zone) != request.getPrivate());
     if (!request.getPrivate()) {
       awaitLive(group, privacy.makePublic(actor.author(), zone), reply);
-      return reply.build();
+      return reply.addAllWarnings(new ViewWarnings(context).ofContent(zone)).build();
     }
     // Most secondary servers no longer count as the zone's servers once it is private.
     reply.addAllSecondaries(secondariesWithCopy(group, zone));
@@ -136,6 +136,6 @@ public record PrivacyHandler(AdminContext context, GroupHandlerRegistry groups) 
 
   private ZonePrivacyReply withWarnings(ZonePrivacyReply.Builder reply, ZoneId zone) {
     new ValidationWarnings(context).of(zone).ifPresent(reply::addWarnings);
-    return reply.build();
+    return reply.addAllWarnings(new ViewWarnings(context).ofContent(zone)).build();
   }
 }

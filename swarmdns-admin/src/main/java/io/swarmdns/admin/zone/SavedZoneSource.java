@@ -80,6 +80,8 @@ record SavedZoneSource(ImportFile file, ZoneScope scope, GroupState state, Insta
         AutomaticPtrs.sources(zone).isEmpty()
             || !zone.isSigned() && ReverseNames.isReverse("0." + id.origin()),
         "the zone cannot have automatic PTR records");
+    AutomaticPtrs.network(zone)
+        .ifPresent(it -> ReverseNames.classlessNetwork(it.toString(), id.origin().toString()));
     for (var finding : ZoneChecks.ofSavedZone(zone, now, state.hasher())) {
       require(finding.severity() != Problem.Severity.ERROR, finding.text());
     }
@@ -130,6 +132,9 @@ record SavedZoneSource(ImportFile file, ZoneScope scope, GroupState state, Insta
             .orElseThrow(() ->
                 new IllegalArgumentException(
                     "an overlay needs its base zone in the same placement group; restore the base zone first"))) {
+      require(
+          state.has(zone.id()) || !base.get().isPrivate() || scope.allowsPrivate(base.get().id()),
+          "the credential does not cover its base zone");
       var builder = new OverlayBuilder(base.get(), zone, state.hasher());
       var overlay =
           (zone.isOverlay() ? builder : builder.overridingDifferences()).build(zone.serial());

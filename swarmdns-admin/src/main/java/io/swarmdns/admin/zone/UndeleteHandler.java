@@ -16,6 +16,7 @@ import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.ImportHeader;
+import io.swarmdns.proto.ImportProgress;
 import io.swarmdns.proto.ZoneEdit;
 import java.io.IOException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -86,6 +87,10 @@ public record UndeleteHandler(
       outcome = imports.run(job);
     } finally {
       keepalive.cancel(false);
+    }
+    var warning = String.join("; ", edits.warningsAfter(outcome, id));
+    if (!warning.isEmpty()) {
+      responses.send(EditReplies.of(ImportProgress.newBuilder().setWarning(warning).build()));
     }
     edits.sendOutcome(outcome, request, responses);
   }

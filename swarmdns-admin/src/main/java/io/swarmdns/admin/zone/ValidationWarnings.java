@@ -32,6 +32,23 @@ public record ValidationWarnings(AdminContext context) {
     return lookup.answers().isEmpty() ? warning.or(() -> signedPublicZone(zone, keys)) : warning;
   }
 
+  /// Returns a warning if a view's zone lacks the signatures of its public twin. Does not block.
+  Optional<String> ofTwin(ZoneId zone) {
+    if (zone.isInDefaultView() || isOverlay(zone)) {
+      return Optional.empty();
+    }
+    var keys = keys(zone);
+    // A zone with its own keys is valid if the parent has a DS record for them too.
+    return signedPublicZone(zone, keys)
+        .filter(_ ->
+            keys.isEmpty()
+                || context.parents().heldDs(zone).answers().stream()
+                    .flatMap(ds -> ds.records().stream())
+                    .noneMatch(ds ->
+                        keys.stream()
+                            .anyMatch(key -> Delegations.leadsTo(ds, zone.origin(), key))));
+  }
+
   private static Optional<String> unmatchedDs(
       ZoneId zone, List<byte[]> keys, ParentZones.Lookup lookup) {
     var usable = lookup.agreed().map(ds -> Delegations.usable(ds.records())).orElse(List.of());

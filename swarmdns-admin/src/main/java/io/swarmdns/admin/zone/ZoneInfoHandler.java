@@ -17,6 +17,7 @@ import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.RRset;
 import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.Prefix;
 import java.util.Iterator;
 import java.util.Locale;
 import java.util.Optional;
@@ -79,6 +80,7 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
         group.store().lease(id).orElseThrow(() -> ZoneNotFound.failure(context.locator(), id))) {
       return info(zone.get(), true).toBuilder()
           .setPresignedUntilMillis(presignedUntilMillis(zone.get()))
+          .setPtrNetwork(AutomaticPtrs.network(zone.get()).map(Prefix::toString).orElse(""))
           .addAllPtrSources(
               AutomaticPtrs.sources(zone.get()).stream().map(ZoneId::toString).toList())
           .build();

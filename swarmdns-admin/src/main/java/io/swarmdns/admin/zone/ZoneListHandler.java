@@ -42,8 +42,12 @@ public record ZoneListHandler(AdminContext context, GroupHandlerRegistry groupHa
 
   public ZoneInfo get(ZoneRequest request) {
     var zone = Arguments.zone(request.getOrigin());
-    return ZoneInfoHandler.pending(context, zone)
-        .orElseGet(() -> groupHandlers.current().zones().get(zone));
+    var info =
+        ZoneInfoHandler.pending(context, zone)
+            .orElseGet(() -> groupHandlers.current().zones().get(zone));
+    return request.getWarnings()
+        ? info.toBuilder().addAllWarnings(new ViewWarnings(context).about(zone)).build()
+        : info;
   }
 
   public ListZonesReply list(ListZonesRequest request) {

@@ -9,6 +9,8 @@ import io.swarmdns.zone.store.NoteKind;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -19,6 +21,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 
 /// Combines the features of zones with the operations on them, and compares the cluster with a
 /// [Model] after each step.
@@ -27,14 +31,24 @@ import org.junit.jupiter.api.io.TempDir;
 class LifeCycleModelTest {
   private static final int SEEDS_IN_CI = 48;
 
-  /// These seeds reach rare combinations, for as long as the generators stay the same.
-  private static final long[] RARE_SEEDS = {145, 216, 631, 1838, 1952, 2467};
-
   /// A run often waits for other threads, so several runs share the processors.
   private static final int PARALLEL_RUNS = 4;
 
   /// Shortening a sequence takes many runs.
   private static final int FAILURES_MAX = Integer.getInteger("model.failures", 1);
+
+  /// Each line has a seed, followed by steps that few seeds combine.
+  @ParameterizedTest(name = "{index}")
+  @CsvFileSource(resources = "/model/rare-sequences.txt")
+  void rareCombinationsBehaveLikeTheModel(String line, @TempDir Path directory) throws Exception {
+    var words = List.of(line.split(" "));
+    new ModelRun(
+            Long.parseLong(words.getFirst()),
+            directory,
+            ClusterCa.found(InstantSource.system()).authority(),
+            new HashSet<>())
+        .replay(words.subList(1, words.size()));
+  }
 
   @Test
   @Timeout(value = 4, unit = TimeUnit.HOURS)
@@ -45,7 +59,7 @@ class LifeCycleModelTest {
     Set<Enum<?>> seen = ConcurrentHashMap.newKeySet();
     var failures = new CopyOnWriteArrayList<Throwable>();
     try (var runs = Executors.newFixedThreadPool(PARALLEL_RUNS)) {
-      LongStream.concat(LongStream.range(first, first + count), LongStream.of(RARE_SEEDS))
+      LongStream.range(first, first + count)
           .forEach(seed ->
               runs.execute(() -> {
                 try {

@@ -44,6 +44,11 @@ final class Model {
   /// The targets of the pool `web`.
   Set<String> pool = Set.of("203.0.113.1", "203.0.113.2");
 
+  /// The update grants of the clients that have no query grant.
+  Set<ViewOperations.UpdateGrant> grants = Set.of();
+
+  Optional<ViewOperations.Export> export = Optional.empty();
+  boolean hasPrivateChild;
   boolean offersCatalog;
   boolean followsCatalog;
   boolean hasMember;
@@ -83,6 +88,9 @@ final class Model {
     deleted.forEach((id, zone) -> copy.deleted.put(id, zone.copy()));
     copy.settings.putAll(settings);
     copy.pool = pool;
+    copy.grants = grants;
+    copy.export = export;
+    copy.hasPrivateChild = hasPrivateChild;
     copy.everDeletedWithKeys.addAll(everDeletedWithKeys);
     copy.offersCatalog = offersCatalog;
     copy.followsCatalog = followsCatalog;
@@ -169,7 +177,7 @@ final class Model {
     return closest(origin, client, id -> client.hasGrant() || !zone(id).isPrivate);
   }
 
-  private Optional<String> closest(String origin, Client client, Predicate<String> isVisible) {
+  Optional<String> closest(String origin, Client client, Predicate<String> isVisible) {
     return (client.isInOffice() ? Stream.of(origin + ".office", origin) : Stream.of(origin))
         .filter(zones::containsKey)
         .filter(isVisible)

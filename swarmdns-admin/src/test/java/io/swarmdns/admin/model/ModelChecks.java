@@ -48,6 +48,7 @@ final class ModelChecks {
   private final Map<String, IxfrConsumer> consumers = new HashMap<>();
   private final Map<String, VersionStamp> checked = new HashMap<>();
   private final Set<List<?>> verified = new HashSet<>();
+  private IxfrConsumer viewSecondary = new IxfrConsumer(Model.IN_VIEW);
 
   /// The kinds of notes and settings that have occurred.
   final Set<Enum<?>> seen = new HashSet<>();
@@ -83,6 +84,38 @@ final class ModelChecks {
       }
     }
     checkCatalogs(model);
+    checkMarkers();
+    checkViewSecondary(model);
+  }
+
+  /// Does not depend on the model's prediction of the answers.
+  private void checkMarkers() throws IOException {
+    for (var name :
+        Stream.concat(
+                Model.owners(Model.BASE).stream().map(owner -> owner + "." + Model.BASE),
+                Stream.of(ViewOperations.IN_CHILD))
+            .toList()) {
+      var answer =
+          cluster.holder().query(name, Type.TXT, Model.Client.OUTSIDE).getSection(Section.ANSWER);
+      assertTrue(
+          answer.stream()
+              .noneMatch(each ->
+                  each.getType() == Type.TXT && each.rdataToString().equals(ViewOperations.MARKER)),
+          "an internal record is public at " + name);
+    }
+  }
+
+  /// A secondary server in the view keeps one copy while overlays come and go, if the cluster
+  /// controls the serials.
+  private void checkViewSecondary(Model model) throws IOException {
+    var own = model.zones.get(Model.IN_VIEW);
+    if (!model.zones.containsKey(Model.BASE)
+        || model.zone(Model.BASE).isSecondary
+        || (own != null && !own.isOverlay)) {
+      viewSecondary = new IxfrConsumer(Model.IN_VIEW);
+    } else {
+      viewSecondary.refresh(cluster.holder());
+    }
   }
 
   /// Returns the serials and digests of all zones.

@@ -21,6 +21,7 @@ import io.swarmdns.authority.health.CheckStatus;
 import io.swarmdns.authority.health.HealthView;
 import io.swarmdns.authority.health.Verdict;
 import io.swarmdns.authority.jobs.JobScheduler;
+import io.swarmdns.authority.notify.InheritedSerialJob;
 import io.swarmdns.authority.ptr.ForwardZoneService;
 import io.swarmdns.authority.ptr.PtrJob;
 import io.swarmdns.authority.settings.ServedZoneUpdater;
@@ -113,6 +114,7 @@ final class ModelNode implements HealthView, AutoCloseable {
     new AliasJob(new AliasLookups(jobs, served, context.holderChannels(), resolver)).start();
     new PtrJob(jobs, context.holderChannels()).start();
     new SteeringJob(jobs, this).start();
+    new InheritedSerialJob(jobs, _ -> {}).start();
   }
 
   private void connect(int number, TestGroup group, ClusterSigner signer) {

@@ -23,6 +23,15 @@ record ModelRun(long seed, Path directory, ClusterCa authority, Set<Enum<?>> see
 
   private record Failure(List<Draw> draws, String trace, Throwable cause) {}
 
+  /// Runs recorded steps of the form `OPERATION:SEED`, which new operations do not shift.
+  void replay(List<String> steps) throws Exception {
+    check(
+        steps.stream()
+            .map(step -> step.split(":", -1))
+            .map(words -> new Draw(ModelOperation.valueOf(words[0]), Long.parseLong(words[1])))
+            .toList());
+  }
+
   /// Fails with the seed and a shortened sequence.
   void check() throws Exception {
     var random = new SplittableRandom(seed);
@@ -34,6 +43,10 @@ record ModelRun(long seed, Path directory, ClusterCa authority, Set<Enum<?>> see
               i < 0 ? ModelOperation.CREATE : mixture.get(random.nextInt(mixture.size())),
               random.nextLong()));
     }
+    check(draws);
+  }
+
+  private void check(List<Draw> draws) throws Exception {
     var failure = run(draws);
     if (failure.isPresent()) {
       var shortest = shorten(failure.get());

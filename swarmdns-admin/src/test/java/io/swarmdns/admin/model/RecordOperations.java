@@ -306,9 +306,10 @@ final class RecordOperations {
     var id = changed.getFirst().getOrigin();
     step.cluster.settle(step.model.downTarget);
     // An edit without effect can still renew the signatures of a steered name.
-    step.mayRefuseIf(
-        step.model.zone(id).isOverlay
-            && step.model.zone(id).rrsets.equals(step.before.zone(id).rrsets));
+    if (step.model.zone(id).isOverlay
+        && step.model.zone(id).rrsets.equals(step.before.zone(id).rrsets)) {
+      return;
+    }
     revert(step, id, step.before.zone(id));
     step.edit(id, "undo: " + changed.getFirst().getSerial());
   }

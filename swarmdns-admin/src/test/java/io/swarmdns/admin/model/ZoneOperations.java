@@ -98,21 +98,41 @@ final class ZoneOperations {
 
   /// An import keeps the notes, and the RRsets of UPDATE clients.
   static void importFile(Step step) throws Exception {
-    var id = step.zoneToEdit(zone -> !zone.isOverlay);
+    var id = step.zoneToEdit(_ -> true);
     var file = file(step, id, _ -> true);
     step.note(id);
     for (var key : Model.keys(id)) {
-      var old = step.model.get(id, key);
+      var old = step.before.get(id, key);
       var records = file.get(key).records();
       if (!old.byUpdate() || (key.type().equals("A") && file.source(key.owner()).isPresent())) {
-        step.model.put(
-            id,
-            key,
+        var next =
             old.withRecords(records)
-                .withRestriction(old.isRestricted() && records.equals(old.records())));
+                .withRestriction(old.isRestricted() && records.equals(old.records()));
+        if (step.model.zone(id).isOverlay) {
+          step.model
+              .zone(id)
+              .rrsets
+              .compute(key, (_, _) -> isOverride(step.before, key, next) ? next : null);
+        } else {
+          step.model.put(id, key, next);
+        }
       }
     }
     step.judge(id, step.at.importText(step.at.header(id), text(step, file, 1)).getLast());
+  }
+
+  /// Returns whether an RRset of a zone file without export comments overrides the base zone.
+  private static boolean isOverride(Model model, RRsetKey key, ModelRRset next) {
+    var base = model.get(Model.BASE, key);
+    var old = model.get(Model.IN_VIEW, key);
+    boolean wasOverride = model.zone(Model.IN_VIEW).rrsets.containsKey(key);
+    boolean hasOwnNotes =
+        !next.comments().equals(base.comments())
+            || !next.disabled().equals(base.disabled())
+            || next.isSpelled() != base.isSpelled();
+    return !next.records().equals(base.records())
+        || (next.exists() && !old.exists() && (!wasOverride || key.isSource()))
+        || (wasOverride && (next.records().equals(old.records()) || hasOwnNotes));
   }
 
   /// Importing a zone's own export changes nothing.

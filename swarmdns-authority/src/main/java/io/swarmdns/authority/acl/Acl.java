@@ -148,6 +148,18 @@ public final class Acl {
     return decide(Verb.UPDATE, request, requester, rule -> rule.matches(request));
   }
 
+  /// Returns whether a grant explicitly allows a record of a private child zone in its parent.
+  public boolean grantsInParent(
+      ZoneId parent, ZoneId child, Requester requester, DomainName owner, int type) {
+    var request = request(Verb.UPDATE, parent, requester).forRecords(owner, Set.of(type));
+    return rules(Verb.UPDATE)
+        .decidingRule(
+            request,
+            rule ->
+                !rule.isException() && rule.matches(request) && rule.namesInside(child, request))
+        .isPresent();
+  }
+
   /// Decides whether an UPDATE may delete all RRsets of a name. As in BIND, the requester needs
   /// permission for each existing type. RRSIG and NSEC need no permission, because they are deleted
   /// with the records that they cover.

@@ -66,6 +66,8 @@ record AclRequest(
   String describeTarget() {
     return isForWholeZone()
         ? zones.getFirst().toString()
-        : RecordRange.describeTypes(types) + names.getFirst();
+        : RecordRange.describeTypes(types)
+            + names.getFirst()
+            + (zones.getFirst().isInDefaultView() ? "" : " in zone " + zones.getFirst());
   }
 }

@@ -94,6 +94,22 @@ record AclRule(
     return matchesRequesterAndZone(request) && matchesRecords(request);
   }
 
+  /// Whether this grant names the requested owner inside a private child zone on purpose. A subtree
+  /// counts only if the grant is clearly meant for the parent zone.
+  boolean namesInside(ZoneId child, AclRequest request) {
+    boolean isForParent =
+        zones.contains(request.zones().getFirst())
+            && !new ZoneSelection(zones, includesPrivate).coversPrivate(child);
+    return request.names().stream()
+        .filter(records.names()::contains)
+        .anyMatch(range ->
+            switch (range) {
+              case NameRange.Exactly _ -> true;
+              case NameRange.AtOrBelow(var top) -> isForParent && top.isAtOrBelow(child.origin());
+              case NameRange.KeyRelative _ -> false;
+            });
+  }
+
   /// Whether this rule allows changing at least one record of the zone, or forbids changing all.
   boolean matchesPrerequisites(AclRequest request) {
     return matchesRequesterAndZone(request)

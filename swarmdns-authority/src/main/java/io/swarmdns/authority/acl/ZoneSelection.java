@@ -1,6 +1,7 @@
 package io.swarmdns.authority.acl;
 
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.proto.OfferedCatalog;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
@@ -23,8 +24,14 @@ public record ZoneSelection(Set<ZoneId> zones, boolean includesPrivate) {
   public static boolean listsPrivateZones(Settings settings, ZoneId catalog) {
     return settings
         .get(Kind.OFFERED_CATALOG, catalog.toString())
-        .filter(setting -> setting.getOfferedCatalog().getIncludePrivate())
+        .filter(setting -> listsPrivateZones(settings, setting.getOfferedCatalog()))
         .isPresent();
+  }
+
+  public static boolean listsPrivateZones(Settings settings, OfferedCatalog catalog) {
+    return catalog.getIncludePrivate()
+        || catalog.getListedPrivate()
+        || catalog.getZonesList().stream().map(ZoneId::parse).anyMatch(settings::isPrivate);
   }
 
   /// Returns whether the selection covers a zone, provided that the zone is public.

@@ -3,6 +3,7 @@ package io.swarmdns.authority.catalog;
 import io.swarmdns.authority.catalog.CatalogContent.Broken;
 import io.swarmdns.authority.catalog.CatalogContent.Member;
 import io.swarmdns.authority.catalog.CatalogContent.Valid;
+import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -22,7 +23,7 @@ import java.util.Set;
 
 /// Parses one version of a catalog zone. The caller must hold a lease on the version. Not
 /// thread-safe.
-final class CatalogReader {
+public final class CatalogReader {
   static final List<String> VERSION_OWNER = List.of("version");
 
   /// The label under which all member nodes are located.
@@ -59,6 +60,14 @@ final class CatalogReader {
     } catch (BrokenCatalogException e) {
       return new Broken(String.valueOf(e.getMessage()));
     }
+  }
+
+  /// Returns the member zones of a catalog.
+  public static Set<ZoneId> memberZones(ZoneVersion catalog) throws TransferFailed {
+    return switch (read(catalog)) {
+      case Valid(var members) -> members.keySet();
+      case Broken(var reason) -> throw new TransferFailed(reason);
+    };
   }
 
   /// Reads only the given members, without checking the catalog's schema version.

@@ -68,7 +68,10 @@ record MemberZoneConfig(
           .setKey(other.get().getKey())
           .setZonemd(other.get().getZonemd());
     } else {
-      origin.addAllAddresses(source.getAddressesList()).setKey(source.getKey());
+      origin
+          .addAllAddresses(source.getAddressesList())
+          .setKey(source.getKey())
+          .addAllUpdateKeys(source.getUpdateKeysList());
     }
     boolean isByTls = other.map(CatalogTemplate::hasTrust).orElse(source.hasTrust());
     return isByTls

@@ -96,6 +96,13 @@ public record ParentZones(
     return new Lookup(answers, local.isPresent() ? List.of() : failures);
   }
 
+  /// Like [#ds], but only from a parent that this node holds. Does not block.
+  public Lookup heldDs(ZoneId zone) {
+    return new Lookup(
+        localParent(zone).filter(LocalParent::delegates).map(LocalParent::ds).stream().toList(),
+        List.of());
+  }
+
   /// Returns a node to query if the parent is in a placement group that this node does not hold.
   private List<ServerAddress> nodeForRemoteParent(ZoneId zone) {
     return enclosing(zone)

@@ -27,6 +27,7 @@ import io.swarmdns.zone.store.Placeholders;
 import io.swarmdns.zone.store.Precondition;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.ExportComments;
 import io.swarmdns.zone.text.Problem;
 import io.swarmdns.zone.text.Problems;
 import io.swarmdns.zone.text.TextSource;
@@ -170,7 +171,7 @@ public final class ChangesetParser {
       var preconditions = preconditions(changeset);
       var zone =
           new ZoneEditRequest.Difference(
-              id, ZoneMessages.changes(request.getDifferenceList()), request.getFromBackup());
+              id, ZoneMessages.changes(request.getDifferenceList()), request.getWithOverrides());
       return request(request, ZoneScope.of(request), preconditions, List.of(zone));
     } catch (IllegalArgumentException e) {
       throw malformed(id.toString(), "invalid zone difference: " + e.getMessage());
@@ -356,6 +357,13 @@ public final class ChangesetParser {
       throw new ChangesetRefused(refusedText(zone, loaded.problems()));
     }
     var version = loaded.version().get();
+    if (loaded.problems().comments().form() != ExportComments.Form.ZONE) {
+      version.release();
+      throw new ChangesetRefused(
+          Refused.Kind.INVALID,
+          zone,
+          "the text is the export of an overlay, whose inherited records a changeset would freeze; import it instead");
+    }
     if (version.isSigned() && SourceRecord.anyIn(version)) {
       version.release();
       throw new ChangesetRefused(Refused.Kind.INVALID, zone, SourceRecord.SIGNED_EXTERNALLY);

@@ -37,7 +37,7 @@ public sealed interface EditSource {
     if (request.getFromPrimary()) {
       return new Primary(declared(request, Source.PRIMARY_SERVER));
     }
-    if (request.getDerivedCount() > 0) {
+    if (request.getDerivedCount() > 0 || request.getSource() == Source.DERIVATION) {
       return new Automatic();
     }
     return request.hasSigning() ? new Signer() : new User(declared(request, Source.CLIENT));

@@ -8,6 +8,7 @@ import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.proto.RRsetPatch;
 import io.swarmdns.proto.RRsetText;
 import io.swarmdns.proto.Refused;
+import io.swarmdns.zone.input.ReverseNames;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.AutomaticPtrs;
@@ -17,6 +18,7 @@ import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.Precondition;
 import io.swarmdns.zone.text.OwnerText;
+import io.swarmdns.zone.text.Prefix;
 import io.swarmdns.zone.text.RdataRules;
 import io.swarmdns.zone.text.RecordTexts;
 import io.swarmdns.zone.text.RecordTypes;
@@ -24,6 +26,7 @@ import io.swarmdns.zone.text.TextRefused;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 
 /// Parses the operations and preconditions of one zone in a changeset. Names and record data are in
 /// presentation format, relative to the zone's origin.
@@ -133,7 +136,8 @@ record OperationParser(ZoneId zone) {
         for (var text : operation.getPtrSources().getZonesList()) {
           sources.add(zoneId(text));
         }
-        yield AutomaticPtrs.setSources(zone.origin(), sources);
+        yield AutomaticPtrs.setSources(
+            zone.origin(), sources, network(operation.getPtrSources().getNetwork()));
       }
       case RESET -> {
         var key = operation.getReset();
@@ -242,6 +246,17 @@ record OperationParser(ZoneId zone) {
     } catch (TextRefused e) {
       throw new ChangesetRefused(
           Refused.Kind.MALFORMED, zone, String.valueOf(e.getMessage()), e.advice());
+    }
+  }
+
+  private Optional<Prefix> network(String text) throws ChangesetRefused {
+    try {
+      return Optional.of(text)
+          .filter(it -> !it.isEmpty())
+          .map(it -> ReverseNames.classlessNetwork(it, zone.origin().toString()));
+    } catch (IllegalArgumentException e) {
+      throw malformed(
+          zone.toString(), "invalid network for automatic PTR records: " + e.getMessage());
     }
   }
 }

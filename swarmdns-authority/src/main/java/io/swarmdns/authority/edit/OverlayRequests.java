@@ -5,6 +5,7 @@ import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.proto.Refused.Kind;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.OverlayBuilder;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -14,7 +15,8 @@ public record OverlayRequests(GroupContents state) {
 
   /// Returns a copy of the edit in which each overlay is built from the current base zone. A new
   /// overlay supplies only its overrides, so an undeleted overlay does not bring back old records
-  /// of the base zone. If a zone file replaces an overlay, each difference becomes an override.
+  /// of the base zone. If content without override marks replaces an overlay, each difference
+  /// becomes an override.
   public EditRequest complete(SubmitRequest request, EditRequest edit) {
     return edit.source() instanceof EditSource.User && edit.zones().stream().noneMatch(this::exists)
         ? edit.withVersions(zone -> complete(request, zone))
@@ -38,12 +40,20 @@ public record OverlayRequests(GroupContents state) {
       var builder = new OverlayBuilder(base.get(), zone, state.hasher());
       var overlay =
           replacesOverlay
-              ? (request.getFromBackup() ? builder : builder.overridingDifferences())
+              ? (request.getWithOverrides() ? builder : builder.overridingDifferences())
                   .build(zone.serial())
-              : builder.build(SerialArithmetic.higher(zone.serial(), base.get().serial()));
+              : builder.build(
+                  SerialArithmetic.higher(zone.serial(), firstSerial(base.get(), zone)));
       zone.release();
       return overlay;
     }
+  }
+
+  /// The view's secondary servers have the base zone, so its serial can identify only the same
+  /// content.
+  private static int firstSerial(ZoneVersion base, ZoneVersion overlay) {
+    boolean isSame = !base.isSigned() && overlay.notes().filter(NoteKind.OVERRIDE::has).isEmpty();
+    return isSame ? base.serial() : SerialArithmetic.next(base.serial());
   }
 
   /// @throws ChangesetRefused if the zone cannot become or stop being an overlay

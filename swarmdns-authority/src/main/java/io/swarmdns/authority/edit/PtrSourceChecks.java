@@ -20,6 +20,13 @@ record PtrSourceChecks(GroupContents state, ZoneId zone) {
       for (var operation : operations) {
         if (operation instanceof EditOperation.SetRRset set
             && set.type() == AutomaticPtrs.SOURCES) {
+          if (AutomaticPtrs.network(set.records().getFirst()).isPresent()
+              && state.featureLevel() < FeatureLevel.ONE_LIFE_CYCLE) {
+            throw new ChangesetRefused(
+                Refused.Kind.INVALID,
+                zone,
+                "a network for automatic PTR records is not supported by every node: upgrade all nodes first");
+          }
           var sources = set.records().stream().map(AutomaticPtrs::source).toList();
           var problem = new PtrSourceChecks(state, zone).problem(sources);
           if (problem.isPresent()) {

@@ -73,14 +73,14 @@ record RequestTranslator(GroupContents state, EditPolicy policy) {
                   renames.isEmpty() ? operations : withMovedNotes(zone, operations, renames)));
       case ZoneEditRequest.DnsUpdate(var _, var operations) ->
           new ZoneChange.Dynamic(origin, operations);
-      case ZoneEditRequest.Difference(var _, var difference, boolean isFromBackup) ->
+      case ZoneEditRequest.Difference(var _, var difference, boolean hasOverrides) ->
           new ZoneChange.Update(
               origin,
               withSteering(request, edit, operations(adjustSerial(request, zone, difference))),
               policy.isReadOnly(zone)
                   ? ZoneChange.Unsigning.NOT_OURS
-                  // Like a rollback, a restore sets the marks of an overlay itself.
-                  : isFromBackup && state.isOverlay(zone)
+                  // Like a rollback, an import sets the marks of an overlay itself.
+                  : hasOverrides && state.isOverlay(zone)
                       ? ZoneChange.Unsigning.REFUSED
                       : ZoneChange.Unsigning.ALLOWED);
       case ZoneEditRequest.FullZone whole -> {

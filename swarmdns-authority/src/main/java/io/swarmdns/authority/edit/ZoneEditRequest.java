@@ -39,8 +39,8 @@ public sealed interface ZoneEditRequest {
   /// Applies a precomputed difference between two versions of the zone. The new serial is higher
   /// than the current one.
   ///
-  /// @param isFromBackup whether the changes include the override marks of an overlay
-  record Difference(ZoneId zone, List<RRsetChange> changes, boolean isFromBackup)
+  /// @param hasOverrides whether the changes include the override marks of an overlay
+  record Difference(ZoneId zone, List<RRsetChange> changes, boolean hasOverrides)
       implements ZoneEditRequest {
     public Difference {
       changes = List.copyOf(changes);

@@ -73,7 +73,7 @@ public record ZoneScope(boolean all, ZoneSelection selection) {
     return records.stream()
         .map(record -> {
           var source = AutomaticPtrs.source(record);
-          return allowsPrivate(source) ? record : AutomaticPtrs.publicOnly(source);
+          return allowsPrivate(source) ? record : AutomaticPtrs.asPublicOnly(record);
         })
         .toList();
   }

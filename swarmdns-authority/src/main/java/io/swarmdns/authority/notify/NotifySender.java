@@ -9,6 +9,7 @@ import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.JobScheduler.Job;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.tsig.TsigSession.TsigException;
 import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -34,6 +35,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +51,7 @@ final class NotifySender {
   /// anyone who can edit a zone can add NS records.
   private static final int NAME_SERVERS_MAX = 1_000;
 
+  private final ZoneLocator locator;
   private final Supplier<Settings> cluster;
   private final LocalRRsetLookup records;
   private final NsTargets nameServers;
@@ -65,12 +68,13 @@ final class NotifySender {
   private Set<ServerAddress> alsoNotify = Set.of();
 
   NotifySender(
-      Supplier<Settings> cluster,
+      ZoneLocator locator,
       LocalRRsetLookup records,
       NsTargets nameServers,
       DnsClient client,
       JobScheduler scheduler) {
-    this.cluster = cluster;
+    this.locator = locator;
+    cluster = locator.settings();
     this.records = records;
     this.nameServers = nameServers;
     this.client = client.withLimits(LIMITS);
@@ -125,7 +129,8 @@ final class NotifySender {
 
   /// Queues zones for all of their secondary servers. Blocks while names are resolved.
   void changed(List<ChangedZone> zones) {
-    zones.forEach(zone -> notifySet(zone.id()).forEach(server -> enqueue(server, zone)));
+    inAllViews(zones)
+        .forEach(zone -> notifySet(zone.id()).forEach(server -> enqueue(server, zone)));
     job.wake();
   }
 
@@ -133,13 +138,21 @@ final class NotifySender {
   /// versions.
   void changed(SecondaryServer server, List<ChangedZone> zones) {
     var now = notifySet;
-    zones.stream()
+    inAllViews(zones)
         .filter(zone ->
             now.of(zone.id()).stream()
                 .anyMatch(
                     it -> it.address().equals(server.address()) && isAnnounced(it, zone.id())))
         .forEach(zone -> enqueue(server, zone));
     job.wake();
+  }
+
+  /// A secondary server with views has a copy of a zone in each view that serves the zone.
+  Stream<ChangedZone> inAllViews(List<ChangedZone> zones) {
+    return zones.stream()
+        .flatMap(zone ->
+            Stream.concat(
+                Stream.of(zone), locator.servedAs(zone.id()).stream().map(zone::servedAs)));
   }
 
   private synchronized void enqueue(SecondaryServer server, ChangedZone zone) {
@@ -170,7 +183,7 @@ final class NotifySender {
     var targets = new ArrayList<>(now.of(zone));
     var options = now.nameServers().filter(it -> now.covers(it, zone));
     if (options.isPresent()) {
-      for (var address : nameServers.of(zone)) {
+      for (var address : nameServers.of(locator.served(zone))) {
         if (targets.stream().noneMatch(each -> each.address().equals(address))) {
           targets.add(new SecondaryServer(address, options.get()));
         }
@@ -179,11 +192,16 @@ final class NotifySender {
     return targets.stream().filter(server -> isAnnounced(server, zone)).toList();
   }
 
-  /// A catalog zone that the cluster consumes is announced only to a server that was added for
-  /// exactly that zone. Other servers do not have the catalog, and would always count as lagging.
+  /// A catalog zone that the cluster consumes, or that belongs to another view, is announced only
+  /// to a server that was added for exactly that zone. Other servers do not have the catalog, and
+  /// would always count as lagging.
   private boolean isAnnounced(SecondaryServer server, ZoneId zone) {
-    return cluster.get().get(Kind.FOLLOWED_CATALOG, zone.toString()).isEmpty()
-        || server.options().names(zone);
+    var served = locator.served(zone);
+    boolean isForeignCatalog =
+        cluster.get().get(Kind.FOLLOWED_CATALOG, served.toString()).isPresent()
+            || (!served.equals(zone)
+                && cluster.get().get(Kind.OFFERED_CATALOG, served.toString()).isPresent());
+    return !isForeignCatalog || server.options().names(zone);
   }
 
   /// Drops the zones for which another node has become responsible.
@@ -224,7 +242,7 @@ final class NotifySender {
   }
 
   private int localSerial(ChangedZone zone) {
-    return records.soa(zone.id()).map(Soa::serial).orElse(zone.serial());
+    return records.soa(locator.served(zone.id())).map(Soa::serial).orElse(zone.serial());
   }
 
   private void onReply(
@@ -249,7 +267,7 @@ final class NotifySender {
   ///
   /// @return empty if the zone no longer exists
   Optional<SecondaryReply> send(SecondaryServer server, NotifyAction action, ChangedZone zone) {
-    var soa = records.soa(zone.id());
+    var soa = records.soa(locator.served(zone.id()));
     if (soa.isEmpty()) {
       return Optional.empty();
     }

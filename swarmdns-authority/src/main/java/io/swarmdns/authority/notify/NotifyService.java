@@ -8,6 +8,7 @@ import io.swarmdns.authority.jobs.JobScheduler.Job;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -37,6 +38,7 @@ public final class NotifyService implements GroupEvents.Listener {
   private static final Duration LAG_CHECK_INTERVAL = Duration.ofMinutes(1);
 
   private final GroupState rootState;
+  private final ZoneLocator locator;
   private final GroupEvents events;
 
   private final Predicate<ServerAddress> isClusterAddress;
@@ -70,6 +72,8 @@ public final class NotifyService implements GroupEvents.Listener {
       GroupState rootState, GroupEvents events, Network network, InstantSource clock) {
     this.rootState = rootState;
     this.events = events;
+    locator =
+        new ZoneLocator(rootState::settings, events.heldGroups().findFirst().orElseThrow().store());
     this.isClusterAddress = network.isClusterAddress();
     this.clock = clock;
     scheduler = events.scheduler();
@@ -77,8 +81,7 @@ public final class NotifyService implements GroupEvents.Listener {
         new LocalRRsetLookup(
             rootState::settings, () -> events.heldGroups().map(GroupContext::store).toList());
     nameServers = new NsTargets(records, network, scheduler::nowMillis);
-    sender =
-        new NotifySender(rootState::settings, records, nameServers, network.client(), scheduler);
+    sender = new NotifySender(locator, records, nameServers, network.client(), scheduler);
     lagCheck = scheduler.addJob("secondary lag check", LAG_CHECK_INTERVAL, this::checkLag);
   }
 
@@ -108,6 +111,14 @@ public final class NotifyService implements GroupEvents.Listener {
     if (changed.stream().anyMatch(key -> key.getKind() == Kind.SECONDARY)) {
       scheduler.execute(this::syncNewSecondaries);
     }
+    if (hasSecondaries && changed.stream().anyMatch(key -> key.getKind() == Kind.VIEW)) {
+      scheduler.execute(() ->
+          sender.changed(
+              sender
+                  .inAllViews(zones(_ -> true))
+                  .filter(zone -> !zone.id().isInDefaultView())
+                  .toList()));
+    }
     var metadata = changed.stream().filter(key -> key.getKind() == Kind.ZONE_METADATA).toList();
     if (!metadata.isEmpty()) {
       scheduler.execute(() -> syncAlsoNotify(metadata));
@@ -125,8 +136,13 @@ public final class NotifyService implements GroupEvents.Listener {
   /// Queues zones again, because becoming private or public changes their secondary servers but not
   /// their serials.
   private void syncPrivacy(Set<ZoneId> changed) {
-    sender.forgetIf(zone -> changed.contains(zone.id()));
+    sender.forgetIf(zone -> changed.contains(locator.served(zone.id())));
     sender.changed(zones(changed::contains));
+  }
+
+  /// Queues a zone that has not changed, but that a view has begun to serve. Blocks.
+  public void announce(ChangedZone zone) {
+    sender.changed(List.of(zone));
   }
 
   /// Queues the zones whose ALSO-NOTIFY servers have changed.
@@ -165,7 +181,7 @@ public final class NotifyService implements GroupEvents.Listener {
   }
 
   private synchronized List<SecondaryServer> reloadNotifySet() {
-    notifySet = NotifySet.of(rootState::settings, records::isPrivate);
+    notifySet = NotifySet.of(rootState::settings, zone -> records.isPrivate(locator.served(zone)));
     var ofMetadata = alsoNotify.addresses();
     hasSecondaries = !notifySet.isEmpty() || !ofMetadata.isEmpty();
 

@@ -53,8 +53,18 @@ final class PtrUpdate {
 
   void add(ForwardZone source) {
     String origin = zone.origin().toString();
-    for (var host : source.below(DomainName.parse(ReverseNames.enclosing(origin)))) {
-      var owner = ReverseNames.ownerIn(ForwardZone.address(host), origin).map(DomainName::parse);
+    var network = AutomaticPtrs.network(zone);
+    var enclosing =
+        network
+            .flatMap(it -> DomainName.parse(ReverseNames.of(it.address())).parent())
+            .orElseGet(() -> DomainName.parse(ReverseNames.enclosing(origin)));
+    for (var host : source.below(enclosing)) {
+      var address = ForwardZone.address(host);
+      var owner =
+          (network.isPresent()
+                  ? ReverseNames.ownerIn(address, origin, network.get())
+                  : ReverseNames.ownerIn(address, origin))
+              .map(DomainName::parse);
       if (owner.isPresent() && hasRoom(owner.get())) {
         add(
             owner.get(),

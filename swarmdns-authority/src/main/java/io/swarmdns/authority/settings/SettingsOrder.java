@@ -41,7 +41,12 @@ public record SettingsOrder(
     for (var key : keys) {
       var kind = SettingKinds.of(key.getKind());
       var zone = kind.owningZone(key);
-      if (!zone.isEmpty()) {
+      if (key.getKind() == SettingKey.Kind.PRIVATE_ZONE) {
+        // A private zone also limits the updates of the zones above it.
+        for (var origin : ZoneId.parse(key.getName()).origin().upwards().toList()) {
+          origins = origins.plus(origin.toString(), index);
+        }
+      } else if (!zone.isEmpty()) {
         origins = origins.plus(zone.substring(0, ZoneId.originEnd(zone)), index);
       } else if (kind.effect() == SettingKind.Effect.ACCESS) {
         lastAccess = index;

@@ -58,7 +58,8 @@ public final class AutomaticChanges {
       if (current.isPresent()
           && state.primarySource(next.id()).isEmpty()
           && (!request.getFromBackup()
-              || AutomaticPtrs.sources(next).equals(AutomaticPtrs.sources(current.get())))) {
+              || (AutomaticPtrs.sources(next).equals(AutomaticPtrs.sources(current.get()))
+                  && AutomaticPtrs.network(next).equals(AutomaticPtrs.network(current.get()))))) {
         next = AutomaticPtrs.carryOver(next, current.get(), state.store.hasher());
       }
       return Derivations.apply(next, derive(state, next, current), state.store.hasher());

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.authority.health.Verdict;
 import io.swarmdns.authority.settings.DeletedZoneKeys;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.proto.DeletedZoneSerial;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.PrimarySource;
@@ -282,6 +283,25 @@ public abstract sealed class GroupContents permits GroupState {
   /// Returns the deleted zones that are still kept, most recently deleted first.
   public List<DeletedZone> deletedZones() {
     return zones.deletedZones();
+  }
+
+  /// Like [#deletedSerial], but also considers the zone that the view inherits so far, if the view
+  /// has secondary servers.
+  public Optional<Integer> precedingSerial(ZoneId zone) {
+    boolean hasSecondaries =
+        !zone.isInDefaultView()
+            && !has(zone)
+            && clusterSettings().all(SettingKey.Kind.SECONDARY).stream()
+                .flatMap(server -> server.getSecondary().getZonesList().stream())
+                .anyMatch(listed -> ZoneId.viewOf(listed).equals(zone.view()));
+    var inherited =
+        ViewSettings.views(clusterSettings())
+            .resolve(zone.view(), zone.origin(), id -> hasSecondaries && id.isInDefaultView());
+    try (var base = inherited.flatMap(this::leaseInAnyGroup).orElse(null)) {
+      return Stream.concat(
+              deletedSerial(zone).stream(), Stream.ofNullable(base).map(it -> it.get().serial()))
+          .reduce(SerialArithmetic::higher);
+    }
   }
 
   /// Returns a deleted zone, or empty if the zone is no longer kept or its name is in use again.

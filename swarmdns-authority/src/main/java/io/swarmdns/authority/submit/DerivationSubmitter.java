@@ -2,11 +2,14 @@ package io.swarmdns.authority.submit;
 
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Derivation;
 import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.Soa;
+import io.swarmdns.zone.store.ZoneVersion;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -45,6 +48,25 @@ public record DerivationSubmitter(GroupContext group, RandomGenerator random) {
               part -> submitOnce(zone, author, comment, part));
     }
     return outcome;
+  }
+
+  /// Raises the serial for the secondary servers of a view, unless the zone has changed meanwhile.
+  public EditOutcome raiseSerial(ZoneVersion zone, int serial) throws InterruptedException {
+    var request =
+        Submissions.request(
+                "views",
+                "serial raised for secondary servers",
+                zone.id(),
+                ZoneEdit.newBuilder(),
+                random)
+            .setSource(HistoryRecord.Source.DERIVATION)
+            .addDifference(ZoneMessages.message(Soa.change(zone, serial).orElseThrow()));
+    request
+        .getChangesetBuilder()
+        .addPreconditionsBuilder()
+        .setOrigin(zone.id().toString())
+        .setSerialIs(zone.serial());
+    return Submissions.await(group.leader().submit(request.build()));
   }
 
   private EditOutcome submitOnce(

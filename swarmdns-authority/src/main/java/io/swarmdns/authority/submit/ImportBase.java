@@ -1,6 +1,7 @@
 package io.swarmdns.authority.submit;
 
 import io.swarmdns.authority.edit.ZoneCreationChecks;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Resigning;
 import io.swarmdns.proto.ImportHeader;
@@ -9,12 +10,14 @@ import io.swarmdns.zone.canonical.AuthoredDiff;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
+import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.NoteRule;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SavedZone;
 import io.swarmdns.zone.store.TextBesideUpdates;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.ExportComments;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -27,12 +30,14 @@ public final class ImportBase implements AutoCloseable {
   private final ZoneId zone;
   private final Optional<Lease<ZoneVersion>> lease;
   private final Optional<Integer> deletedSerial;
+  private final Optional<Integer> precedingSerial;
   private final ZoneStore store;
   private final boolean isSignedHere;
   private final boolean restoresKeys;
   private final boolean isRestore;
   private final boolean isZoneStream;
   private final boolean requestsPrivate;
+  private final boolean isBasePlanned;
   private final GroupState state;
 
   private ImportBase(ZoneId zone, ImportHeader header, GroupContext group) {
@@ -41,8 +46,10 @@ public final class ImportBase implements AutoCloseable {
     store = group.store();
     lease = store.lease(zone);
     deletedSerial = state.deletedSerial(zone);
+    precedingSerial = state.precedingSerial(zone);
     var keys = state.deletedZoneKeys(zone);
     requestsPrivate = header.getPrivate();
+    isBasePlanned = header.getPlannedBase();
     isZoneStream = header.getZoneStream();
     isRestore =
         header.hasRestoreKeys()
@@ -64,6 +71,25 @@ public final class ImportBase implements AutoCloseable {
   /// Whether the import restores a deleted zone together with its DNSSEC keys.
   boolean restoresKeys() {
     return restoresKeys;
+  }
+
+  /// Returns the completion of a zone file, if the file describes or replaces an overlay.
+  Optional<OverlayImport> overlay(ExportComments comments) {
+    return Optional.of(new OverlayImport(this, state, comments))
+        .filter(_ ->
+            !isZoneStream
+                && (comments.form() != ExportComments.Form.ZONE
+                    || version().filter(ZoneVersion::isOverlay).isPresent()));
+  }
+
+  boolean isBasePlanned() {
+    return isBasePlanned;
+  }
+
+  /// Whether the leader accepts the override marks of an import. An older leader derives them from
+  /// the differences.
+  static boolean sendsOverrides(GroupState state) {
+    return state.featureLevel() >= FeatureLevel.ONE_LIFE_CYCLE;
   }
 
   /// Whether the import creates a private zone. A restore never publishes a deleted private zone.
@@ -157,6 +183,7 @@ public final class ImportBase implements AutoCloseable {
       var _ =
           SavedZone.noteChanges(current.notes(), text.notes())
               .filter(change -> isZoneStream || NoteRule.KEPT_BY_IMPORT.includes(change.type()))
+              .filter(change -> sendsOverrides(state) || !NoteKind.OVERRIDE.has(change.type()))
               .allMatch(visitor);
     }
   }
@@ -175,7 +202,7 @@ public final class ImportBase implements AutoCloseable {
   /// Empty if no earlier version is known.
   public OptionalInt lastSerial() {
     return isNew()
-        ? deletedSerial.stream().mapToInt(Integer::intValue).findFirst()
+        ? precedingSerial.stream().mapToInt(Integer::intValue).findFirst()
         : OptionalInt.of(serial());
   }
 

@@ -79,12 +79,27 @@ public final class LoadedZoneText implements AutoCloseable {
       var refused = Refusals.of(Refused.Kind.INVALID, zone, SourceRecord.SIGNED_EXTERNALLY, "");
       return new LoadedZoneText(loaded.version(), Optional.of(refused), false);
     }
-    var publishes = loaded.version().flatMap(base::privacyRejection);
-    if (publishes.isPresent()) {
-      return new LoadedZoneText(loaded.version(), publishes, false);
+    var overlay = base.overlay(loaded.problems().comments());
+    var rejection =
+        loaded
+            .version()
+            .flatMap(text ->
+                base.privacyRejection(text)
+                    .or(() ->
+                        overlay
+                            .flatMap(it -> it.obstacle(text))
+                            .map(problem -> Refusals.of(Refused.Kind.INVALID, zone, problem, ""))));
+    if (rejection.isPresent()) {
+      return new LoadedZoneText(loaded.version(), rejection, false);
     }
     var privacyWarning = loaded.version().map(base::privacyWarning).orElse("");
     var merged = loaded.version().map(base::mergeWithUpdates);
+    if (overlay.isPresent()) {
+      merged =
+          merged.map(
+              text -> new TextBesideUpdates(overlay.get().complete(text.version()), text.left()));
+      otherSerial[0] |= overlay.get().assignsSerial();
+    }
     if (merged.isPresent()) {
       var version = merged.get().version();
       stage.loaded(version.recordCount());

@@ -276,7 +276,8 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
     if (difference.isPresent()) {
       var edit = submission(job, unmoved, zone).addAllDifference(difference.get().getChangesList());
       if (changes.orElseThrow().stream().allMatch(Soa::isOfSerialAlone)) {
-        edit.clearFromBackup(); // The leader would reject it for an overlay, as it reverts nothing.
+        // The leader would reject the edit of an overlay, because it changes no override.
+        edit.clearWithOverrides();
       }
       var outcome = Submissions.await(group.leader().submit(edit.build()));
       if (!outcome.isTooLarge()) { // The leader may have added signatures or derived data.
@@ -308,6 +309,7 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
                     .build())
             .setFileAt(job.fileAt())
             .setFromBackup(job.header().getZoneStream())
+            .setWithOverrides(ImportBase.sendsOverrides(group.state()))
             .setLost(job.header().getLost());
     // After a change from this source, the next refresh does not rely on the recorded serial.
     return isLostReadOnly(job)

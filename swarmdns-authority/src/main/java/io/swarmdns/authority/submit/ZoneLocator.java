@@ -2,6 +2,7 @@ package io.swarmdns.authority.submit;
 
 import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.DomainName;
@@ -10,6 +11,7 @@ import io.swarmdns.zone.store.Zone;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.text.OwnerText;
 import io.swarmdns.zone.text.TextRefused;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
@@ -50,6 +52,25 @@ public record ZoneLocator(Supplier<Settings> settings, ZoneStore rootStore) {
     return Stream.concat(
         settings.get().placedZones().keySet().stream(),
         rootStore.current().zones().stream().map(Zone::id));
+  }
+
+  /// Returns whether a zone exists or awaits its first transfer.
+  public boolean isKnown(ZoneId zone) {
+    return groupOf(zone).isPresent() || settings.get().primarySource(zone).isPresent();
+  }
+
+  /// Returns the zone that a view serves under this ID, which it may inherit or refer to.
+  public ZoneId served(ZoneId id) {
+    return id.isInDefaultView()
+        ? id
+        : ViewSettings.views(settings.get())
+            .resolve(id.view(), id.origin(), this::isKnown)
+            .orElse(id);
+  }
+
+  /// Returns the other IDs for which [#served] returns this zone.
+  public List<ZoneId> servedAs(ZoneId zone) {
+    return ViewSettings.views(settings.get()).servedAs(zone, this::isKnown);
   }
 
   /// Returns the placement group that holds a zone, or in which the zone would be created.

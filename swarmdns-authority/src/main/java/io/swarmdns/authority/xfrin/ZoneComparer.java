@@ -8,6 +8,7 @@ import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.zone.canonical.ZoneDiff;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeRRsets;
@@ -80,6 +81,23 @@ public final class ZoneComparer {
       comparison.queryNames(_ -> true);
       return new Result(reached.answer().serial(), comparison.changes, Optional.of(e.reason()));
     }
+  }
+
+  /// Transfers a zone from the first server that supplies it, without storing it. The caller owns
+  /// one reference to the result.
+  public ZoneVersion fetch(GroupContext group, ZoneId zone, List<TargetServer> servers)
+      throws TransferFailed, InterruptedException {
+    var reasons = new ArrayList<String>();
+    for (var server : servers) {
+      try {
+        return new XfrClient(group.store().hasher(), client)
+            .axfr(proxies.querySoa(server, zone.origin(), OptionalInt.empty()).primary(), zone)
+            .version();
+      } catch (TransferFailed e) {
+        reasons.add("the transfer of " + zone + " from " + server + " failed: " + e.reason());
+      }
+    }
+    throw new TransferFailed(String.join("; ", reasons));
   }
 
   /// The state of one comparison.

@@ -49,6 +49,11 @@ public final class XfrResponder {
     this.expiry = expiry;
   }
 
+  /// Returns a responder that answers an IXFR request with the whole zone.
+  public XfrResponder withoutHistory() {
+    return new XfrResponder(hasher, IxfrSource.NONE, expiry);
+  }
+
   /// Sends the complete response. Messages are at most 16 KiB long, unless a large record needs
   /// more.
   ///

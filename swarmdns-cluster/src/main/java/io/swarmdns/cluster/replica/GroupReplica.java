@@ -157,7 +157,7 @@ public final class GroupReplica implements AutoCloseable {
     parser =
         new ChangesetParser(
             new ZoneTextLoader(store.hasher(), shared.clock()),
-            state::deletedSerial,
+            state::precedingSerial,
             store::serialAfter);
 
     editorExecutor = singleThreadExecutor("swarm-editor-");

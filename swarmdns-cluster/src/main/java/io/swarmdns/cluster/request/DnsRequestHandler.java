@@ -16,6 +16,7 @@ import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Rcode;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.Zone;
 import io.swarmdns.zone.store.ZoneFinder;
@@ -106,8 +107,8 @@ public record DnsRequestHandler(
               Optional.of(request)
                   .filter(it -> it.requestType() != DnsRequest.RequestType.QUERY)
                   .map(it ->
-                      RequestedZone.find(
-                          zones, settings.get(), acl, it, requester, client.localAddress()))
+                      ZoneResolver.of(zones, settings.get(), acl, requester, client.localAddress())
+                          .find(it))
                   .filter(RequestedZone::exists)
                   .map(it -> zones.current().get(it.id()));
           return zone.or(() -> enclosingZone(request, client, requester));
@@ -127,8 +128,8 @@ public record DnsRequestHandler(
 
   private RequestedZone requestedZone(
       DnsRequest request, ClientAddress client, Requester requester) {
-    return RequestedZone.find(
-        zones, settings.get(), acl(), request, requester, client.localAddress());
+    return ZoneResolver.of(zones, settings.get(), acl(), requester, client.localAddress())
+        .find(request);
   }
 
   private Received verify(ClientMessage message) {
@@ -343,10 +344,23 @@ public record DnsRequestHandler(
       if (held == null || hasExpired(held.get())) {
         sink.send(request.response(held == null ? Rcode.NOTAUTH : Rcode.SERVFAIL));
       } else {
-        handleTransfer(request, held.get().served(), requester, single, sink);
+        handleTransfer(request, held.get().served(), zone.resolver(), single, sink);
       }
     }
     return Outcome.ANSWERED;
+  }
+
+  /// Returns whether the client's serial may come from a zone that its view had before it inherited
+  /// this zone. A difference from that serial would not apply to the client's copy.
+  private boolean mayHaveOtherZone(DnsRequest request, ZoneId zone, String view) {
+    return !view.equals(zone.view())
+        && request.serial().isPresent()
+        && updates
+            .groups()
+            .apply(0)
+            .flatMap(root -> root.state().deletedSerial(new ZoneId(zone.origin(), view)))
+            .filter(last -> !SerialArithmetic.isAbove(request.serial().getAsInt(), last))
+            .isPresent();
   }
 
   private boolean hasExpired(ZoneVersion version) {
@@ -355,7 +369,7 @@ public record DnsRequestHandler(
   }
 
   private void handleTransfer(
-      DnsRequest request, ZoneVersion version, Requester requester, boolean single, XfrSink sink)
+      DnsRequest request, ZoneVersion version, ZoneResolver resolver, boolean single, XfrSink sink)
       throws InterruptedException {
     long start = System.nanoTime();
     var query =
@@ -367,13 +381,17 @@ public record DnsRequestHandler(
                 : OptionalInt.empty(),
             single,
             single ? UDP_BYTES_MAX : STREAM_BYTES_MAX);
-    var sent = transfers.send(query, version, sink);
+    var sent =
+        (mayHaveOtherZone(request, version.id(), resolver.view())
+                ? transfers.withoutHistory()
+                : transfers)
+            .send(query, version, sink);
     metrics.countTransfer(sent);
     LOG.info(
         "transfer of {} at serial {} to {}: {}, {} records, {} bytes, {} ms{}",
         version.id(),
         Integer.toUnsignedString(version.serial()),
-        requester,
+        resolver.requester(),
         switch (sent.kind()) {
           case AXFR -> "AXFR";
           case IXFR -> "IXFR";

@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /// Forwards an UPDATE for a secondary zone to the zone's primary servers (RFC 2136 §6). The primary
 /// server verifies the TSIG signature, so the key need not be known to this cluster. However, an
-/// UPDATE is only forwarded if a grant of this cluster allows it. Blocks. Thread-safe.
+/// UPDATE is only forwarded if a grant of this cluster allows it, and if it selects the zone's view
+/// on that server ([UpdateTarget]). Blocks. Thread-safe.
 public final class UpdateForwardHandler {
   private static final Logger LOG = LoggerFactory.getLogger(UpdateForwardHandler.class);
   private static final RateLimitedLogger LOOP_LOG = new RateLimitedLogger(LOG);
@@ -57,7 +58,10 @@ public final class UpdateForwardHandler {
   Optional<byte[]> forward(
       DnsRequest request, Received received, Requester requester, RequestedZone zone) {
     var source = settings.get().primarySource(zone.id()).filter(_ -> zone.exists());
-    if (source.isEmpty() || request.hasUnknownEdnsVersion()) {
+    boolean hasUnknownKey = requester.key().isEmpty() && !(received instanceof Received.Unsigned);
+    if (source.isEmpty()
+        || request.hasUnknownEdnsVersion()
+        || (hasUnknownKey && !new UpdateTarget(zone).mayForward(UpdateTarget.ALL_KEYS))) {
       return Optional.empty();
     }
     byte[] message = request.message();

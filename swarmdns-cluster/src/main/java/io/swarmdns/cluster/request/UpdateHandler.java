@@ -86,7 +86,11 @@ public record UpdateHandler(
     var group = localGroup(zone.id());
     return group.isEmpty()
         ? notHeld(zone.id())
-        : submit(updateRequest, update.inZone(zone.id()), group.get(), zone.settingsIndex());
+        : submit(
+            updateRequest,
+            update.inZone(zone.id()),
+            group.get(),
+            zone.resolver().settings().order().applied());
   }
 
   /// Returns the result for a zone that this node does not hold. If the zone exists in another
@@ -132,6 +136,10 @@ public record UpdateHandler(
             zone.acl(),
             owner -> group.map(it -> it.store().types(zone.id(), owner)).orElse(List.of()))
         .check(update.inZone(zone.id()), requester);
+    var obstacle = new UpdateTarget(zone).obstacle(update);
+    if (obstacle.isPresent()) {
+      throw new UpdateRefused(Rcode.REFUSED, obstacle.get());
+    }
   }
 
   private Result submit(

@@ -17,7 +17,11 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.zone.answer.Batch.Transport;
-import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.store.ServedZones;
+import io.swarmdns.zone.store.ZoneStore;
+import io.swarmdns.zone.store.ZoneValidator;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -105,7 +109,13 @@ class UpdateForwardHandlerTest {
   private Optional<byte[]> forward(byte[] message) {
     var requester = new Requester(CLIENT.address(), Optional.empty());
     var zone =
-        new RequestedZone(ZoneId.ofOrigin(ZONE), true, new Acl(settings()), Optional.empty(), 0);
+        new ZoneResolver(
+                new ServedZones(new ZoneStore(new NameHash(5), ZoneValidator.NONE)),
+                settings(),
+                new Acl(settings()),
+                requester,
+                "")
+            .find(Grant.Verb.UPDATE, DomainName.parse(ZONE));
     return DnsRequest.parse(message)
         .flatMap(
             request -> handler.forward(request, new Received.Unsigned(message), requester, zone));

@@ -22,6 +22,7 @@ import io.swarmdns.authority.jobs.GroupEvents;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.ZoneLocks;
+import io.swarmdns.authority.notify.InheritedSerialJob;
 import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.authority.notify.SecondaryState;
 import io.swarmdns.authority.ptr.ForwardZoneService;
@@ -160,6 +161,7 @@ final class AuthorityServices {
       notifier.holdUntil(queries.started());
     }
     notifier.start();
+    new InheritedSerialJob(jobs, notifier::announce).start();
     secondaries = Optional.of(notifier);
     open(context, refresh, notifier);
     return notifier;

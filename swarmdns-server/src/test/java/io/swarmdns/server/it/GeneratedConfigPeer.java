@@ -83,7 +83,10 @@ record GeneratedConfigPeer(Kind kind, String generated) implements ServerKind {
       throws IOException, InterruptedException {
     var text = new StringBuilder();
     for (var zone : zones) {
-      var printed = node.ctl("zone", "show", zone, "--peer", kind.name()).mustSucceed();
+      var printed =
+          node.ctl("zone", "show", zone, "--peer", kind.name())
+              .mustSucceed()
+              .replaceAll("(?m)^swarmctl: warning.*\n", "");
       text.append(text.isEmpty() ? printed : printed.substring(printed.indexOf(ZONE)));
     }
     return new GeneratedConfigPeer(kind, text.toString());

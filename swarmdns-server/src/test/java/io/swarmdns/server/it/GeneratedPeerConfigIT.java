@@ -1,10 +1,13 @@
 package io.swarmdns.server.it;
 
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.testkit.peer.RunningServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +39,15 @@ final class GeneratedPeerConfigIT {
     assertTrue(refused.code() != 0 && refused.text().contains("grant transfer"), refused.text());
     node.ctl("key", "create", KEY).mustSucceed();
     node.ctl("grant", "transfer", "--all-zones", "--key", KEY).mustSucceed();
+    for (var command :
+        List.of(
+            "zone create corp.example --private --ns ns1.example.net.",
+            "grant transfer corp.example --key " + KEY,
+            "grant query corp.example --key " + KEY,
+            "grant query corp.example --from 127.0.9.0/24",
+            "grant query corp.example --from 127.0.9.2 --except")) {
+      node.ctl(command.split(" ")).mustSucceed();
+    }
   }
 
   @AfterAll
@@ -53,13 +65,25 @@ final class GeneratedPeerConfigIT {
     return !answer.getSection(Section.ANSWER).isEmpty();
   }
 
+  private static String queryPrivate(RunningServer server, String source) throws IOException {
+    return new TsigRequester(server.address(), source, "").query("corp.example.", Type.SOA);
+  }
+
   @ParameterizedTest
   @EnumSource
   void zonesAreTransferredInBothDirections(GeneratedConfigPeer.Kind kind) throws Exception {
     kind.program().assumeInstalled();
-    try (var server = GeneratedConfigPeer.start(kind, node, KEY, directory, "ours.example")) {
+    try (var server =
+        GeneratedConfigPeer.start(kind, node, KEY, directory, "ours.example", "corp.example")) {
       cluster.await(
           "the peer serves the cluster's zone", () -> has(server.address(), "ours.example"));
+      if (kind != GeneratedConfigPeer.Kind.pdns) {
+        cluster.await(
+            "the peer serves the private zone",
+            () -> queryPrivate(server, "127.0.9.1").equals("NOERROR"));
+      }
+      assertNotEquals("NOERROR", queryPrivate(server, "127.0.9.2"));
+      assertNotEquals("NOERROR", queryPrivate(server, "127.0.10.1"));
       var theirs = kind + ".example";
       node.ctl("zone", "refresh", theirs).mustSucceed();
       assertTrue(has(node.nameServer(), theirs));

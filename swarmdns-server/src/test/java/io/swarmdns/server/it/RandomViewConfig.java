@@ -1,6 +1,7 @@
 package io.swarmdns.server.it;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -11,7 +12,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.xbill.DNS.Type;
@@ -26,6 +29,9 @@ import org.xbill.DNS.Type;
 final class RandomViewConfig {
   static final String SECRET = AccessScenario.SECRET;
   static final String TWIN = "-twin";
+
+  /// A zone's TTL is this value plus the zone's number.
+  static final int TTL_BASE = 1000;
 
   /// The labels of the child zones, deepest first.
   static final List<String> CHILD_LABELS = List.of("deep", "sub");
@@ -51,7 +57,15 @@ final class RandomViewConfig {
           "2001:db8::/32",
           "any");
   private static final List<String> KEYS = List.of("red", "green", "blue");
-  private static final List<String> TRANSFER_KEYS = List.of("xfr0", "xfr1", "xfr2", "xfr3");
+  private static final List<String> UPDATERS =
+      List.of(
+          "none;",
+          "key red;",
+          "key red; key green; transfer;",
+          "127.0.1.0/24; key blue;",
+          "any;",
+          "any;");
+  static final List<String> TRANSFER_KEYS = List.of("xfr0", "xfr1", "xfr2", "xfr3");
   private static final List<String> DESTINATIONS =
       List.of("local0;", "local1;", "!local0; any;", "{ !local1; any; };", "local0; local1;");
   private static final List<String> OWNERS =
@@ -166,8 +180,8 @@ final class RandomViewConfig {
       var keys = children(origin).isEmpty() ? KeyUse.ALLOW_OR_DENY : KeyUse.ALLOW;
       var acl = oneIn(3) ? allowQuery(keys) : oneIn(5) ? "allow-query { any; };" : "";
       text.append(
-          "  zone %s { type primary; file \"%s\"; %s };\n"
-              .formatted(origin, zoneFile(origin), acl));
+          "  zone %s { type primary; file \"%s\"; %s allow-update { %s }; };\n"
+              .formatted(origin, zoneFile(origin), acl, pick(UPDATERS)));
     }
     return text.toString();
   }
@@ -194,7 +208,7 @@ final class RandomViewConfig {
             far CNAME %4$s
             """
                 .formatted(
-                    1000 + number,
+                    TTL_BASE + number,
                     number,
                     pick(origins),
                     pick(List.of("www.", "absent.")) + pick(origins)));
@@ -263,6 +277,23 @@ final class RandomViewConfig {
     var key = oneIn(2) ? "" : pick(oneIn(3) ? TRANSFER_KEYS : KEYS);
     return new Probe(
         pick(OWNERS) + pick(origins), pick(TYPES), pick(SOURCES), key, random.nextInt(2));
+  }
+
+  List<String> origins() {
+    return origins;
+  }
+
+  /// Returns the numbers of the zones in which BIND has stored a text through an UPDATE.
+  Set<Integer> updatedZones(String text) throws IOException {
+    var numbers = new TreeSet<Integer>();
+    for (int number = 1; number <= zoneCount; number++) {
+      var journal = directory.resolve(number + ".zone.jnl");
+      if (Files.exists(journal)
+          && Files.readString(journal, StandardCharsets.ISO_8859_1).contains(text)) {
+        numbers.add(number);
+      }
+    }
+    return numbers;
   }
 
   <T> T pick(List<T> choices) {

@@ -1,5 +1,6 @@
 package io.swarmdns.server.it;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,15 +14,21 @@ import io.swarmdns.testkit.peer.Bind;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,10 +40,15 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// Each zone is held by one of two nodes, and the other node relays its queries. One node follows
 /// CNAME records into other zones.
+///
+/// Before and after `zone release`, an UPDATE must land in the same zone as with BIND, or be
+/// refused. Finally, a BIND secondary server with views must follow all zones.
 final class RandomViewsIT {
   private static final int CONFIGURATIONS = Integer.getInteger("swarmdns.views.configurations", 10);
   private static final long FIRST_SEED = Long.getLong("swarmdns.views.seed", 1);
   private static final int PROBES = 60;
+  private static final int UPDATES = 40;
+  private static final Pattern SOA_TTL = Pattern.compile("(\\d+) +IN SOA");
   private static final List<Transport> TRANSPORTS = List.of(Transport.values());
 
   @TempDir private Path directory;
@@ -105,7 +117,15 @@ final class RandomViewsIT {
       var config = new RandomViewConfig(seed, home);
       var file = home.resolve("named.conf");
       try {
-        compare(config, importAndQueryBind(config, file));
+        var ports = List.of(FreePort.choose(), FreePort.choose());
+        compare(config, importAndQueryBind(config, file, ports));
+        var updates =
+            IntStream.range(0, UPDATES)
+                .mapToObj(number -> RandomUpdate.draw(config, number))
+                .toList();
+        checkForwarded(config, file, ports, updates);
+        checkReleased(config, updates);
+        checkSecondary(config, home.resolve("secondary"));
         clear();
       } catch (AssertionError | Exception e) {
         var text = Files.exists(file) ? Files.readString(file) : "";
@@ -113,21 +133,26 @@ final class RandomViewsIT {
       }
     }
     System.out.println(CONFIGURATIONS + " configurations: " + counts);
-    var kinds = List.of("equal", "refused", "from the parent", "CNAME to another zone");
+    var kinds =
+        List.of(
+            "equal",
+            "refused",
+            "from the parent",
+            "CNAME to another zone",
+            "forwarded: applied",
+            "released: applied",
+            "secondary zones");
     assertTrue(CONFIGURATIONS < 10 || counts.keySet().containsAll(kinds), counts::toString);
   }
 
   /// BIND listens only on addresses that an interface has. It therefore runs once for each list of
   /// local addresses, with 127.0.0.1 in that list. Each import adds the views that it can reach.
-  private Map<Probe, Expectation> importAndQueryBind(RandomViewConfig config, Path file)
-      throws Exception {
+  private Map<Probe, Expectation> importAndQueryBind(
+      RandomViewConfig config, Path file, List<Integer> ports) throws Exception {
     var probes = Stream.generate(config::probe).limit(PROBES).toList();
     var expected = new LinkedHashMap<Probe, Expectation>();
     for (int local = 0; local < (config.hasDestinations() ? 2 : 1); local++) {
-      var locals = List.of(addresses(0), addresses(1));
-      locals.get(local).add("127.0.0.1");
-      int port = FreePort.choose();
-      try (var bind = new ReferenceBind(Files.writeString(file, config.text(port, locals)), port)) {
+      try (var bind = startBind(config, file, local, ports.get(local))) {
         var result =
             nodes.get(local).ctl("import-config", file.toString(), "--yes", "--timeout", "2m");
         assertTrue(
@@ -144,6 +169,139 @@ final class RandomViewsIT {
       }
     }
     return expected;
+  }
+
+  private ReferenceBind startBind(RandomViewConfig config, Path file, int local, int port)
+      throws IOException {
+    var locals = List.of(addresses(0), addresses(1));
+    locals.get(local).add("127.0.0.1");
+    return new ReferenceBind(Files.writeString(file, config.text(port, locals)), port);
+  }
+
+  private void checkForwarded(
+      RandomViewConfig config, Path file, List<Integer> ports, List<RandomUpdate> updates)
+      throws Exception {
+    for (int local = 0; local < (config.hasDestinations() ? 2 : 1); local++) {
+      try (var _ = startBind(config, file, local, ports.get(local))) {
+        for (var update : updates) {
+          if (update.sender().local() == local || !config.hasDestinations()) {
+            boolean isApplied =
+                update.send(
+                    "direct",
+                    new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.get(local)));
+            assertEquals(isApplied ? 1 : 0, config.updatedZones(update.marker("direct")).size());
+            var expected = sendToNode(config, update, "forwarded");
+            assertEquals(
+                expected, config.updatedZones(update.marker("forwarded")), update.toString());
+          }
+        }
+      }
+    }
+  }
+
+  /// Returns the numbers of the zones that must have the record afterwards.
+  private Set<Integer> sendToNode(RandomViewConfig config, RandomUpdate update, String stage)
+      throws Exception {
+    var node = config.pick(nodes);
+    var ofBind = config.updatedZones(update.marker("direct"));
+    boolean isApplied =
+        update.send(
+            stage,
+            new InetSocketAddress(address(node, update.sender().local()), node.dns().getPort()));
+    assertFalse(isApplied && ofBind.isEmpty(), "BIND refuses " + update);
+    counts.merge(
+        stage
+            + (isApplied
+                ? ": applied"
+                : ofBind.isEmpty() ? ": refused by both" : ": refused only here"),
+        1,
+        Integer::sum);
+    return isApplied ? ofBind : Set.of();
+  }
+
+  private void checkReleased(RandomViewConfig config, List<RandomUpdate> updates) throws Exception {
+    var zones = zones();
+    if (!zones.isEmpty()) {
+      ctl(Stream.concat(Stream.of("zone", "release"), zones.stream()).toArray(String[]::new));
+    }
+    var expected = new LinkedHashMap<RandomUpdate, Set<Integer>>();
+    for (var update : updates) {
+      expected.put(update, sendToNode(config, update, "released"));
+    }
+    var exports = zones.stream().map(zone -> ctl("zone", "export", zone)).toList();
+    expected.forEach((update, numbers) ->
+        assertEquals(
+            numbers,
+            exports.stream()
+                .filter(text -> text.contains(update.marker("released")))
+                .flatMap(text -> SOA_TTL.matcher(text).results())
+                .map(ttl -> Integer.parseInt(ttl.group(1)) - RandomViewConfig.TTL_BASE)
+                .collect(Collectors.toSet()),
+            update.toString()));
+  }
+
+  /// Lets all views inherit, so that the server has own, referenced and inherited zones.
+  private void checkSecondary(RandomViewConfig config, Path home) throws Exception {
+    var primary = nodes.getFirst();
+    int port = FreePort.choose();
+    list("views", "view", "list")
+        .forEach(view -> ctl("view", "set", text(view, "name"), "--inherit"));
+    var zonesByKey = new TreeMap<String, List<String>>();
+    var views = new HashSet<String>();
+    for (var key : RandomViewConfig.TRANSFER_KEYS) {
+      var served = new ArrayList<String>();
+      for (var origin : config.origins()) {
+        if (!BindViewSecondary.transfer(primary.dns(), origin, key).isEmpty()) {
+          served.add(origin);
+        }
+      }
+      if (served.isEmpty()) {
+        continue;
+      }
+      var view =
+          JsonParser.parseString(
+                  ctl(
+                      "explain",
+                      served.getFirst(),
+                      "--client",
+                      "127.0.0.1",
+                      "--local",
+                      primary.address(),
+                      "--key",
+                      key,
+                      "-o",
+                      "json"))
+              .getAsJsonObject()
+              .get("view");
+      var root = view.isJsonNull() ? "." : ".." + view.getAsString();
+      if (views.add(root)) {
+        zonesByKey.put(key, served);
+        counts.merge("secondary zones", served.size(), Integer::sum);
+        ctl(
+            "secondary",
+            "add",
+            "127.0.0.1:" + port,
+            "--append",
+            "--include-private",
+            "--key",
+            key,
+            "--zone",
+            root);
+      }
+    }
+    if (views.isEmpty()) {
+      return;
+    }
+    try (var secondary = new BindViewSecondary(home, port, primary.dns(), zonesByKey)) {
+      secondary.awaitCurrent();
+      zones().forEach(zone -> ctl("record", "set", zone, "late", "TXT", zone, "--wait", "live"));
+      secondary.awaitCurrent();
+    }
+    ctl("secondary", "remove", "127.0.0.1:" + port);
+  }
+
+  private List<String> zones() {
+    return list("zones", "zone", "list").stream().map(zone -> text(zone, "origin")).toList();
   }
 
   private List<String> addresses(int local) {
@@ -234,11 +392,7 @@ final class RandomViewsIT {
                 .toArray(String[]::new));
       }
     }
-    var zones = list("zones", "zone", "list").stream().map(zone -> text(zone, "origin")).toList();
-    if (!zones.isEmpty()) {
-      ctl(Stream.concat(Stream.of("zone", "release"), zones.stream()).toArray(String[]::new));
-    }
-    zones.forEach(zone -> ctl("zone", "delete", zone, "--yes"));
+    zones().forEach(zone -> ctl("zone", "delete", zone, "--yes"));
     views.forEach(view -> ctl("view", "delete", text(view, "name")));
   }
 

@@ -65,6 +65,13 @@ record TsigRequester(InetSocketAddress server, String source, String key) {
     return send(update);
   }
 
+  String add(String zone, String owner, int type, String data) throws IOException {
+    var origin = Name.fromString(zone);
+    var update = new Update(origin);
+    update.add(Name.fromString(owner, origin), type, 60, data);
+    return send(update);
+  }
+
   private static Message question(String name, int type) throws IOException {
     return Message.newQuery(Record.newRecord(Name.fromString(name), type, DClass.IN));
   }

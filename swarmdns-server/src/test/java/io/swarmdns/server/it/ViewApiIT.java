@@ -89,6 +89,17 @@ final class ViewApiIT {
   }
 
   @Test
+  void aViewThatWouldBeIgnoredIsRejected() throws Exception {
+    owner.expect(422, ApiClient.create("v.test.").replace("'kind'", "'view':'office','kind'"));
+    owner.expect(201, ApiClient.create("v.test."));
+    owner.expect(422, setText("v.test.?view=office", "www.v.test.", "covert"));
+    owner.expect(
+        422, setText("v.test.", "www.v.test.", "covert").replace("'ttl'", "'View':'office','ttl'"));
+    owner.expect(422, "DELETE zones/v.test.?view=office");
+    assertFalse(owner.expect(200, "GET zones/v.test.").contains("covert"));
+  }
+
+  @Test
   void theFieldPrivateChangesOnlyIfItIsSent() throws Exception {
     assertTrue(owner.expect(201, createPrivate("b.test.")).contains("'private': true"));
     owner.expect(204, "PUT zones/b.test. {'account':'sam'}");

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.xbill.DNS.Type;
 
 /// Tests transfers, NOTIFY, UPDATE, signed queries and catalogs with views and private zones.
@@ -102,6 +104,49 @@ final class ViewRequestsIT {
     assertEquals("NOERROR", office.update("overlaid.test.", "10.0.4.1", "mail"));
     assertEquals("NOERROR 10.0.4.1 192.0.2.6", office.transfer("overlaid.test."));
     assertEquals("NOERROR 192.0.2.5 192.0.2.6", from(OUTSIDE, "all").transfer("overlaid.test."));
+  }
+
+  @Test
+  void anUpdateOfAHiddenZoneDoesNotReachThePublicZone() throws IOException {
+    create("twin.test", "192.0.2.1", "");
+    create("twin.test..office", "10.0.0.1", " --private");
+    assertEquals("REFUSED", from(OFFICE, "all").update("twin.test.", "10.0.0.2"));
+    assertRefused("may " + OFFICE + " update twin.test --key all", "twin.test..office");
+    assertEquals("NOERROR 192.0.2.1", from(OUTSIDE, "all").transfer("twin.test."));
+  }
+
+  @Test
+  void aPublicParentAcceptsOnlyItsOwnRecordsInsideAPrivateZone() throws IOException {
+    var zone = "parent.test.";
+    create(zone, "192.0.2.1", "");
+    create("lan." + zone, "10.0.0.1", " --private");
+    var client = from(OUTSIDE, "all");
+    assertEquals("REFUSED", client.add(zone, "pc.lan", Type.A, "10.0.0.2"));
+    assertRefused(
+        "may " + OUTSIDE + " update pc.lan.parent.test --zone parent.test --key all",
+        "inside the private zone");
+    assertEquals("NOERROR", client.add(zone, "_acme-challenge.pc.lan", Type.TXT, "token"));
+    ctl("grant update parent.test --key all --name vpn.lan");
+    assertEquals("NOERROR", client.add(zone, "vpn.lan", Type.A, "192.0.2.2"));
+    assertEquals("REFUSED", client.add(zone, "ns.lan", Type.A, "192.0.2.3"));
+    assertEquals("NOERROR", client.add(zone, "lan", Type.NS, "ns.lan"));
+    assertEquals("NOERROR", client.add(zone, "ns.lan", Type.A, "192.0.2.3"));
+    assertEquals("NOERROR", client.add(zone, "lan", Type.DS, "1 13 2 " + "ab".repeat(32)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"every.catalog., --include-private", "named.catalog., --zone=a.named.catalog.test"})
+  void aCatalogOfPrivateZonesStaysPrivate(String catalog, String selection) throws Exception {
+    create("a." + catalog + "test", "10.0.0.1", " --private");
+    ctl("catalog create " + catalog + " " + selection);
+    cluster.await(
+        "the catalog lists the zone",
+        () -> node.ctl("zone", "export", catalog).text().contains("a." + catalog));
+    for (var command : List.of("zone show ", "catalog create ", "catalog release ")) {
+      ctl(command + catalog);
+      assertTrue(ctl("zone export " + catalog).contains("$PRIVATE"), command);
+      assertFalse(from(OUTSIDE, "all").transfer(catalog).startsWith("NOERROR"), command);
+    }
   }
 
   private static List<String> responses(TsigRequester requester, String zone) throws IOException {

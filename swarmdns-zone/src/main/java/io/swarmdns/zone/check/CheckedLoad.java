@@ -9,6 +9,7 @@ import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.Workbench;
 import io.swarmdns.zone.store.ZoneBuilder;
 import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.ExportComments;
 import io.swarmdns.zone.text.Problem.Severity;
 import io.swarmdns.zone.text.Problems;
 import io.swarmdns.zone.text.RdataText;
@@ -53,6 +54,12 @@ final class CheckedLoad {
     try (var builder = new ZoneBuilder(zone, workbench)) {
       var sink = new LoadSink(zone.origin(), builder, problems);
       var reading = source.read(sink, problems, progress);
+      problems.comments().check(zone, reading.name(), problems);
+      // Without the inherited records, most warnings would be wrong.
+      boolean isPartial = problems.comments().form() == ExportComments.Form.DIFFERENCES;
+      if (isPartial) {
+        sink.completeApex();
+      }
       if (problems.refuse()) {
         // Skip the checks: some records are missing, so the findings could be wrong.
         return new LoadedZone(Optional.empty(), reading.files(), problems);
@@ -64,11 +71,12 @@ final class CheckedLoad {
           Stream.concat(
                   builder.someDuplicates().stream().map(CheckedLoad::twice),
                   ZoneChecks.findings(
-                      version,
-                      clock.instant(),
-                      workbench.name(),
-                      problems.namesWithAllowedErrors()::contains)
-                      .stream())
+                          version,
+                          clock.instant(),
+                          workbench.name(),
+                          problems.namesWithAllowedErrors()::contains)
+                      .stream()
+                      .filter(finding -> !isPartial || finding.severity() == Severity.ERROR))
               .toList();
       locate(source, reading.name(), findings, problems);
       if (problems.refuse()) {

@@ -2,6 +2,8 @@ package io.swarmdns.zone.check;
 
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.Placeholders;
+import io.swarmdns.zone.store.Soa;
 import io.swarmdns.zone.store.ZoneBuilder;
 import io.swarmdns.zone.text.Problem.Severity;
 import io.swarmdns.zone.text.Problems;
@@ -20,6 +22,8 @@ final class LoadSink implements RecordSink {
   private final Problems problems;
   private String file = "";
   private int builderProblems;
+  private boolean hasSoa;
+  private boolean hasApexNs;
 
   // The owner, type and TTL of the previous record.
   private final byte[] owner = new byte[DomainName.LENGTH_MAX];
@@ -63,6 +67,8 @@ final class LoadSink implements RecordSink {
     // Skip the most common types, which contain no names.
     if (rrType != RrType.A && rrType != RrType.AAAA) {
       checkNames(rrType, rdata, rdataOffset, rdataOffset + rdataLength, line);
+      hasSoa |= rrType == RrType.SOA;
+      hasApexNs |= rrType == RrType.NS && nameLength == apex.length;
     }
     builder.record(name, nameLength, rrType, ttl, rdata, rdataOffset, rdataLength, line);
     if (builder.problemCount() > builderProblems) {
@@ -83,6 +89,19 @@ final class LoadSink implements RecordSink {
     int odd = missingDots.in(RecordTable.form(rrType), rdata, from, end);
     if (odd >= 0) {
       warnOfDot(missingDots.intendedName(rdata, odd), line);
+    }
+  }
+
+  /// Adds [Placeholders] for the SOA and NS records that the overrides of an overlay lack.
+  void completeApex() {
+    byte[] server = DomainName.parse(Placeholders.NAME).wire();
+    if (!hasApexNs) {
+      record(apex, apex.length, RrType.NS, 0, server, 0, server.length, 0);
+    }
+    if (!hasSoa) {
+      byte[] soa =
+          Arrays.copyOf(server, server.length + 1 + Soa.NUMBERS_BYTES); // RNAME is the root.
+      record(apex, apex.length, RrType.SOA, 0, soa, 0, soa.length, 0);
     }
   }
 

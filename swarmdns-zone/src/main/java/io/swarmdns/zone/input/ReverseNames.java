@@ -1,6 +1,9 @@
 package io.swarmdns.zone.input;
 
+import io.swarmdns.system.Internal;
+import io.swarmdns.zone.text.Prefix;
 import java.math.BigInteger;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.Locale;
 import java.util.Optional;
@@ -140,5 +143,44 @@ public final class ReverseNames {
       }
     }
     return Optional.empty();
+  }
+
+  /// Like [#ownerIn(InetAddress, String)], for a classless zone with the given addresses.
+  @Internal
+  public static Optional<String> ownerIn(InetAddress address, String zone, Prefix network) {
+    String name = of(address);
+    boolean isApex = network.length() == 32 && name.equalsIgnoreCase(zone);
+    return Optional.of(isApex ? zone : name.substring(0, name.indexOf('.') + 1) + zone)
+        .filter(_ -> network.contains(address));
+  }
+
+  /// Returns whether the name of a reverse zone determines its addresses. The provider is free to
+  /// choose the name of a classless zone (RFC 2317 §4).
+  @Internal
+  public static boolean hasKnownRange(String zone) {
+    var classless = CLASSLESS.matcher(zone);
+    if (!classless.matches()) {
+      return zone.matches("(\\d+\\.){0,3}in-addr\\.arpa\\.|.*ip6\\.arpa\\.");
+    }
+    int second = Integer.parseInt(classless.group(3));
+    return (second > 24 && second <= 32)
+        || (classless.group(2).equals("-") && second >= Integer.parseInt(classless.group(1)));
+  }
+
+  /// Parses the addresses of a classless zone.
+  ///
+  /// @throws IllegalArgumentException if the zone cannot have these addresses
+  @Internal
+  public static Prefix classlessNetwork(String text, String zone) {
+    var network = Prefix.parse(text);
+    String first = of(network.address());
+    if (!(network.address() instanceof Inet4Address)
+        || network.length() < 24
+        || !zone.endsWith(first.substring(first.indexOf('.')))) {
+      throw new IllegalArgumentException(
+          "%s is not a classless zone (RFC 2317) for %s; for example, 192.0.2.128/26 needs a zone below 2.0.192.in-addr.arpa"
+              .formatted(zone, network));
+    }
+    return network;
   }
 }

@@ -2,14 +2,17 @@ package io.swarmdns.zone.store;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.text.Prefix;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The notes of a reverse zone whose PTR records follow the addresses in other zones. A note at the
 /// apex lists those zones, and each PTR RRset that the cluster maintains has a mark. Marked RRsets
@@ -33,13 +36,12 @@ public final class AutomaticPtrs {
 
   /// Returns the forward zones that a reverse zone follows.
   public static List<ZoneId> sources(ZoneVersion zone) {
-    var note = zone.notes().at(zone.origin()).get(SOURCES);
-    return note == null ? List.of() : note.records().stream().map(AutomaticPtrs::source).toList();
+    return records(zone).map(AutomaticPtrs::source).toList();
   }
 
   /// Decodes one record of the [#SOURCES] note.
   public static ZoneId source(byte[] record) {
-    return ZoneId.parse(new String(record, US_ASCII).replace(PUBLIC_ONLY, ""));
+    return ZoneId.parse(new String(record, US_ASCII).split(" ", -1)[0]);
   }
 
   /// Encodes a forward zone whose names the author could no longer read if it became private.
@@ -47,9 +49,36 @@ public final class AutomaticPtrs {
     return (source + PUBLIC_ONLY).getBytes(US_ASCII);
   }
 
+  /// Like [#publicOnly(ZoneId)], for a record of the [#SOURCES] note.
+  @Internal
+  public static byte[] asPublicOnly(byte[] record) {
+    return (new String(record, US_ASCII).replace(PUBLIC_ONLY, "") + PUBLIC_ONLY).getBytes(US_ASCII);
+  }
+
   private static boolean isPublicOnly(ZoneVersion reverse, ZoneId source) {
-    var note = reverse.notes().at(reverse.origin()).get(SOURCES);
-    return note != null && note.contains(SOURCES, publicOnly(source));
+    return records(reverse)
+        .anyMatch(record ->
+            source(record).equals(source) && new String(record, US_ASCII).endsWith(PUBLIC_ONLY));
+  }
+
+  private static Stream<byte[]> records(ZoneVersion zone) {
+    return Stream.ofNullable(zone.notes().at(zone.origin()).get(SOURCES))
+        .flatMap(note -> note.records().stream());
+  }
+
+  /// Returns the addresses that the operator has declared for a classless reverse zone.
+  @Internal
+  public static Optional<Prefix> network(ZoneVersion zone) {
+    return records(zone).findFirst().flatMap(AutomaticPtrs::network);
+  }
+
+  /// Decodes the network that may follow the zone's ID in a record of the [#SOURCES] note.
+  @Internal
+  public static Optional<Prefix> network(byte[] record) {
+    return Stream.of(new String(record, US_ASCII).replace(PUBLIC_ONLY, "").split(" ", -1))
+        .skip(1)
+        .findFirst()
+        .map(Prefix::parse);
   }
 
   /// Returns whether the names of one of its forward zones may now appear in a reverse zone.
@@ -60,7 +89,15 @@ public final class AutomaticPtrs {
 
   /// Returns the operation that replaces the forward zones of a reverse zone.
   public static EditOperation setSources(DomainName origin, Collection<ZoneId> sources) {
-    var records = sources.stream().map(zone -> zone.toString().getBytes(US_ASCII)).toList();
+    return setSources(origin, sources, Optional.empty());
+  }
+
+  /// Like [#setSources(DomainName, Collection)], with the addresses of a classless reverse zone.
+  @Internal
+  public static EditOperation setSources(
+      DomainName origin, Collection<ZoneId> sources, Optional<Prefix> network) {
+    var suffix = network.map(it -> " " + it).orElse("");
+    var records = sources.stream().map(zone -> (zone + suffix).getBytes(US_ASCII)).toList();
     return records.isEmpty()
         ? new EditOperation.DeleteRRset(origin, SOURCES)
         : new EditOperation.SetRRset(origin, SOURCES, 0, records);

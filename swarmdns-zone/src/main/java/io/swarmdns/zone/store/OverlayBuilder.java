@@ -6,6 +6,7 @@ import io.swarmdns.zone.name.RrType;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// Builds a whole overlay zone from its base zone and its overrides, without DNSSEC records. Reads
 /// the whole base zone, and needs no lock. Each instance builds one version.
@@ -50,17 +51,35 @@ public final class OverlayBuilder {
   /// Treats the overlay as an imported zone file, in which each difference from the base zone is an
   /// override.
   public OverlayBuilder overridingDifferences() {
+    return overriding(rrset ->
+        marks.at(rrset.owner()).containsKey(NoteKind.OVERRIDE.on(rrset.type()))
+            || !OverlayRules.isSame(rrset.type(), rrset.before(), rrset.after()));
+  }
+
+  /// Makes [#overriding] decide an RRset, even if neither zone has it.
+  void consider(DomainName owner, int type) {
+    marks = marks.with(owner, NoteKind.OVERRIDE.on(type), OverlayRules.MARK);
+  }
+
+  /// Selects the overrides.
+  ///
+  /// @param isOverride receives each RRset as a change from the base zone to the overlay
+  OverlayBuilder overriding(Predicate<RRsetChange> isOverride) {
     var rules = rules();
     forEachName(owner -> {
       var offered = DerivedData.authored(base, owner, lookup);
       var wanted = DerivedData.authored(overlay, owner, lookup);
       var types = new TreeSet<>(offered.keySet());
       types.addAll(wanted.keySet());
+      marks.at(owner).keySet().stream()
+          .filter(NoteKind.OVERRIDE::has)
+          .forEach(mark -> types.add(NoteKind.recordType(mark)));
       for (int type : types) {
-        if (rules.isInheritable(owner, type)
-            && !OverlayRules.isSame(type, offered.get(type), wanted.get(type))) {
-          marks = marks.with(owner, NoteKind.OVERRIDE.on(type), OverlayRules.MARK);
-        }
+        boolean isOwn =
+            rules.isInheritable(owner, type)
+                && isOverride.test(
+                    new RRsetChange(owner, type, offered.get(type), wanted.get(type)));
+        marks = marks.with(owner, NoteKind.OVERRIDE.on(type), isOwn ? OverlayRules.MARK : null);
       }
     });
     return this;

@@ -1,5 +1,6 @@
 package io.swarmdns.zone.store;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ParsedName;
@@ -44,7 +45,8 @@ public final class OwnerLookup {
   }
 
   /// Visits the names at or below `top` in canonical order, except those with only NSEC3 records.
-  void forEachAtOrBelow(ZoneVersion version, DomainName top, Consumer<DomainName> visitor) {
+  @Internal
+  public void forEachAtOrBelow(ZoneVersion version, DomainName top, Consumer<DomainName> visitor) {
     var nodes = cursor(version, top);
     for (long node = nodes.next(); node != 0; node = nodes.next()) {
       var next = NodeNames.absolute(node, version.origin());

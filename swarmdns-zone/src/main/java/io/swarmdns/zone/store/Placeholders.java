@@ -1,7 +1,10 @@
 package io.swarmdns.zone.store;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.text.RdataText;
+import io.swarmdns.zone.text.RecordTypes;
 import java.util.Arrays;
 import java.util.List;
 
@@ -58,5 +61,13 @@ public final class Placeholders {
       EditResolver.apply(
           draft, new EditOperation.RemoveRecords(draft.origin(), RrType.NS, List.of(WIRE)));
     }
+  }
+
+  /// Like [#matches(String, String)], for a whole RRset.
+  @Internal
+  public static boolean matches(int type, RRsetData rrset) {
+    return (type == RrType.SOA || type == RrType.NS)
+        && rrset.records().stream()
+            .allMatch(data -> matches(RecordTypes.name(type), RdataText.of(type, data)));
   }
 }

@@ -1,5 +1,6 @@
 package io.swarmdns.zone.text;
 
+import io.swarmdns.system.Internal;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.regex.Pattern;
@@ -93,6 +94,20 @@ public record Prefix(InetAddress address, int length) {
       return InetAddress.getByAddress(bytes);
     } catch (UnknownHostException e) {
       throw new AssertionError("an array of 4 or 16 bytes was not accepted as an IP address", e);
+    }
+  }
+
+  /// Returns the highest address of the network.
+  @Internal
+  public InetAddress last() {
+    byte[] bytes = address.getAddress();
+    for (int bit = length; bit < 8 * bytes.length; bit++) {
+      bytes[bit / 8] |= (byte) (0x80 >> bit % 8);
+    }
+    try {
+      return InetAddress.getByAddress(bytes);
+    } catch (UnknownHostException e) {
+      throw new AssertionError(e);
     }
   }
 

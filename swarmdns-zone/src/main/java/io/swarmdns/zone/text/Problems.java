@@ -21,6 +21,7 @@ public final class Problems {
   private final Set<DomainName> namesWithAllowedErrors = new HashSet<>();
   private final Set<DomainName> publicOnlyNames = new HashSet<>();
   private final Set<Position> failedIncludes = new HashSet<>();
+  private final ExportComments comments = new ExportComments();
   private boolean isPrivate;
   private int errors;
   private int warnings;
@@ -105,6 +106,12 @@ public final class Problems {
   @Internal
   public boolean isFailedInclude(Problem problem) {
     return failedIncludes.contains(new Position(problem.file(), problem.line()));
+  }
+
+  /// Returns the view and the overlay that the comments of an export describe.
+  @Internal
+  public ExportComments comments() {
+    return comments;
   }
 
   void markPrivate() {

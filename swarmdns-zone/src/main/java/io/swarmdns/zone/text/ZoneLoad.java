@@ -133,7 +133,7 @@ final class ZoneLoad {
             progress.accept(bytesRead);
             continue;
           }
-          case ENTRY -> entry(tokens, text);
+          case ENTRY -> entry(tokens, text, line);
           case MALFORMED ->
               syntaxError(text, tokens.errorLine(), tokens.error(), tokens.errorAdvice());
         }
@@ -170,8 +170,15 @@ final class ZoneLoad {
     problems.warning(file, line, message, advice);
   }
 
-  private void entry(ZoneTokenizer tokens, ZoneFileBuffer text) {
+  private void entry(ZoneTokenizer tokens, ZoneFileBuffer text, int line) {
     if (tokens.count() == 0) {
+      if (!problems.comments().read(tokens.trailingText())) {
+        problems.error(
+            file,
+            line,
+            "this comment of an export is malformed, or names a second view",
+            "correct it, or export the zone again");
+      }
       return;
     }
     try {

@@ -310,7 +310,7 @@ final class ZoneTokenizer {
 
   /// Returns the text after the last token of the entry, which includes any comment.
   String trailingText() {
-    int from = ends[count - 1];
+    int from = count == 0 ? first : ends[count - 1];
     return new String(bytes, from, next - from, StandardCharsets.ISO_8859_1);
   }
 

@@ -1,5 +1,6 @@
 package io.swarmdns.zone.view;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.AddressBits;
@@ -84,6 +85,16 @@ public final class Views {
         .filter(zones::serves)
         .filter(exists)
         .findFirst();
+  }
+
+  /// Returns the IDs that a zone would have in the other views that serve it.
+  @Internal
+  public List<ZoneId> servedAs(ZoneId zone, Predicate<ZoneId> exists) {
+    return definitions.stream()
+        .map(view -> new ZoneId(zone.origin(), view.name()))
+        .filter(id ->
+            !id.equals(zone) && resolve(id.view(), id.origin(), exists).equals(Optional.of(zone)))
+        .toList();
   }
 
   /// Returns the closest enclosing zone of a name, among the view's zones that pass the test.

@@ -8,6 +8,7 @@ import io.swarmdns.ctl.syntax.ConfigToken;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Evaluates BIND address match lists such as `{ !192.0.2.5; 192.0.2.0/24; key "transfer"; }`. The
 /// first matching element decides.
@@ -29,6 +31,13 @@ final class BindAddressMatchLists {
 
   private final Map<String, BindStatement> named;
   private final ImportNotes remarks;
+
+  // Many zones can refer to the same list.
+  private final IdentityHashMap<List<BindStatement>, Requesters> certainResults =
+      new IdentityHashMap<>();
+  private final IdentityHashMap<List<BindStatement>, Requesters> possibleResults =
+      new IdentityHashMap<>();
+  private @Nullable BindAddressMatchLists silent;
 
   private BindAddressMatchLists(Map<String, BindStatement> named, ImportNotes remarks) {
     this.named = named;
@@ -49,7 +58,10 @@ final class BindAddressMatchLists {
 
   /// Returns an evaluator that adds no notes about elements that it cannot evaluate.
   BindAddressMatchLists silent() {
-    return new BindAddressMatchLists(named, new ImportNotes());
+    if (silent == null) {
+      silent = new BindAddressMatchLists(named, new ImportNotes());
+    }
+    return silent;
   }
 
   /// Returns the clients that possibly match the option's address match list.
@@ -71,31 +83,40 @@ final class BindAddressMatchLists {
   }
 
   private Requesters of(List<BindStatement> list, boolean possibly, int depth) {
-    var meant = Requesters.NOBODY;
-    var undecided = Requesters.ANYBODY;
+    var known = possibly ? possibleResults : certainResults;
+    var result = known.get(list);
+    if (result != null) {
+      return result;
+    }
+    var rules = new ArrayList<Requesters.Rule>();
     for (var statement : list) {
       var element = MatchElement.of(statement);
       element.requireSemicolon(statement);
-      var fitting = of(element, element.denies() != possibly, depth).and(undecided);
-      meant = element.denies() ? meant : meant.or(fitting);
-      undecided = undecided.minus(fitting);
+      var fitting = of(element, element.denies() != possibly, depth);
+      rules.add(element.denies() ? Requesters.Rule.deny(fitting) : Requesters.Rule.allow(fitting));
     }
-    return possibly ? meant : meant.minus(revokedLater(list));
+    var meant =
+        Requesters.firstMatch(rules).minus(possibly ? Requesters.NOBODY : revokedLater(list));
+    known.put(list, meant);
+    return meant;
   }
 
   /// Returns the networks that a list allows and then repeats in a negated inner list, as in `{
   /// 10/8; !{ 10/8; }; }`. BIND merges both lists into one table, and the later entry can overwrite
   /// the earlier one, although the first match normally decides.
   private Requesters revokedLater(List<BindStatement> list) {
+    if (list.stream().map(MatchElement::of).noneMatch(MatchElement::denies)) {
+      return Requesters.NOBODY;
+    }
     var allowed = new HashSet<AddressSet>();
-    var revoked = AddressSet.NONE;
+    var revoked = new ArrayList<AddressSet>();
     for (var statement : list) {
       var element = MatchElement.of(statement);
       if (!element.denies()) {
         networks(element).forEach(allowed::add);
       } else if (innerList(element).isPresent()) {
         for (var network : networks(element).filter(allowed::contains).toList()) {
-          revoked = revoked.or(network);
+          revoked.add(network);
           remarks.add(
               element.place(),
               "a negated list repeats a network that is allowed earlier, which BIND may then deny:"
@@ -104,7 +125,7 @@ final class BindAddressMatchLists {
         }
       }
     }
-    return Requesters.from(revoked);
+    return Requesters.from(AddressSet.union(revoked));
   }
 
   /// Returns the networks that an element names, directly or in inner lists without negation.

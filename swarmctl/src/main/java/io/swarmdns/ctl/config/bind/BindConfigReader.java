@@ -1,11 +1,13 @@
 package io.swarmdns.ctl.config.bind;
 
+import io.swarmdns.ctl.config.AddressSet;
 import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.config.LegacyConfigFile;
 import io.swarmdns.ctl.config.LegacyServer;
 import io.swarmdns.ctl.config.LegacyTsigKey;
 import io.swarmdns.ctl.config.LegacyView;
 import io.swarmdns.ctl.config.LegacyZone;
+import io.swarmdns.ctl.config.ListenCheck;
 import io.swarmdns.ctl.config.RemoteServer;
 import io.swarmdns.ctl.config.UnsupportedSetting;
 import io.swarmdns.ctl.typed.ZoneOrigins;
@@ -59,6 +61,13 @@ public final class BindConfigReader {
     views.imported().forEach(this::reportOptions);
     noteOtherClasses();
     var zones = zones();
+    if (options.stream().anyMatch(option -> option.is("listen-on"))) {
+      ListenCheck.check(
+          "listen-on",
+          listening("listen-on", "0.0.0.0/0").or(listening("listen-on-v6", "::/0")),
+          zones,
+          remarks);
+    }
     return new LegacyServer(
         LegacyServer.Software.BIND,
         keys(zones),
@@ -69,6 +78,15 @@ public final class BindConfigReader {
             ? views.imported().stream().map(view -> translate(view, zones)).toList()
             : List.of(),
         views.all().stream().anyMatch(this::isResolver));
+  }
+
+  private AddressSet listening(String keyword, String family) {
+    return AddressSet.union(
+            options.stream()
+                .filter(option -> option.is(keyword))
+                .map(option -> matchLists.silent().possibleMatches(option).others())
+                .toList())
+        .and(AddressSet.network(family));
   }
 
   /// Returns the options of a view, followed by the top-level statements.

@@ -44,8 +44,11 @@ record BindViews(List<View> all, List<View> imported) {
       var zones = new LinkedHashMap<String, BindStatement>();
       for (var zone : statements) {
         if (zone.is("zone") && zone.isForInternetClass()) {
-          var earlier = zones.put(ZoneOrigins.canonical(zone.word(1)), zone);
-          if (earlier != null) {
+          var origin = ZoneOrigins.canonical(zone.word(1));
+          var earlier = zones.putIfAbsent(origin, zone);
+          if (earlier != null && isHintOrRedirect(earlier)) {
+            zones.put(origin, zone);
+          } else if (earlier != null && !isHintOrRedirect(zone)) {
             throw zone.place().failure("this zone is already defined at " + earlier.place());
           }
         }
@@ -140,6 +143,11 @@ record BindViews(List<View> all, List<View> imported) {
     return new BindOptionScope(List.of(view.block()))
         .find("match-destinations")
         .filter(option -> !lists.matchesEveryone(option));
+  }
+
+  /// BIND keeps these zones apart, so they can have the same name as another zone.
+  private static boolean isHintOrRedirect(BindStatement zone) {
+    return new BindOptionScope(List.of(zone.block())).word("type").matches("(?i)hint|redirect");
   }
 
   private static String names(List<BindStatement> views) {

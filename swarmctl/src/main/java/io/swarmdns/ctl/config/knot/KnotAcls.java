@@ -181,7 +181,7 @@ record KnotAcls(
             : condition
                 .all("address")
                 .flatMap(line -> line.values().stream().map(text -> addresses(line, text)))
-                .reduce(AddressSet::or)
+                .collect(AddressSet.UNION)
                 .orElse(AddressSet.ALL);
     // A remote has one key, so a repeated setting replaces the earlier key.
     var keys =

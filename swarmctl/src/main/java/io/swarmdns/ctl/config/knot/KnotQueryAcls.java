@@ -52,7 +52,7 @@ record KnotQueryAcls(List<LegacyConfigSection> items, ImportNotes remarks) {
     return module
         .all("address")
         .flatMap(line -> line.values().stream().map(text -> network(origin, line, text)))
-        .reduce(AddressSet::or)
+        .collect(AddressSet.UNION)
         .orElse(AddressSet.ALL);
   }
 

@@ -9,6 +9,7 @@ import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.config.UnsupportedSetting.Effect;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.regex.Pattern;
 
 /// Evaluates NSD ACL lines such as `provide-xfr: 192.0.2.0/24 transfer`. A client is allowed if it
@@ -18,12 +19,12 @@ record NsdAcls(ImportNotes remarks) {
   private static final Pattern RANGE = Pattern.compile("([^-]+)-([^-]+)");
 
   Requesters of(LegacyConfigSection zone, String word) {
-    var allowed = Requesters.NOBODY;
-    var blocked = Requesters.NOBODY;
+    var allowed = new ArrayList<Requesters>();
+    var blocked = new ArrayList<Requesters>();
     for (var line : zone.all(word).toList()) {
       boolean isBlocked = line.value(1).equals("BLOCKED");
       if (isBlocked) {
-        blocked = blocked.or(Requesters.from(addresses(line)));
+        blocked.add(Requesters.from(addresses(line)));
         if (line.value().contains("@")) {
           remarks.add(line.place(), "this " + word + " line blocks all ports in SwarmDNS");
         }
@@ -35,10 +36,10 @@ record NsdAcls(ImportNotes remarks) {
                 + " line is skipped because grants cannot be limited to a"
                 + " port or to TLS: its clients get no access");
       } else {
-        allowed = allowed.or(parseEntry(line));
+        allowed.add(parseEntry(line));
       }
     }
-    return allowed.minus(blocked);
+    return Requesters.union(allowed).minus(Requesters.union(blocked));
   }
 
   /// Reports the address ranges in one of a zone's ACLs.

@@ -23,6 +23,11 @@ record PdnsAcls(PdnsParser config) {
       int length = Integer.parseInt(network.networks().getFirst().replaceFirst(".*/", ""));
       return new Entry(network, length, text.startsWith("!"));
     }
+
+    Requesters.Rule rule() {
+      var clients = Requesters.from(network);
+      return isNegated ? Requesters.Rule.deny(clients) : Requesters.Rule.allow(clients);
+    }
   }
 
   /// Returns the clients that are allowed to transfer a zone. A client needs either an allowed
@@ -59,12 +64,12 @@ record PdnsAcls(PdnsParser config) {
   /// Evaluates an address list. The longest matching prefix decides, and among equal networks the
   /// last entry decides.
   private static AddressSet addresses(List<Entry> entries) {
-    var allowed = AddressSet.NONE;
-    var sorted = entries.stream().sorted(Comparator.comparingInt(Entry::prefixLength)).toList();
-    for (var entry : sorted) {
-      allowed = entry.isNegated ? allowed.minus(entry.network) : allowed.or(entry.network);
-    }
-    return allowed;
+    var rules =
+        entries.stream()
+            .sorted(Comparator.comparingInt(Entry::prefixLength))
+            .map(Entry::rule)
+            .toList();
+    return Requesters.firstMatch(rules.reversed()).others();
   }
 
   private List<Entry> global(String keyword) {

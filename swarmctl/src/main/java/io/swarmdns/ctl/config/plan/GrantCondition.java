@@ -79,13 +79,11 @@ record GrantCondition(List<String> keys, List<String> networks)
   }
 
   private static AddressSet set(List<String> networks) {
-    return networks.stream().map(AddressSet::network).reduce(AddressSet.NONE, AddressSet::or);
+    return AddressSet.union(networks.stream().map(AddressSet::network).toList());
   }
 
   Requesters toRequesters() {
-    var signing =
-        keys.stream().map(Requesters::withKey).reduce(Requesters::or).orElse(Requesters.ANYBODY);
-    return networks.isEmpty() ? signing : signing.and(Requesters.from(set(networks)));
+    return Requesters.of(keys, networks);
   }
 
   @Override

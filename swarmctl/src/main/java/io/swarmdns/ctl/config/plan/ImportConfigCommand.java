@@ -93,6 +93,13 @@ public final class ImportConfigCommand extends SwarmCommand {
   @Option(names = "--strict", description = "Change nothing and exit with 1 if a zone is skipped.")
   private boolean strict;
 
+  @Option(
+      names = "--no-compare",
+      description =
+          "Transfer secondary zones from their primary servers without first comparing them with the old server."
+              + " A primary server with views may then supply internal data.")
+  private boolean noCompare;
+
   @Option(names = "--dry-run", description = "Show the planned changes without applying them.")
   private boolean dryRun;
 
@@ -110,7 +117,8 @@ public final class ImportConfigCommand extends SwarmCommand {
                 server,
                 cluster,
                 address(server),
-                key.isEmpty() ? "" : ZoneOrigins.canonical(key))
+                key.isEmpty() ? "" : ZoneOrigins.canonical(key),
+                !noCompare)
             .plan();
     var report = new MigrationReport(session, file, plan);
     report.show();

@@ -41,14 +41,23 @@ record LegacyTransferAccess(
         .or(() -> routes.stream().min(Comparator.comparing(Route::key)));
   }
 
+  /// Returns the clients whose requests to an address of the old server select a view with the
+  /// zone.
+  Requesters viewClients(LegacyZone zone, RemoteServer address) {
+    return server.views().isEmpty()
+        ? zone.viewClients()
+        : LegacyView.clientsOf(zone.origin(), server.views(), address.host());
+  }
+
+  boolean includesNodes(AddressSet sources) {
+    return (nodes.isEmpty() ? AddressSet.ALL : nodes).isWithin(sources);
+  }
+
   private Stream<Route> routes(LegacyZone zone, RemoteServer address) {
-    var clients =
-        server.views().isEmpty()
-            ? zone.viewClients()
-            : LegacyView.clientsOf(zone.origin(), server.views(), address.host());
+    var clients = viewClients(zone, address);
     return keys(zone, clients)
         .map(each -> new Route(address, each, clients.addressesFor(each)))
-        .filter(route -> (nodes.isEmpty() ? AddressSet.ALL : nodes).isWithin(route.sources()))
+        .filter(route -> includesNodes(route.sources()))
         // Prefer a route that does not depend on the nodes' source addresses.
         .sorted(Comparator.comparing(route -> !route.sources().equals(AddressSet.ALL)));
   }

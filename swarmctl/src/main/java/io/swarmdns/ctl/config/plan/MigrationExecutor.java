@@ -4,10 +4,16 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Printable;
+import io.swarmdns.ctl.zone.ZoneComparison;
+import io.swarmdns.proto.CompareZoneRequest;
 import io.swarmdns.proto.PrimaryStatus;
+import io.swarmdns.proto.StatusRequest;
 import io.swarmdns.proto.ZoneRequest;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Executes a [MigrationPlan]. If a step fails, the remaining steps still run, unless the step is a
 /// prerequisite.
@@ -17,7 +23,11 @@ final class MigrationExecutor {
 
   private final CommandSession session;
   private final List<String> problems = new ArrayList<>();
+  private final Set<String> failedSubjects = new HashSet<>();
   private int waiting;
+
+  /// The time that failed comparisons have taken in this step since the last successful one.
+  private long wastedNanos;
 
   MigrationExecutor(CommandSession session) {
     this.session = session;
@@ -26,6 +36,7 @@ final class MigrationExecutor {
   ExitCode run(MigrationPlan plan) throws InterruptedException {
     for (var step : plan.steps()) {
       int earlier = problems.size();
+      wastedNanos = 0;
       for (var task : step.tasks()) {
         execute(task);
       }
@@ -37,10 +48,11 @@ final class MigrationExecutor {
       }
     }
     int before = problems.size();
-    await(plan.newZones());
+    var created = plan.newZones().stream().filter(zone -> !failedSubjects.contains(zone)).toList();
+    await(created);
     int failed = problems.size() - before;
     if (!plan.newZones().isEmpty()) {
-      int here = plan.newZones().size() - failed - waiting;
+      int here = created.size() - failed - waiting;
       session.print(here + " of " + plan.newZones().size() + " new zones were transferred");
     }
     if (failed + waiting > 0) {
@@ -48,6 +60,13 @@ final class MigrationExecutor {
           "the cluster keeps trying to transfer the remaining zones; to see"
               + " why a transfer fails, run: swarmctl zone refresh ZONE");
     }
+    session
+        .cluster()
+        .call(admin -> admin.getStatus(StatusRequest.getDefaultInstance()))
+        .getWarningDetailsList()
+        .stream()
+        .filter(warning -> created.contains(warning.getZone()))
+        .forEach(warning -> session.warn(warning.getText()));
     printProblems();
     return problems.isEmpty() ? waiting == 0 ? ExitCode.DONE : ExitCode.NOT_LIVE : ExitCode.FAILED;
   }
@@ -57,14 +76,47 @@ final class MigrationExecutor {
   }
 
   private void execute(MigrationStep.Task task) throws InterruptedException {
+    String problem;
     try {
-      var problem = session.cluster().call(task.call());
-      if (!problem.isEmpty()) {
-        problems.add(task.subject() + ": " + problem);
-      }
+      problem = task.comparison().isPresent() ? compare(task.comparison().get()) : "";
+      problem =
+          problem.isEmpty() ? session.cluster().call(task.call()) : "not imported: " + problem;
     } catch (CommandFailure e) {
       e.rethrowIfUnreachable();
-      problems.add(task.subject() + ": " + String.join("; ", e.lines()));
+      problem = String.join("; ", e.lines());
+    }
+    if (!problem.isEmpty()) {
+      problems.add(task.subject() + ": " + problem);
+      failedSubjects.add(task.subject());
+    }
+  }
+
+  /// Returns why a zone from a third server must not be served, or an empty string.
+  private String compare(CompareZoneRequest request) throws InterruptedException {
+    if (request.getAddress().isEmpty()) {
+      return "it cannot be compared with the old server; see the warnings of the plan";
+    }
+    if (wastedNanos > session.cluster().timeout().toNanos()) {
+      return "the comparisons of the earlier zones have failed";
+    }
+    long startNanos = System.nanoTime();
+    try {
+      var result = ZoneComparison.fetch(session, request);
+      wastedNanos = 0;
+      return result.isSame()
+          ? ""
+          : ("the primary server gives the nodes other records than the old server has (%s), perhaps from another view;"
+                  + " select the right view with a TSIG key, or refresh the old server, and repeat the import")
+              .formatted(
+                  result.lines().stream()
+                      .limit(1)
+                      .map(line -> line.replaceAll(" +", " "))
+                      .collect(Collectors.joining()));
+    } catch (CommandFailure e) {
+      e.rethrowIfUnreachable();
+      wastedNanos += System.nanoTime() - startNanos;
+      return String.join("; ", e.lines())
+          + "; allow the nodes on both servers and repeat the import, or use --no-compare if the primary server has no views";
     }
   }
 

@@ -6,6 +6,7 @@ import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.config.LegacyServer;
 import io.swarmdns.ctl.config.LegacyTsigKey;
 import io.swarmdns.ctl.config.LegacyZone;
+import io.swarmdns.ctl.config.ListenCheck;
 import io.swarmdns.ctl.config.RemoteServer;
 import io.swarmdns.ctl.config.UnsupportedSetting.Effect;
 import io.swarmdns.ctl.outcome.CommandFailure;
@@ -24,12 +25,14 @@ import java.util.stream.Stream;
 ///   configuration is used
 /// @param key the TSIG key for transfers from the old server; if empty, a key that the old server
 ///   accepts is chosen
+/// @param comparesSources whether zones from third servers are first compared with the old server
 record MigrationPlanner(
     CommandSession session,
     LegacyServer server,
     ExistingClusterState cluster,
     Optional<RemoteServer> from,
-    String key) {
+    String key,
+    boolean comparesSources) {
   private static final AddressSet LOOPBACK =
       AddressSet.network("127.0.0.0/8").or(AddressSet.network("::1"));
 
@@ -48,7 +51,13 @@ record MigrationPlanner(
     known.removeAll(keys.conflictingKeys(usableKeys));
     var access = new LegacyTransferAccess(server, addresses(), cluster.hosts(), key, known);
     var zones = zones(access);
-    var zonePlan = new ZoneTransferPlan(session, cluster, access, remarks);
+    if (server.program() != LegacyServer.Software.BIND) {
+      var listening =
+          AddressSet.union(server.addresses().stream().map(RemoteServer::host).toList());
+      ListenCheck.check(listening.toString(), listening, zones, remarks);
+    }
+    notePublicParents(zones);
+    var zonePlan = new ZoneTransferPlan(session, cluster, access, remarks, comparesSources);
     var arriving = zonePlan.steps(zones);
     var summary = summary();
     var steps = new ArrayList<>(keys.steps(summary.isAllMissing() ? List.of() : usableKeys));
@@ -167,6 +176,24 @@ record MigrationPlanner(
               + ": check transfers.source-addresses and any NAT, or select the view by TSIG key";
       server.remarks().add(zone.place(), text);
     }
+  }
+
+  private void notePublicParents(List<LegacyZone> zones) {
+    var open =
+        zones.stream()
+            .filter(zone -> !zone.isPrivate())
+            .map(LegacyZone::origin)
+            .collect(Collectors.toSet());
+    zones.stream()
+        .filter(zone ->
+            zone.isPrivate() && ZoneHierarchy.ancestors(zone.origin()).anyMatch(open::contains))
+        .forEach(zone ->
+            server
+                .remarks()
+                .warn(
+                    zone.place(),
+                    "clients that may not query a private zone are answered from its public parent instead of being refused,"
+                        + " so any records that the parent has inside it become public; the import lists them after the transfers"));
   }
 
   private static MigrationStep makePrivate(LegacyZone zone) {

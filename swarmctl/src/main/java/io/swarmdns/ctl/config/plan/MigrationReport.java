@@ -15,7 +15,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Prints a [MigrationPlan] as text or as JSON.
 record MigrationReport(CommandSession session, String file, MigrationPlan plan) {
@@ -47,15 +49,7 @@ record MigrationReport(CommandSession session, String file, MigrationPlan plan) 
               + ", because:",
           plan.pendingZones().values().stream().distinct().limit(PLACES_MAX).toList());
     }
-    if (!remarks.messages().isEmpty()) {
-      section("Skipped, or different in SwarmDNS:", List.of());
-      remarks
-          .messages()
-          .forEach((text, places) -> {
-            print("  " + text);
-            print("      " + Cells.abbreviate(places));
-          });
-    }
+    showNotes("Skipped, or different in SwarmDNS:", text -> !remarks.isWarning(text));
     if (!remarks.ignoredSettings().isEmpty()) {
       section(
           "Server options that are not imported (to configure nodes, see docs/configure.md):",
@@ -74,6 +68,18 @@ record MigrationReport(CommandSession session, String file, MigrationPlan plan) 
       section(
           "The old server also resolves names, which SwarmDNS does not. Point its clients at Unbound with:",
           plan.unboundConfig().lines().toList());
+    }
+    showNotes("Warnings:", remarks::isWarning);
+  }
+
+  private void showNotes(String title, Predicate<String> isShown) {
+    var lines =
+        plan.remarks().messages().entrySet().stream()
+            .filter(note -> isShown.test(note.getKey()))
+            .flatMap(note -> Stream.of(note.getKey(), "    " + Cells.abbreviate(note.getValue())))
+            .toList();
+    if (!lines.isEmpty()) {
+      section(title, lines);
     }
   }
 

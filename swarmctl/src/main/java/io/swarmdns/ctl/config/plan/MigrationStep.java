@@ -1,7 +1,9 @@
 package io.swarmdns.ctl.config.plan;
 
 import io.swarmdns.ctl.connect.ClusterClient.Rpc;
+import io.swarmdns.proto.CompareZoneRequest;
 import java.util.List;
+import java.util.Optional;
 
 /// One step of an import, made of one or more idempotent admin calls.
 ///
@@ -16,7 +18,12 @@ record MigrationStep(String text, List<Task> tasks, boolean isPrerequisite) {
   ///
   /// @param subject the zone or action to name in an error message
   /// @param call returns the reason for a failure, or an empty string on success
-  record Task(String subject, Rpc<String> call) {}
+  /// @param comparison must find no difference before the call is made
+  record Task(String subject, Rpc<String> call, Optional<CompareZoneRequest> comparison) {
+    Task(String subject, Rpc<String> call) {
+      this(subject, call, Optional.empty());
+    }
+  }
 
   static MigrationStep of(String text, Rpc<String> call) {
     return new MigrationStep(text, List.of(new Task(text, call)));

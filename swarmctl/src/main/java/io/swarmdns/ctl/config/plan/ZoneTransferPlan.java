@@ -4,6 +4,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.config.RemoteServer;
+import io.swarmdns.proto.CompareZoneRequest;
 import io.swarmdns.proto.FollowCatalogRequest;
 import io.swarmdns.proto.FollowPrimariesRequest;
 import io.swarmdns.proto.PrimarySource.Trust;
@@ -19,7 +20,12 @@ record ZoneTransferPlan(
     CommandSession session,
     ExistingClusterState cluster,
     LegacyTransferAccess access,
-    ImportNotes remarks) {
+    ImportNotes remarks,
+    boolean comparesSources) {
+  private static final String NO_ROUTE =
+      "the nodes cannot compare them with the old server's copies; give its address with --from and a TSIG key"
+          + " for each view, or use --no-compare if the primary servers have no views";
+
   /// Returns one step for each set of primary servers, and one step for each catalog zone.
   List<MigrationStep> steps(List<LegacyZone> zones) throws InterruptedException {
     var bySource = new LinkedHashMap<ZonePrimaries, List<LegacyZone>>();
@@ -52,8 +58,12 @@ record ZoneTransferPlan(
     remarks.add(
         zone.place(),
         "the primary servers of secondary zones must also allow transfers to the"
-            + " nodes and send them NOTIFY; to print the configuration to add there,"
-            + " run: swarmctl zone show ZONE --peer bind (or knot, nsd, pdns)");
+            + " nodes ("
+            + access.nodes()
+            + ") and send them NOTIFY"
+            + (comparesSources
+                ? "; a zone is imported only if it arrives as the old server serves it"
+                : ""));
     if (!peers.stream()
         .allMatch(peer -> ZonePrimaries.hasSameCredentials(peers.getFirst(), peer))) {
       remarks.add(
@@ -83,34 +93,66 @@ record ZoneTransferPlan(
     return false;
   }
 
-  private static MigrationStep step(ZonePrimaries source, List<LegacyZone> zones) {
+  private MigrationStep step(ZonePrimaries source, List<LegacyZone> zones) {
     var names =
         zones.stream().map(zone -> zone.origin() + (zone.isPrivate() ? " (private)" : "")).toList();
-    var tasks =
-        zones.stream()
-            .map(zone ->
-                new MigrationStep.Task(
-                    zone.origin(),
-                    admin -> {
-                      admin.followPrimaries(source.request(zone));
-                      return "";
-                    }))
-            .toList();
+    var tasks = zones.stream().map(zone -> task(zone, source)).toList();
     return new MigrationStep(
         "transfer from " + source.text() + ": " + ZoneHierarchy.abbreviate(names), tasks);
   }
 
-  private static MigrationStep catalog(LegacyZone zone, ZonePrimaries source) {
+  private MigrationStep catalog(LegacyZone zone, ZonePrimaries source) {
     var request =
         FollowCatalogRequest.newBuilder()
             .setSource(FollowPrimariesRequest.newBuilder(source.request(zone)).setMustBeNew(false))
             .build();
-    return MigrationStep.of(
-        "transfer all member zones of catalog " + zone.origin() + " from " + source.text(),
+    var text = "transfer all member zones of catalog " + zone.origin() + " from " + source.text();
+    return new MigrationStep(
+        text,
+        List.of(
+            new MigrationStep.Task(
+                text,
+                admin -> {
+                  admin.followCatalog(request);
+                  return "";
+                },
+                comparison(zone, source))));
+  }
+
+  private MigrationStep.Task task(LegacyZone zone, ZonePrimaries source) {
+    var request =
+        source.request(zone).toBuilder()
+            .addAllUpdateKeys(new UpdateForwardingPlan(access, zone).keys())
+            .build();
+    return new MigrationStep.Task(
+        zone.origin(),
         admin -> {
-          admin.followCatalog(request);
+          admin.followPrimaries(request);
           return "";
-        });
+        },
+        comparison(zone, source));
+  }
+
+  /// A third server may have views, and give the nodes other data than the old server. The request
+  /// has no address if the old server's copy is unreachable.
+  private Optional<CompareZoneRequest> comparison(LegacyZone zone, ZonePrimaries source) {
+    if (zone.primaries().isEmpty() || !comparesSources) {
+      return Optional.empty();
+    }
+    var request =
+        CompareZoneRequest.newBuilder()
+            .setOrigin(zone.origin())
+            .setSource(source.request(zone))
+            .setMembers(zone.isCatalog());
+    access
+        .route(zone)
+        .ifPresentOrElse(
+            route -> request.setAddress(route.address().address()).setKey(route.key()),
+            () ->
+                remarks.warn(
+                    zone.place(),
+                    "these secondary zones will not be imported, because " + NO_ROUTE));
+    return Optional.of(request.build());
   }
 
   /// Returns the zones for which the old server does not yet allow transfers to the nodes, or does

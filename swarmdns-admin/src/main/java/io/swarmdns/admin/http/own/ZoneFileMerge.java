@@ -6,6 +6,7 @@ import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.text.ExportComments;
 import io.swarmdns.zone.text.MergedRRsets;
 import io.swarmdns.zone.text.Problem;
 import io.swarmdns.zone.text.Problems;
@@ -34,6 +35,7 @@ record ZoneFileMerge(Operations operations, List<TextProblem> warnings) {
         };
     var text = new TextSource(FILE, file.length, () -> new ByteArrayInputStream(file));
     ZoneExportReader.read(text, List.of(), origin, sink, problems);
+    ExportComments.checkMerge(call.zone(), FILE, problems);
     if (problems.refuse()) {
       throw ApiException.of(ChangesetParser.refusedText(call.zone(), problems));
     }

@@ -123,7 +123,8 @@ record ZonePrimaries(ApiCall call, JsonFields fields, ZoneJson now) {
         FollowPrimariesRequest.newBuilder()
             .setOrigin(now.zone().getOrigin())
             .setKey(String.join("", keys()))
-            .setZonemd(before.getZonemd());
+            .setZonemd(before.getZonemd())
+            .addAllUpdateKeys(before.getUpdateKeysList());
     if (!before.hasTrust()) {
       return request.addAllAddresses(masters());
     }

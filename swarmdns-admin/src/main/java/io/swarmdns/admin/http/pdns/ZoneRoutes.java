@@ -133,7 +133,7 @@ final class ZoneRoutes {
               .getText()
               .lines()
               .filter(line -> !line.startsWith("$ORIGIN "))
-              .map(line -> line.split(" +", 5))
+              .map(line -> line.split(" +", line.startsWith(";") ? 1 : 5))
               .filter(words -> words.length < 5 || !Placeholders.matches(words[3], words[4]))
               .map(words -> String.join("\t", words) + "\n")
               .collect(Collectors.joining());

@@ -1,0 +1,68 @@
+package io.swarmdns.authority.submit;
+
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.sign.SigningPlan;
+import io.swarmdns.zone.store.DerivedData;
+import io.swarmdns.zone.store.OverlayBuilder;
+import io.swarmdns.zone.store.OverlayFile;
+import io.swarmdns.zone.store.OwnerLookup;
+import io.swarmdns.zone.store.SavedZone;
+import io.swarmdns.zone.store.Soa;
+import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.ExportComments;
+import java.util.Optional;
+
+/// Completes a zone file that creates or replaces an overlay with the current records of the base
+/// zone.
+record OverlayImport(ImportBase target, GroupState state, ExportComments comments) {
+  /// Returns why the file cannot become the overlay, if it cannot.
+  Optional<String> obstacle(ZoneVersion text) {
+    var base = ZoneId.of(text.origin());
+    if (target.version().filter(current -> !current.isOverlay()).isPresent()) {
+      return Optional.of(
+          "the file describes an overlay, but the existing zone is a separate zone; first run: swarmctl zone delete "
+              + text.id());
+    }
+    if (state.isFromFile(base)) {
+      return Optional.of(
+          "the base zone is served directly from a zone file; first run: swarmctl zone release "
+              + base);
+    }
+    if (!state.has(base) && !target.isBasePlanned()) {
+      return Optional.of(
+          "an overlay needs its base zone %s in the same placement group; import the base zone first"
+              .formatted(base));
+    }
+    boolean hasKeys =
+        DerivedData.authored(text, text.origin(), new OwnerLookup(state.hasher())).keySet().stream()
+            .anyMatch(type -> SigningPlan.isOurs(type, /* atApex= */ true));
+    return Optional.of(
+            "an overlay cannot override DNSSEC records; manage DNSSEC in its base zone " + base)
+        .filter(_ -> hasKeys && !state.isSignedHere(base));
+  }
+
+  /// Whether the file has no serial of its own.
+  boolean assignsSerial() {
+    return comments.form() == ExportComments.Form.DIFFERENCES;
+  }
+
+  /// Returns the overlay, in exchange for the caller's reference. Without a base zone, the file is
+  /// only marked as an overlay, which the leader would reject.
+  ZoneVersion complete(ZoneVersion text) {
+    try (var base = state.lease(ZoneId.of(text.origin())).orElse(null)) {
+      int serial =
+          assignsSerial() ? target.serialAfter(target.lastSerial().orElse(1)) : text.serial();
+      if (base == null) {
+        OverlayBuilder.mark(text);
+        return SavedZone.editedCopy(
+            text, Soa.change(text, serial).stream().toList(), state.hasher());
+      }
+      return new OverlayFile(
+              text, comments, base.get(), target.version().orElse(base.get()), state.hasher())
+          .build(serial);
+    } finally {
+      text.release();
+    }
+  }
+}
