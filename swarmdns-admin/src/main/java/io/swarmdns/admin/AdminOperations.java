@@ -177,7 +177,9 @@ record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRe
             (_, request) -> primaries.status(request, groups))
         .routeByZone(ZoneRequest::getOrigin);
     rows.streaming(
-            AdminGrpc.getCompareZoneMethod(), EDIT, new CompareHandler(context, groups)::compare)
+            AdminGrpc.getCompareZoneMethod(),
+            EDIT,
+            new CompareHandler(context, groups, primaries::source)::compare)
         .routeByZone(CompareZoneRequest::getOrigin);
     rows.unary(AdminGrpc.getChangeAutoPrimaryMethod(), MANAGE, primaries::changeAutoPrimary);
 

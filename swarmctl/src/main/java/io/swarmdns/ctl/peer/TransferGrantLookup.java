@@ -9,6 +9,7 @@ import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.proto.GrantInfo;
 import io.swarmdns.proto.ListGrantsRequest;
+import io.swarmdns.proto.RightDecision;
 import io.swarmdns.proto.RightRequest;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.Comparator;
@@ -56,17 +57,25 @@ record TransferGrantLookup(
                 requester -> requestedKey.isEmpty() || requester.key().equals(requestedKey.get()))
             .sorted(Comparator.comparing(requester -> requester.key().isEmpty()))
             .toList();
+    Optional<Requester> chosen = Optional.empty();
     for (var requester : requesters) {
-      if (isAllowed(Verb.TRANSFER, requester)) {
-        warnUnlessMayQuery(requester);
-        return Optional.of(requester.key()).filter(key -> !key.isEmpty());
+      // A key that selects another view would give the server that view's zone, now or later.
+      var decision = decide(Verb.TRANSFER, requester);
+      if (decision.getAllowed()
+          && !decision.getOtherZone()
+          && (chosen.isEmpty() || !decision.getOtherView())) {
+        chosen = Optional.of(requester);
+        if (!decision.getOtherView()) {
+          break;
+        }
       }
     }
-    throw noGrantFailure();
+    warnUnlessMayQuery(chosen.orElseThrow(this::noGrantFailure));
+    return chosen.map(Requester::key).filter(key -> !key.isEmpty());
   }
 
   private void warnUnlessMayQuery(Requester requester) throws InterruptedException {
-    if (isPrivate && !isAllowed(Verb.QUERY, requester)) {
+    if (isPrivate && !decide(Verb.QUERY, requester).getAllowed()) {
       session.warn(
           "the zone is private, so the server also needs a grant for its SOA queries:"
               + " swarmctl grant query "
@@ -104,7 +113,7 @@ record TransferGrantLookup(
 
   /// Returns whether the cluster would allow this client's request. A matching grant is not enough,
   /// because an exception can override the grant.
-  private boolean isAllowed(Verb verb, Requester requester) throws InterruptedException {
+  private RightDecision decide(Verb verb, Requester requester) throws InterruptedException {
     var request =
         RightRequest.newBuilder()
             .setVerb(verb)
@@ -112,7 +121,7 @@ record TransferGrantLookup(
             .setKey(requester.key())
             .setAddress(requester.address())
             .build();
-    return session.cluster().call(admin -> admin.decideRight(request)).getAllowed();
+    return session.cluster().call(admin -> admin.decideRight(request));
   }
 
   private CommandFailure noGrantFailure() {

@@ -48,7 +48,11 @@ public record AclTestHandler(AdminContext context) {
     var decision = decide(request, named.origin(), resolver);
     var note =
         view.equals(matched) ? "" : "; note that this address and key do not select view " + view;
-    return decision.toBuilder().setWhy(decision.getWhy() + note).build();
+    return decision.toBuilder()
+        .setWhy(decision.getWhy() + note)
+        .setOtherView(!matched.equals(named.view()))
+        .setOtherZone(!resolver.find(request.getVerb(), named.origin()).id().equals(named))
+        .build();
   }
 
   private Views views() {

@@ -3,7 +3,6 @@ package io.swarmdns.admin.zone;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.xfr.PrimaryServerHandler;
 import io.swarmdns.authority.catalog.CatalogReader;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.TargetServer;
@@ -15,6 +14,7 @@ import io.swarmdns.authority.xfrin.ZoneComparer;
 import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.CompareZoneRequest;
+import io.swarmdns.proto.FollowPrimariesRequest;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.PrimarySource;
@@ -23,11 +23,17 @@ import io.swarmdns.zone.store.ZoneVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /// Handles the admin call that compares a zone with another server. The comparison runs on a node,
 /// because that server usually allows transfers only to the nodes and with one of the cluster's
 /// TSIG keys.
-public record CompareHandler(AdminContext context, GroupHandlerRegistry groups) {
+///
+/// @param sources validates the primary servers of a request
+public record CompareHandler(
+    AdminContext context,
+    GroupHandlerRegistry groups,
+    Function<FollowPrimariesRequest, PrimarySource.Builder> sources) {
   public void compare(Actor actor, CompareZoneRequest request, ResponseStream<PlanPiece> responses)
       throws InterruptedException {
     var id = actor.requireZone(request.getOrigin());
@@ -38,7 +44,7 @@ public record CompareHandler(AdminContext context, GroupHandlerRegistry groups) 
     try {
       if (request.hasSource()) {
         actor.require(Level.OWNER);
-        var source = new PrimaryServerHandler(context).source(request.getSource()).build();
+        var source = sources.apply(request.getSource()).build();
         comparison.ofSource(id, TargetServer.primaries(source, key(source.getKey())));
       } else {
         try (var zone = group.store().lease(id).orElseThrow(() -> missing(id))) {

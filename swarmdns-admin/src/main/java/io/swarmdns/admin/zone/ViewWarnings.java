@@ -53,14 +53,15 @@ public record ViewWarnings(AdminContext context) {
 
   /// Returns the warnings that depend on update grants and on the clients of views.
   public List<StatusWarning> ofUpdates() {
+    if (context.clusterSettings().views().isEmpty()) {
+      return List.of();
+    }
     var overlays =
         context.served().current().zones().stream()
             .flatMap(zone -> Stream.ofNullable(zone.held()))
             .flatMap(this::ofOverlay);
-    return context.clusterSettings().views().isEmpty()
-        ? List.of()
-        : visible(
-            Stream.concat(overlays, deletions(_ -> true).flatMap(InheritanceWarnings::ofDeletion)));
+    return visible(
+        Stream.concat(overlays, deletions(_ -> true).flatMap(InheritanceWarnings::ofDeletion)));
   }
 
   /// Returns the texts of [#ofUpdates] that a change of the settings has caused.

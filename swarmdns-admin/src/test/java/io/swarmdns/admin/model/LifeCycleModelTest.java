@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.store.NoteKind;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,8 +21,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvFileSource;
 
 /// Combines the features of zones with the operations on them, and compares the cluster with a
 /// [Model] after each step.
@@ -38,17 +36,7 @@ class LifeCycleModelTest {
   private static final int FAILURES_MAX = Integer.getInteger("model.failures", 1);
 
   /// Each line has a seed, followed by steps that few seeds combine.
-  @ParameterizedTest(name = "{index}")
-  @CsvFileSource(resources = "/model/rare-sequences.txt")
-  void rareCombinationsBehaveLikeTheModel(String line, @TempDir Path directory) throws Exception {
-    var words = List.of(line.split(" "));
-    new ModelRun(
-            Long.parseLong(words.getFirst()),
-            directory,
-            ClusterCa.found(InstantSource.system()).authority(),
-            new HashSet<>())
-        .replay(words.subList(1, words.size()));
-  }
+  private static final Path RARE_SEQUENCES = Path.of("src/test/resources/model/rare-sequences.txt");
 
   @Test
   @Timeout(value = 4, unit = TimeUnit.HOURS)
@@ -59,12 +47,21 @@ class LifeCycleModelTest {
     Set<Enum<?>> seen = ConcurrentHashMap.newKeySet();
     var failures = new CopyOnWriteArrayList<Throwable>();
     try (var runs = Executors.newFixedThreadPool(PARALLEL_RUNS)) {
-      LongStream.range(first, first + count)
-          .forEach(seed ->
+      Stream.concat(
+              LongStream.range(first, first + count).mapToObj(Long::toString),
+              Files.readAllLines(RARE_SEQUENCES).stream())
+          .map(line -> List.of(line.split(" ")))
+          .forEach(words ->
               runs.execute(() -> {
                 try {
                   if (failures.size() < FAILURES_MAX) {
-                    new ModelRun(seed, directory, authority, seen).check();
+                    var run =
+                        new ModelRun(Long.parseLong(words.getFirst()), directory, authority, seen);
+                    if (words.size() > 1) {
+                      run.replay(words.subList(1, words.size()));
+                    } else {
+                      run.check();
+                    }
                   }
                 } catch (Exception | AssertionError e) {
                   failures.add(e);

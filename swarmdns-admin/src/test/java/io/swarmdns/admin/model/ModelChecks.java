@@ -28,6 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
@@ -48,6 +49,7 @@ final class ModelChecks {
   private final Map<String, IxfrConsumer> consumers = new HashMap<>();
   private final Map<String, VersionStamp> checked = new HashMap<>();
   private final Set<List<?>> verified = new HashSet<>();
+  private Optional<VersionStamp> viewStamp = Optional.empty();
   private IxfrConsumer viewSecondary = new IxfrConsumer(Model.IN_VIEW);
 
   /// The kinds of notes and settings that have occurred.
@@ -113,8 +115,13 @@ final class ModelChecks {
         || model.zone(Model.BASE).isSecondary
         || (own != null && !own.isOverlay)) {
       viewSecondary = new IxfrConsumer(Model.IN_VIEW);
-    } else {
+      viewStamp = Optional.empty();
+      return;
+    }
+    var stamp = Optional.ofNullable(checked.get(own == null ? Model.BASE : Model.IN_VIEW));
+    if (!stamp.equals(viewStamp)) {
       viewSecondary.refresh(cluster.holder());
+      viewStamp = stamp;
     }
   }
 

@@ -61,10 +61,11 @@ final class ViewOperations {
     step.model.grants =
         Stream.of(UpdateGrant.values()).filter(_ -> step.oneIn(2)).collect(Collectors.toSet());
     step.note(step.model.grants);
+    int number = FIRST_GRANT;
     for (var grant : UpdateGrant.values()) {
       change
           .addSetBuilder()
-          .setKey(Settings.key(SettingKey.Kind.GRANT, "" + (FIRST_GRANT + grant.ordinal())))
+          .setKey(Settings.key(SettingKey.Kind.GRANT, "" + number++))
           .getGrantBuilder()
           .addVerbs(Grant.Verb.UPDATE)
           .addZones(step.model.grants.contains(grant) ? grant.zone : "unused.");

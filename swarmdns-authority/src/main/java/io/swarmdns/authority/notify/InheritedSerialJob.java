@@ -63,8 +63,7 @@ public final class InheritedSerialJob implements GroupEvents.Listener {
   private void onSettingChanged(SettingKey key) {
     switch (key.getKind()) {
       case DELETED_ZONE_SERIAL, PLACED_ZONE, PRIMARY_SOURCE -> wake(ZoneId.parse(key.getName()));
-      case VIEW ->
-          context.scheduler().execute(() -> context.locator().names().forEach(this::wakeIfNeeded));
+      case VIEW, SECONDARY -> context.scheduler().execute(this::wakeAll);
       default -> {}
     }
   }
@@ -84,10 +83,9 @@ public final class InheritedSerialJob implements GroupEvents.Listener {
     }
   }
 
-  private void wakeIfNeeded(ZoneId zone) {
-    if (deletedSerials(zone.origin()).findAny().isPresent()) {
-      wake(zone);
-    }
+  private void wakeAll() {
+    context.rootGroup().state().deletedZones().forEach(deleted -> wake(deleted.zone()));
+    context.zonesWith(SettingKey.Kind.DELETED_ZONE_SERIAL).forEach(this::wake);
   }
 
   private void wake(ZoneId zone) {
@@ -129,11 +127,28 @@ public final class InheritedSerialJob implements GroupEvents.Listener {
     return JobScheduler.NEVER;
   }
 
+  /// The serials of a separate zone are unrelated, so they matter only if a secondary server has
+  /// them.
+  private boolean isUncopiedSeparateZone(InView<Integer> deleted) {
+    return NotifySet.of(context.cluster()).of(deleted.zone()).isEmpty()
+        && context
+            .events()
+            .heldGroups()
+            .anyMatch(group -> {
+              try (var last = group.state().leaseDeleted(deleted.zone()).orElse(null)) {
+                return last != null
+                    && !last.get().isOverlay()
+                    && last.get().serial() == deleted.value();
+              }
+            });
+  }
+
   /// Lets a zone take the place of a deleted zone, and returns false if that must be retried.
   private boolean succeed(GroupContext group, ZoneVersion zone, InView<Integer> deleted)
       throws InterruptedException {
     if (SerialArithmetic.isAbove(zone.serial(), deleted.value())
-        || !canRaise(group.state(), zone)) {
+        || !canRaise(group.state(), zone)
+        || isUncopiedSeparateZone(deleted)) {
       announce.accept(
           new ChangedZone(
               deleted.zone(), group.number(), zone.serial(), /* knownChanged= */ false));

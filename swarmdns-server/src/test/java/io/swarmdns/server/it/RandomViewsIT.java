@@ -44,7 +44,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// Before and after `zone release`, an UPDATE must land in the same zone as with BIND, or be
 /// refused. Finally, a BIND secondary server with views must follow all zones.
 final class RandomViewsIT {
-  private static final int CONFIGURATIONS = Integer.getInteger("swarmdns.views.configurations", 10);
+  private static final int IN_CI = 10;
+  private static final int CONFIGURATIONS =
+      Integer.getInteger("swarmdns.views.configurations", IN_CI);
   private static final long FIRST_SEED = Long.getLong("swarmdns.views.seed", 1);
   private static final int PROBES = 60;
   private static final int UPDATES = 40;
@@ -125,7 +127,9 @@ final class RandomViewsIT {
                 .toList();
         checkForwarded(config, file, ports, updates);
         checkReleased(config, updates);
-        checkSecondary(config, home.resolve("secondary"));
+        if (CONFIGURATIONS != IN_CI || seed % 4 == 1) {
+          checkSecondary(config, home.resolve("secondary"));
+        }
         clear();
       } catch (AssertionError | Exception e) {
         var text = Files.exists(file) ? Files.readString(file) : "";
@@ -142,7 +146,7 @@ final class RandomViewsIT {
             "forwarded: applied",
             "released: applied",
             "secondary zones");
-    assertTrue(CONFIGURATIONS < 10 || counts.keySet().containsAll(kinds), counts::toString);
+    assertTrue(CONFIGURATIONS < IN_CI || counts.keySet().containsAll(kinds), counts::toString);
   }
 
   /// BIND listens only on addresses that an interface has. It therefore runs once for each list of

@@ -1,6 +1,7 @@
 package io.swarmdns.server.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.testkit.peer.Bind;
@@ -70,6 +71,7 @@ final class ViewPeersIT {
             ctl(
                 line.replaceAll("^swarmctl | *#.*", "")
                     .replace("add 192.0.2.53", "add 127.0.0.1:" + port)));
+    assertFalse(ctl("zone show example.org --peer bind").contains("office"));
     var zones = List.of("example.org.");
     try (var bind =
         new BindViewSecondary(

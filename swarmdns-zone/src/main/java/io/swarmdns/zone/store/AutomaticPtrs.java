@@ -62,8 +62,8 @@ public final class AutomaticPtrs {
   }
 
   private static Stream<byte[]> records(ZoneVersion zone) {
-    return Stream.ofNullable(zone.notes().at(zone.origin()).get(SOURCES))
-        .flatMap(note -> note.records().stream());
+    var note = zone.notes().at(zone.origin()).get(SOURCES);
+    return note == null ? Stream.empty() : note.records().stream();
   }
 
   /// Returns the addresses that the operator has declared for a classless reverse zone.
