@@ -83,7 +83,8 @@ final class ZoneCreateCommand extends SwarmCommand {
   @Option(
       names = "--overlay",
       description =
-          "With --view: create an overlay, which has the records of the default view's zone except for the changes made in the view.")
+          "With --view: create an overlay, which has the records of the default view's zone except for the changes made in the view."
+              + " To convert an existing zone, see swarmctl zone import --overlay.")
   private boolean overlay;
 
   private List<String> warnings = List.of();

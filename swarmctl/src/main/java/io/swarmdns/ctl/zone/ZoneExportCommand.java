@@ -66,6 +66,12 @@ final class ZoneExportCommand extends SwarmCommand {
           "Export only the overrides of an overlay, for version control. With --all, other zones are complete.")
   private boolean differences;
 
+  @Option(
+      names = "--without-updates",
+      description =
+          "Omit the records that dynamic updates have written, such as DHCP leases. An import keeps them in the zone.")
+  private boolean withoutUpdates;
+
   @Override
   protected void checkArguments() {
     if (directory == null && zonesOption.isGiven()) {
@@ -78,7 +84,8 @@ final class ZoneExportCommand extends SwarmCommand {
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
-    var request = ExportRequest.newBuilder().setDifferences(differences);
+    var request =
+        ExportRequest.newBuilder().setDifferences(differences).setWithoutUpdates(withoutUpdates);
     if (directory != null) {
       var zones = zonesOption.zones(session, zone.view());
       var outcome = ZoneExporter.toDirectory(session, zones, request.build(), directory);
@@ -118,7 +125,7 @@ final class ZoneExportCommand extends SwarmCommand {
       TextPiece piece = pieces.next(); // a failure here occurs before any output is written
       json.object().field("origin", zone.id()).array("lines");
       for (boolean isFirst = true; piece != null; piece = pieces.next(), isFirst = false) {
-        if (isFirst) {
+        if (isFirst && !withoutUpdates) {
           serial(piece.getText()).ifPresent(again::setSerial);
         }
         piece.getText().lines().forEach(json::value);

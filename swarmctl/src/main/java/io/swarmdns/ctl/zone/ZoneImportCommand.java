@@ -73,6 +73,12 @@ final class ZoneImportCommand extends SwarmCommand {
               + " needs no SOA record.")
   private boolean merge;
 
+  @Option(
+      names = "--overlay",
+      description =
+          "With --view: store the zone as an overlay, in which each difference from the default view's zone is an override. Converts an existing zone.")
+  private boolean overlay;
+
   @Override
   protected void checkArguments() {
     if (arguments.size() > 2) {
@@ -84,10 +90,11 @@ final class ZoneImportCommand extends SwarmCommand {
     }
     if (merge
         && (mustBeNew
+            || overlay
             || privacy.isGiven()
             || placement.applyTo(ImportHeader.newBuilder()).hasGroup())) {
       throw CommandFailure.usage(
-          "--merge changes an existing zone, so it cannot be used with --new, --private or --group");
+          "--merge changes an existing zone, so it cannot be used with --new, --overlay, --private or --group");
     }
   }
 
@@ -117,6 +124,7 @@ final class ZoneImportCommand extends SwarmCommand {
       var header =
           edit.header(file.zone(), file.name())
               .setMustBeNew(mustBeNew)
+              .setOverlay(overlay)
               .setPrivate(privacy.isGiven());
       var call = new ZoneImportCall(placement.applyTo(header).build(), text.content());
       var code = submit(session, file, text, call);

@@ -50,7 +50,7 @@ public record GrantHandler(AdminContext context) {
             .build();
     ZoneListCheck.requireViews(context.clusterSettings(), grant.getZonesList());
     var ofViews = new ViewWarnings(context);
-    var before = ofViews.ofUpdates();
+    var before = ofViews.ofSettings();
     context.changeIfNeeded(
         actor, now -> find(now, grant).isPresent() ? Optional.empty() : addChange(now, grant));
     var overridden = OverriddenGrants.warning(grant, numbered()).orElse("");
@@ -59,7 +59,7 @@ public record GrantHandler(AdminContext context) {
                 overridden,
                 advice(grant),
                 privacyAdvice(grant),
-                String.join("; ", ofViews.ofUpdatesSince(before)))
+                String.join("; ", ofViews.ofSettingsSince(before)))
             .filter(text -> !text.isEmpty());
     return find(context.clusterSettings(), grant)
         .map(GrantHandler::info)

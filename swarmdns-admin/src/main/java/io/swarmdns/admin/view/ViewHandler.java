@@ -43,7 +43,7 @@ public record ViewHandler(AdminContext context) {
     var view = ViewValidator.validate(request.getView());
     var before = context.clusterSettings();
     var ofViews = new ViewWarnings(context);
-    var earlier = ofViews.ofUpdates();
+    var earlier = ofViews.ofSettings();
     context.changeIfNeeded(actor, now -> putChange(now, view, request));
 
     var stored = context.clusterSettings().get(Kind.VIEW, view.getName()).map(Setting::getView);
@@ -53,7 +53,7 @@ public record ViewHandler(AdminContext context) {
         report
             .info(stored.orElse(view))
             .addAllWarnings(report.shadowed().values())
-            .addAllWarnings(ofViews.ofUpdatesSince(earlier));
+            .addAllWarnings(ofViews.ofSettingsSince(earlier));
     var permissions = new ViewUses(context, before, view.getName()).permissions();
     if (before.get(Kind.VIEW, view.getName()).isEmpty() && !permissions.isEmpty()) {
       info.addWarnings(

@@ -61,6 +61,11 @@ final class ViewReport {
                 .toList());
     Stream.of(
             ineffectiveNegation(view.getClientsList()),
+            Optional.of(
+                    "it matches no client, because its list has only exclusions; swarmctl view set replaces the whole list")
+                .filter(_ ->
+                    view.getClientsCount() > 0
+                        && view.getClientsList().stream().allMatch(ViewMatch::getNegated)),
             ineffectiveNegation(view.getLocalAddressesList()),
             view.getReferencesList().stream()
                 .flatMap(zone -> unusedReference(view, ZoneId.parse(zone)).stream())

@@ -6,6 +6,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.admin.rpc.ZoneListCheck;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
+import io.swarmdns.admin.zone.ViewWarnings;
 import io.swarmdns.admin.zone.ZoneNotFound;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.notify.NotifyAction;
@@ -43,6 +44,8 @@ public record SecondaryServerHandler(AdminContext context, GroupHandlerRegistry 
 
   public Done add(Actor actor, SecondarySetting request) throws InterruptedException {
     var added = secondary(request);
+    var ofViews = new ViewWarnings(context);
+    var earlier = ofViews.ofSettings();
     var before = store(actor, request.getAddress(), _ -> added);
     var advice =
         before
@@ -51,7 +54,11 @@ public record SecondaryServerHandler(AdminContext context, GroupHandlerRegistry 
                 "replaced the server's previous setting: "
                     + text(it)
                     + ". To add zones instead, use --append");
-    return Done.newBuilder().setAdvice(advice.orElse("")).build();
+    return Done.newBuilder()
+        .setAdvice(
+            Stream.concat(advice.stream(), ofViews.ofSettingsSince(earlier).stream())
+                .collect(Collectors.joining("; ")))
+        .build();
   }
 
   public Done append(Actor actor, SecondarySetting request) throws InterruptedException {
@@ -60,6 +67,8 @@ public record SecondaryServerHandler(AdminContext context, GroupHandlerRegistry 
     }
     var added = secondary(request);
     var more = NotifyOptions.of(added);
+    var ofViews = new ViewWarnings(context);
+    var earlier = ofViews.ofSettings();
     var before =
         store(
             actor,
@@ -75,7 +84,11 @@ public record SecondaryServerHandler(AdminContext context, GroupHandlerRegistry 
                             + text(
                                 zone.toString(),
                                 old.keyFor(zone).map(DomainName::toString).orElse(""))));
-    return Done.newBuilder().setAdvice(replaced.collect(Collectors.joining("; "))).build();
+    return Done.newBuilder()
+        .setAdvice(
+            Stream.concat(replaced, ofViews.ofSettingsSince(earlier).stream())
+                .collect(Collectors.joining("; ")))
+        .build();
   }
 
   /// A server has one flag for private zones, so a different flag would widen the old zones or the

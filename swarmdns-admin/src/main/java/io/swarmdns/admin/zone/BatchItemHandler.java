@@ -169,7 +169,7 @@ public record BatchItemHandler(
       throw TOO_LARGE.asRuntimeException();
     }
     var text = new TextSource("text", bytes.size(), bytes::newInput);
-    return new UploadedZoneText(context, actor.scope(), text);
+    return new UploadedZoneText(context, actor.scope(), whole.getHeader(), text);
   }
 
   private static void requireSmall(GroupHandlers handlers, String name) {

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Streams a zone as a zone file, either the current version or an earlier serial from the history,
 /// at the rate at which the client reads. The export holds a lease on the version and does not
@@ -50,6 +51,10 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
       throws InterruptedException, IOException {
     var zone = Arguments.zone(request.getOrigin());
     var wanted = filter(request, zone);
+    if (request.getWithoutUpdates() && request.hasSerial()) {
+      throw Arguments.invalid(
+          "the records of dynamic updates can be omitted only from the current version");
+    }
     if (request.getDifferences() && !wanted.isWholeZone()) {
       throw Arguments.invalid("the differences of an overlay cannot be filtered by owner or type");
     }
@@ -58,13 +63,13 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
         int serial = request.hasSerial() ? request.getSerial() : held.get().serial();
         var back = changesBackTo(zone, serial, held.get());
         if (back.isPresent()) {
-          var content = ZoneContent.of(held.get(), back.get());
+          var changes = request.getWithoutUpdates() ? withoutUpdates(held.get()) : back.get();
+          var content = ZoneContent.of(held.get(), changes);
           var form = request.getDifferences() ? Form.DIFFERENCES : Form.OVERLAY;
           var overlay =
               Optional.of(content)
                   .filter(_ -> held.get().isOverlay() && wanted.isWholeZone())
-                  .map(it ->
-                      OverlayExport.of(it, back.get(), form, new OwnerLookup(store.hasher())));
+                  .map(it -> OverlayExport.of(it, changes, form, new OwnerLookup(store.hasher())));
           boolean isPrivate =
               held.get().isPrivate() || ZoneVisibility.isPrivate(locator.settings().get(), zone);
           write(content, new Heading(zone.view(), isPrivate, overlay), wanted, responses);
@@ -78,6 +83,19 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
         "cannot export "
             + zone
             + " at the requested serial, because the zone is changing too quickly; retry later");
+  }
+
+  /// Returns the changes that remove the RRsets of UPDATE clients, except those that a zone file
+  /// needs.
+  private static List<RRsetChange> withoutUpdates(ZoneVersion zone) {
+    return zone.updated().all().stream()
+        .filter(key ->
+            !key.owner().equals(zone.origin())
+                || (key.type() != RrType.SOA && key.type() != RrType.NS))
+        .flatMap(key ->
+            Stream.of(key.type(), NoteKind.OVERRIDE.on(key.type()))
+                .map(type -> new RRsetChange(key.owner(), type, null, null)))
+        .toList();
   }
 
   /// Selects the records to export.

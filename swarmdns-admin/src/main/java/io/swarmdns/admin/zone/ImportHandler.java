@@ -150,6 +150,9 @@ public final class ImportHandler {
     if (header.getZoneStream()) {
       context.requireLevel(FeatureLevel.ONE_HISTORY);
       var scope = actor.require(header.getLost() ? Level.OWNER : Level.EDITOR).scope();
+      if (header.getOverlay()) {
+        throw Arguments.invalid("the field 'overlay' does not apply to a zone stream");
+      }
       if (header.getPrivate()) {
         throw Arguments.invalid(
             "the field 'private' does not apply to a zone stream, which has its own privacy");
@@ -159,7 +162,7 @@ public final class ImportHandler {
     if (header.getLost()) {
       throw Arguments.invalid("the field 'lost' requires 'zone_stream'");
     }
-    return new UploadedZoneText(context, actor.scope(), text.source());
+    return new UploadedZoneText(context, actor.scope(), header, text.source());
   }
 
   private Optional<StreamObserver<ImportRequest>> requestStream(

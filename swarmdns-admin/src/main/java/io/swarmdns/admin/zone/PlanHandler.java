@@ -38,6 +38,9 @@ import java.util.function.Supplier;
 
 /// Reports the changes that an edit or an import would make, without applying them. Blocks.
 public record PlanHandler(GroupContext group, Supplier<Settings> cluster, ViewWarnings ofViews) {
+  /// The record type that marks the name of a DHCP client (RFC 4701).
+  private static final int DHCID = 49;
+
   /// The summary and the diff for one zone.
   private record ZonePlan(PlanSummary.Builder summary, PlanBuilder lines) {}
 
@@ -61,7 +64,9 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster, ViewWa
                                 .forEach(result ->
                                     plans.add(plan(result.zone(), result.value(), proposal)))));
     if (refused.isPresent()) {
-      responses.complete(PlanBuilder.refusal(refused.get()));
+      responses.complete(
+          PlanBuilder.refusal(
+              ZoneNotFound.withSuggestion(ofViews.context().locator(), refused.get())));
       return;
     }
     for (var edit : changeset.getZonesList()) {
@@ -206,7 +211,7 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster, ViewWa
         responses.send(PlanBuilder.refusal(broken.get()));
       } else {
         summary.setFromSerial(base.serial()).setToSerial(loaded.serial());
-        compare(base, loaded.version()).send(summary, responses);
+        compare(base, loaded.version(), summary).send(summary, responses);
       }
     }
     responses.complete();
@@ -223,7 +228,8 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster, ViewWa
     return unchanged[0] && !base.changesMarks(loaded.version());
   }
 
-  private static PlanBuilder compare(ImportBase base, ZoneVersion after) {
+  private static PlanBuilder compare(
+      ImportBase base, ZoneVersion after, PlanSummary.Builder summary) {
     var signed = signedNames(base, after);
     var oldRRsets = RrsigLookup.rrsetsAt(base.version().orElseThrow(), signed);
     var newRRsets = RrsigLookup.rrsetsAt(after, signed);
@@ -233,6 +239,7 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster, ViewWa
             name -> newRRsets.getOrDefault(name, Map.of()));
     // The comparison delivers the changes grouped by owner name.
     var ofName = new ArrayList<RRsetChange>();
+    var leases = new ArrayList<DomainName>();
     base.compare(
         after,
         change -> {
@@ -241,9 +248,17 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster, ViewWa
             ofName.clear();
           }
           ofName.add(change);
+          if (change.type() == DHCID && change.after() == null && leases.isEmpty()) {
+            leases.add(change.owner());
+          }
           return true;
         });
     plan.add(ofName);
+    leases.forEach(name ->
+        summary
+            .addWarningsBuilder()
+            .setMessage("the import deletes the records of DHCP clients, such as " + name)
+            .setAdvice("leases from before a migration stay only if the file contains them"));
     return plan;
   }
 

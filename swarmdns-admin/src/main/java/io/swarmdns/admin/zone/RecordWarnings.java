@@ -68,24 +68,31 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
   }
 
   Stream<StatusWarning> publicRecords(ZoneId child) {
+    return publicRecords(child, namesInside(child));
+  }
+
+  List<DomainName> namesInside(ZoneId child) {
     var names = new ArrayList<DomainName>();
     new OwnerLookup(hasher).forEachAtOrBelow(zone, child.origin(), names::add);
-    return publicRecords(child, names);
+    return names;
+  }
+
+  private List<DomainName> authoredInside(ZoneId child, Collection<DomainName> names) {
+    var lookup = new OwnerLookup(hasher);
+    var servers = PrivateChildren.nameServers(zone, child.origin(), lookup);
+    return names.stream()
+        .filter(name -> name.isAtOrBelow(child.origin()))
+        .filter(name ->
+            DerivedData.authored(zone, name, lookup).keySet().stream()
+                .anyMatch(type ->
+                    !SigningPlan.isOurs(type, /* atApex= */ false)
+                        && !OverlayRules.isInherited(zone, name, type)
+                        && !PrivateChildren.belongsInParent(child, name, type, servers)))
+        .toList();
   }
 
   private Stream<StatusWarning> publicRecords(ZoneId child, Collection<DomainName> names) {
-    var lookup = new OwnerLookup(hasher);
-    var servers = PrivateChildren.nameServers(zone, child.origin(), lookup);
-    var found =
-        names.stream()
-            .filter(name -> name.isAtOrBelow(child.origin()))
-            .filter(name ->
-                DerivedData.authored(zone, name, lookup).keySet().stream()
-                    .anyMatch(type ->
-                        !SigningPlan.isOurs(type, /* atApex= */ false)
-                            && !OverlayRules.isInherited(zone, name, type)
-                            && !PrivateChildren.belongsInParent(child, name, type, servers)))
-            .toList();
+    var found = authoredInside(child, names);
     return found.stream()
         .limit(1)
         .map(first ->
@@ -93,6 +100,25 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
                 "public-in-private-zone",
                 "%s is inside the private zone %s, but has public records in %s; move internal records into the private zone"
                     .formatted(first + andMore(found), child, zone.id())));
+  }
+
+  /// Finds the names that were probably meant for a view's zone below this zone. A name that both
+  /// zones have is split on purpose.
+  Stream<StatusWarning> missingIn(ZoneVersion child, Stream<DomainName> names) {
+    var lookup = new OwnerLookup(hasher);
+    var found =
+        authoredInside(
+            child.id(),
+            names
+                .filter(name -> name.isAtOrBelow(child.origin()) && lookup.find(child, name) == 0)
+                .toList());
+    return found.stream()
+        .limit(1)
+        .map(first ->
+            warning(
+                "public-in-view-zone",
+                "%s is public in %s, but missing in the view's zone %s; move an internal record there, or add a public one to both zones"
+                    .formatted(first + andMore(found), zone.id(), child.id())));
   }
 
   /// A client with both protocols would reach the internal address or the public one.

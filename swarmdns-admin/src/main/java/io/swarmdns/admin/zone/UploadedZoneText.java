@@ -3,7 +3,9 @@ package io.swarmdns.admin.zone;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.edit.ZoneScope;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.submit.ZoneSource;
+import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.zone.check.LoadedZone;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -15,14 +17,20 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.LongConsumer;
 
 /// Loads a zone file from a client.
-record UploadedZoneText(AdminContext context, ZoneScope scope, TextSource text)
+record UploadedZoneText(AdminContext context, ZoneScope scope, ImportHeader header, TextSource text)
     implements ZoneSource {
   @Override
   public LoadedZone load(ZoneId zone, LongConsumer progress, IntUnaryOperator serial) {
+    if (header.getOverlay()) {
+      context.requireLevel(FeatureLevel.ONE_LIFE_CYCLE);
+    }
     var loaded = context.loader().load(text, zone, progress, serial);
     // A new overlay would reveal the records of its base.
-    if (loaded.problems().comments().form() == ExportComments.Form.ZONE
-        || context.locator().groupOf(zone).isPresent()
+    boolean createsOverlay =
+        header.getOverlay()
+            || (loaded.problems().comments().form() != ExportComments.Form.ZONE
+                && context.locator().groupOf(zone).isEmpty());
+    if (!createsOverlay
         || new ZoneVisibility(context.locator(), scope, context.served()::isPrivate)
             .test(ZoneId.of(zone.origin()))) {
       return loaded;

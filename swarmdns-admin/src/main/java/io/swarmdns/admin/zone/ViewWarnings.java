@@ -3,17 +3,23 @@ package io.swarmdns.admin.zone;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.acl.PrivateChildren;
+import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.notify.InheritedSerialJob;
+import io.swarmdns.authority.notify.NotifySet;
+import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.authority.state.DeletedZone;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.Zone;
 import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.view.Views;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -21,7 +27,8 @@ import java.util.stream.Stream;
 
 /// The warnings about views, private zones and automatic PTR records. They depend only on the
 /// state, so commands, `zone show` and `status` report the same ones, whichever change came last.
-/// Covers the zones that this node holds, and omits what the caller may not see.
+/// Covers the zones that this node holds, and omits warnings about the zones that are hidden from
+/// the caller.
 
 public record ViewWarnings(AdminContext context) {
   private static final int SHOWN_MAX = 10;
@@ -51,24 +58,27 @@ public record ViewWarnings(AdminContext context) {
             .flatMap(Function.identity()));
   }
 
-  /// Returns the warnings that depend on update grants and on the clients of views.
-  public List<StatusWarning> ofUpdates() {
+  /// Returns the warnings that depend on update grants, secondary servers and the clients of views.
+  public List<StatusWarning> ofSettings() {
     if (context.clusterSettings().views().isEmpty()) {
       return List.of();
     }
-    var overlays =
+    var ofZones =
         context.served().current().zones().stream()
             .flatMap(zone -> Stream.ofNullable(zone.held()))
-            .flatMap(this::ofOverlay);
+            .flatMap(this::ofAccess);
     return visible(
-        Stream.concat(overlays, deletions(_ -> true).flatMap(InheritanceWarnings::ofDeletion)));
+        Stream.concat(ofZones, deletions(_ -> true).flatMap(InheritanceWarnings::ofDeletion)));
   }
 
-  /// Returns the texts of [#ofUpdates] that a change of the settings has caused.
-  public List<String> ofUpdatesSince(List<StatusWarning> before) {
-    var known = before.stream().map(StatusWarning::getZone).collect(Collectors.toSet());
-    return ofUpdates().stream()
-        .filter(warning -> !known.contains(warning.getZone()))
+  /// Returns the texts of [#ofSettings] that a change of the settings has caused.
+  public List<String> ofSettingsSince(List<StatusWarning> before) {
+    var known =
+        before.stream()
+            .map(warning -> warning.getCode() + warning.getZone())
+            .collect(Collectors.toSet());
+    return ofSettings().stream()
+        .filter(warning -> !known.contains(warning.getCode() + warning.getZone()))
         .limit(SHOWN_MAX)
         .map(StatusWarning::getText)
         .toList();
@@ -83,7 +93,12 @@ public record ViewWarnings(AdminContext context) {
 
   /// Returns the warnings about a zone that has been created, replaced or made private.
   List<String> ofContent(ZoneId id) {
-    var own = withZone(id, zone -> Stream.concat(records(zone).all(), ofOverlay(zone)));
+    var own =
+        withZone(
+            id,
+            zone ->
+                Stream.of(records(zone).all(), ofAccess(zone), ofPublicParent(zone))
+                    .flatMap(Function.identity()));
     return texts(
         visible(
             Stream.of(own, inOverlays(id, RecordWarnings::all), ofParents(id))
@@ -95,19 +110,89 @@ public record ViewWarnings(AdminContext context) {
     return problems(
         Stream.concat(
             records(zone).all(),
-            ofOverlay(zone).filter(_ -> !context.locator().isKnown(zone.id()))));
+            ofAccess(zone).filter(_ -> !context.locator().isKnown(zone.id()))));
   }
 
   List<TextProblem> ofChanges(ZoneVersion after, List<RRsetChange> changes) {
-    return problems(records(after).after(changes));
+    return problems(ofEdit(after, changes));
   }
 
   /// Like [#ofChanges], for committed changes, which the zone's overlays have inherited.
   List<TextProblem> ofCommitted(ZoneVersion after, List<RRsetChange> changes) {
     return problems(
         Stream.concat(
-            records(after).after(changes),
-            inOverlays(after.id(), overlay -> overlay.after(changes))));
+            ofEdit(after, changes), inOverlays(after.id(), overlay -> overlay.after(changes))));
+  }
+
+  private Stream<StatusWarning> ofEdit(ZoneVersion after, List<RRsetChange> changes) {
+    boolean mayHaveChildren =
+        after.id().isInDefaultView()
+            && !after.isPrivate()
+            && !context.clusterSettings().views().isEmpty();
+    var names =
+        changes.stream()
+            .filter(change -> mayHaveChildren && !SigningPlan.isOurs(change, after.origin()))
+            .map(RRsetChange::owner)
+            .distinct()
+            .toList();
+    var children =
+        names.stream()
+            .flatMap(name ->
+                name.upwards().skip(1).takeWhile(above -> !after.origin().isAtOrBelow(above)))
+            .distinct()
+            .map(ZoneId::of)
+            .flatMap(this::twins)
+            .filter(this::existsOnlyInView);
+    return Stream.concat(
+        records(after).after(changes),
+        children.flatMap(
+            id -> withZone(id, child -> records(after).missingIn(child, names.stream()))));
+  }
+
+  private boolean existsOnlyInView(ZoneId id) {
+    return !id.isInDefaultView() && !context.locator().isKnown(ZoneId.of(id.origin()));
+  }
+
+  private Stream<StatusWarning> ofPublicParent(ZoneVersion child) {
+    var parents =
+        Optional.of(child.id())
+            .filter(this::existsOnlyInView)
+            .flatMap(id -> context.locator().zoneOf(id.origin()))
+            .filter(id -> !context.served().isPrivate(id))
+            .stream();
+    return parents.flatMap(id ->
+        withZone(
+            id,
+            parent ->
+                records(parent)
+                    .missingIn(child, records(parent).namesInside(child.id()).stream())));
+  }
+
+  /// Finds the secondary servers that would transfer a view's zone in place of the zone that they
+  /// were added for.
+  private Stream<StatusWarning> ofSecondaries(ZoneId own) {
+    var settings = context.clusterSettings();
+    var twin = ZoneId.of(own.origin());
+    return own.isInDefaultView() || !context.locator().isKnown(twin)
+        ? Stream.empty()
+        : NotifySet.of(settings).of(twin).stream()
+            .map(server -> new Requester(server.address().ip(), server.options().keyFor(twin)))
+            .filter(server ->
+                ViewSettings.views(settings)
+                    .match(server.address(), Views.UNKNOWN_ADDRESS, server.key())
+                    .equals(own.view()))
+            .map(server ->
+                ZoneMessages.warning(
+                    "secondary-in-view",
+                    own,
+                    ("the secondary server %s was added for %s, but selects %s, which it would publish if a grant allows the transfer;"
+                            + " exclude its key or address from the view, or add the server with --view")
+                        .formatted(server, twin, own)));
+  }
+
+  /// Returns the warnings about a view's zone that depend on the settings. Needs no lease.
+  private Stream<StatusWarning> ofAccess(ZoneVersion zone) {
+    return Stream.concat(ofOverlay(zone), ofSecondaries(zone.id()));
   }
 
   private Stream<StatusWarning> inOverlays(
@@ -139,7 +224,7 @@ public record ViewWarnings(AdminContext context) {
         new ValidationWarnings(context)
             .ofTwin(zone.id())
             .map(text -> ZoneMessages.warning("unsigned-twin", zone.id(), text));
-    return Stream.of(unsigned.stream(), ofOverlay(zone), records(zone).all())
+    return Stream.of(unsigned.stream(), ofAccess(zone), ofPublicParent(zone), records(zone).all())
         .flatMap(Function.identity());
   }
 

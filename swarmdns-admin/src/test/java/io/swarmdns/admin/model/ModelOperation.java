@@ -24,6 +24,7 @@ enum ModelOperation {
   EXPORT_AND_IMPORT(1, ZoneOperations::exportAndImport),
   EXPORT_VIEW(3, ViewOperations::export),
   IMPORT_VIEW(4, ViewOperations::importExport),
+  CONVERT_TO_OVERLAY(2, ViewOperations::convertToOverlay),
   DRAW_GRANTS(2, ViewOperations::drawGrants),
   MARKED_UPDATE(5, ViewOperations::update),
   UPDATE_IN_CHILD(1, ViewOperations::updateInChild),

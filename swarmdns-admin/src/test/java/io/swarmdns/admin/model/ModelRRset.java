@@ -83,6 +83,12 @@ record ModelRRset(
     return comments.get(rows().indexOf(row));
   }
 
+  boolean hasSameNotes(ModelRRset other) {
+    return comments.equals(other.comments)
+        && disabled.equals(other.disabled)
+        && isSpelled == other.isSpelled;
+  }
+
   ModelRRset withComments(List<String> next) {
     return new ModelRRset(records, disabled, next, isSpelled, isRestricted, byUpdate);
   }

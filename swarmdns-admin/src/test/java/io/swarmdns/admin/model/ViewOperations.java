@@ -25,7 +25,7 @@ import org.xbill.DNS.Update;
 /// The operations through which internal data could reach a public zone.
 final class ViewOperations {
   /// The text that is written only for the view's zone and for the private child zone.
-  static final String MARKER = "\"internal\"";
+  static final String MARKER = "\"unpublished\"";
 
   static final String IN_CHILD = "pc.lan." + Model.BASE;
 
@@ -150,6 +150,33 @@ final class ViewOperations {
     step.at.admin().exportZone(request).forEachRemaining(piece -> text.append(piece.getText()));
     step.model.export =
         Optional.of(new Export(text.toString(), step.model.zone(Model.IN_VIEW).copy()));
+  }
+
+  /// A separate zone becomes an overlay with the same records.
+  static void convertToOverlay(Step step) throws Exception {
+    var model = step.model;
+    export(step);
+    var zone = model.zone(Model.IN_VIEW);
+    step.skipIf(zone.isOverlay || !model.zones.containsKey(Model.BASE));
+    var base = model.zone(Model.BASE);
+    step.mustRefuseIf(zone.isSigned || zone.group != base.group);
+    for (var key : Model.keys(Model.IN_VIEW)) {
+      var own = zone.get(key);
+      boolean isInherited =
+          own.records().equals(base.get(key).records())
+              && !own.byUpdate()
+              && (own.hasSameNotes(ModelRRset.NONE) || own.hasSameNotes(base.get(key)));
+      zone.rrsets.compute(key, (_, _) -> isInherited ? null : own);
+    }
+    zone.isOverlay = true;
+    zone.isPrivate |= base.isPrivate;
+    zone.versions.clear();
+    step.judge(
+        Model.IN_VIEW,
+        step.at
+            .importText(
+                step.at.header(Model.IN_VIEW).setOverlay(true), model.export.orElseThrow().text)
+            .getLast());
   }
 
   /// Imports an earlier export. Only the overrides of an overlay return, and the default view

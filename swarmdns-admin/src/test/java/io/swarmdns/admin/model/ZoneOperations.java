@@ -126,13 +126,10 @@ final class ZoneOperations {
     var base = model.get(Model.BASE, key);
     var old = model.get(Model.IN_VIEW, key);
     boolean wasOverride = model.zone(Model.IN_VIEW).rrsets.containsKey(key);
-    boolean hasOwnNotes =
-        !next.comments().equals(base.comments())
-            || !next.disabled().equals(base.disabled())
-            || next.isSpelled() != base.isSpelled();
+
     return !next.records().equals(base.records())
         || (next.exists() && !old.exists() && (!wasOverride || key.isSource()))
-        || (wasOverride && (next.records().equals(old.records()) || hasOwnNotes));
+        || (wasOverride && (next.records().equals(old.records()) || !next.hasSameNotes(base)));
   }
 
   /// Importing a zone's own export changes nothing.

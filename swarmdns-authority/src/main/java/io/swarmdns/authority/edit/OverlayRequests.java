@@ -65,7 +65,7 @@ public record OverlayRequests(GroupContents state) {
           zone.id(),
           "the zone is an overlay, which follows only its base zone; to replace it with a separate zone, delete it first");
     }
-    if (zone.isOverlay() && source instanceof EditSource.User && !state.has(zone.id())) {
+    if (zone.isOverlay() && source instanceof EditSource.User && !state.isOverlay(zone.id())) {
       checkBase(zone.id(), zone.keyOwner());
     }
   }

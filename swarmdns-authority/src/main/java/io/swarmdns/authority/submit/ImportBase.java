@@ -38,6 +38,7 @@ public final class ImportBase implements AutoCloseable {
   private final boolean isZoneStream;
   private final boolean requestsPrivate;
   private final boolean isBasePlanned;
+  private final boolean requestsOverlay;
   private final GroupState state;
 
   private ImportBase(ZoneId zone, ImportHeader header, GroupContext group) {
@@ -50,6 +51,7 @@ public final class ImportBase implements AutoCloseable {
     var keys = state.deletedZoneKeys(zone);
     requestsPrivate = header.getPrivate();
     isBasePlanned = header.getPlannedBase();
+    requestsOverlay = header.getOverlay();
     isZoneStream = header.getZoneStream();
     isRestore =
         header.hasRestoreKeys()
@@ -78,8 +80,13 @@ public final class ImportBase implements AutoCloseable {
     return Optional.of(new OverlayImport(this, state, comments))
         .filter(_ ->
             !isZoneStream
-                && (comments.form() != ExportComments.Form.ZONE
+                && (requestsOverlay
+                    || comments.form() != ExportComments.Form.ZONE
                     || version().filter(ZoneVersion::isOverlay).isPresent()));
+  }
+
+  boolean requestsOverlay() {
+    return requestsOverlay;
   }
 
   boolean isBasePlanned() {
@@ -151,6 +158,17 @@ public final class ImportBase implements AutoCloseable {
   /// Returns a warning if the import creates a zone without the keys of its signed predecessor.
   String predecessorWarning() {
     return isNew() && !restoresKeys ? state.deletedZoneKeys(zone).warning() : "";
+  }
+
+  /// Returns a warning if the import makes the dynamic records of a deleted zone unrecoverable.
+  String lostUpdatesWarning() {
+    try (var deleted =
+        isNew() && !isRestore && !isZoneStream ? state.leaseDeleted(zone).orElse(null) : null) {
+      return deleted == null || deleted.get().updated().isEmpty()
+          ? ""
+          : "the deleted zone %s had records from dynamic updates, which only swarmctl zone undelete before the import brings back"
+              .formatted(zone);
+    }
   }
 
   public Optional<ZoneVersion> version() {

@@ -105,7 +105,11 @@ public final class LoadedZoneText implements AutoCloseable {
       stage.loaded(version.recordCount());
       stage.warnings(warnings(loaded.problems(), merged.get().left()));
       stage.warning(
-          Stream.of(warning(base, version), base.predecessorWarning(), privacyWarning)
+          Stream.of(
+                  warning(base, version),
+                  base.predecessorWarning(),
+                  base.lostUpdatesWarning(),
+                  privacyWarning)
               .filter(text -> !text.isEmpty())
               .collect(Collectors.joining("; ")));
     }

@@ -3,6 +3,7 @@ package io.swarmdns.authority.submit;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
+import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.OverlayBuilder;
 import io.swarmdns.zone.store.OverlayFile;
@@ -19,10 +20,22 @@ record OverlayImport(ImportBase target, GroupState state, ExportComments comment
   /// Returns why the file cannot become the overlay, if it cannot.
   Optional<String> obstacle(ZoneVersion text) {
     var base = ZoneId.of(text.origin());
-    if (target.version().filter(current -> !current.isOverlay()).isPresent()) {
+    if (text.id().isInDefaultView()) {
+      return Optional.of("an overlay must be in a view; add --view");
+    }
+    var separate = target.version().filter(current -> !current.isOverlay());
+    if (separate.isPresent() && !target.requestsOverlay()) {
       return Optional.of(
-          "the file describes an overlay, but the existing zone is a separate zone; first run: swarmctl zone delete "
-              + text.id());
+          "the file describes an overlay, but the existing zone is a separate zone; convert it with swarmctl zone import --overlay");
+    }
+    if (separate
+        .filter(current ->
+            current.isSigned()
+                || state.clusterSettings().signedZone(current.id()).isPresent()
+                || !AutomaticPtrs.sources(current).isEmpty())
+        .isPresent()) {
+      return Optional.of(
+          "an overlay has the keys and automatic PTR records of its base zone; first unsign this zone and turn its PTR records off");
     }
     if (state.isFromFile(base)) {
       return Optional.of(
@@ -31,7 +44,7 @@ record OverlayImport(ImportBase target, GroupState state, ExportComments comment
     }
     if (!state.has(base) && !target.isBasePlanned()) {
       return Optional.of(
-          "an overlay needs its base zone %s in the same placement group; import the base zone first"
+          "an overlay needs its base zone %s in the same placement group; import or move the base zone first"
               .formatted(base));
     }
     boolean hasKeys =

@@ -271,7 +271,9 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
     }
     var difference =
         changes
-            .filter(all -> base.yieldsUpdateMarks(all, loaded.version()))
+            .filter(all ->
+                base.yieldsUpdateMarks(all, loaded.version())
+                    && base.version().orElseThrow().isOverlay() == loaded.version().isOverlay())
             .flatMap(ImportDiff::message);
     if (difference.isPresent()) {
       var edit = submission(job, unmoved, zone).addAllDifference(difference.get().getChangesList());

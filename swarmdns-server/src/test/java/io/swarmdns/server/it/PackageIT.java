@@ -134,6 +134,9 @@ final class PackageIT {
     ctl("record set example.org www A 192.0.2.1");
     user.set("EDITOR", "sed -i s/192.0.2.1/192.0.2.9/");
     user.run("swarmctl zone edit example.org --yes");
+    // swarmctl needs further libraries for rare record types.
+    var lease = Files.writeString(user.directory().resolve("lease"), "pc 60 DHCID AAIBY2/A\n");
+    user.run("swarmctl zone import example.org " + lease + " --merge --dry-run");
   }
 
   private void queryOverEveryTransport() throws Exception {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.xbill.DNS.Type;
 
 /// Tests the export and import of zones in views, and of overlays.
 final class ViewFilesIT {
@@ -109,6 +110,31 @@ final class ViewFilesIT {
             .lines()
             .filter(line -> line.contains(" IN "))
             .count());
+  }
+
+  @Test
+  void aSeparateZoneBecomesAnOverlayAndKeepsItsLeases() throws IOException {
+    var own = "leases.test..lab";
+    ctl("view create lab --from 127.0.0.7");
+    List.of("leases.test", own).forEach(zone -> ctl("zone create " + zone + " --ns ns.example."));
+    ctl("grant update " + own + " --from 127.0.0.7");
+    assertEquals(
+        "NOERROR",
+        new TsigRequester(node.dns(), "127.0.0.7", "")
+            .add("leases.test.", "pc", Type.A, "10.0.0.7"));
+    var file = Files.writeString(directory.resolve(own + ".zone"), ctl("zone export " + own));
+    ctl("zone import --overlay " + file);
+    ctl("record set leases.test www A 192.0.2.1");
+    assertFalse(
+        Files.readString(
+                Files.writeString(file, ctl("zone export --differences --without-updates " + own)))
+            .contains("pc"));
+    ctl("apply --yes " + file);
+    assertEquals("pc=10.0.0.7 www=192.0.2.1", addresses(own));
+    ctl("record set " + own + " migrated DHCID AAIBY2/A");
+    assertRefused("apply --yes --strict " + file, "records of DHCP clients");
+    ctl("zone delete --yes " + own);
+    assertRefused("apply --yes --strict " + file, "zone undelete");
   }
 
   /// The fingerprints in existing files must keep their meaning.

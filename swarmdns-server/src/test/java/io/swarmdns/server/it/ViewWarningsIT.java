@@ -49,6 +49,8 @@ final class ViewWarningsIT {
           grant |  | grant update Z --from 10.1.0.1 | zone create Z..office --overlay | do not cover the overlay | grant update Z..office --from 10.1.0.1
           family | --overlay | record set Z a AAAA 2001:db8::1 | record set Z..office a A 10.0.0.1 | inherits the AAAA | record delete Z..office a AAAA
           deleted | --ns=ns.example. | grant update Z --from 10.1.0.1 | zone delete Z..office --yes | updates from its view change | zone undelete Z..office
+          below | | record set Z a.lan A 10.0.0.1 | zone create lan.Z..office --ns ns.example. | missing in the view | record delete Z a.lan A
+          server | --overlay | secondary add 127.0.0.9:5399 --zone Z | view set office --from 10.0.0.0/8 --from 127.0.0.9 | but selects | view set office --from 10.0.0.0/8
           child |  | record set Z a.lan A 10.0.0.1 | zone create lan.Z --private --ns ns.example. | inside the private zone | record delete Z a.lan A
           """)
   void eitherCommandWarnsIfItComesLast(
@@ -59,8 +61,15 @@ final class ViewWarningsIT {
       if (twin != null) {
         ctl("zone create " + zone + "..office " + twin);
       }
-      assertFalse(ctl(commands.getFirst().replace("Z", zone)).contains(warning));
-      for (var command : List.of(commands.getLast(), "zone show Z", "status")) {
+      assertFalse(
+          ctl(commands.getFirst().replace("Z", zone))
+              .lines()
+              .anyMatch(line -> line.contains(warning) && line.contains(zone)));
+      for (var command :
+          List.of(
+              commands.getLast(),
+              name.equals("below") ? "zone show lan.Z..office" : "zone show Z",
+              "status")) {
         var text = ctl(command.replace("Z", zone));
         assertTrue(text.contains(warning), command + ": " + text);
       }

@@ -71,9 +71,7 @@ public final class OverlayBuilder {
       var wanted = DerivedData.authored(overlay, owner, lookup);
       var types = new TreeSet<>(offered.keySet());
       types.addAll(wanted.keySet());
-      marks.at(owner).keySet().stream()
-          .filter(NoteKind.OVERRIDE::has)
-          .forEach(mark -> types.add(NoteKind.recordType(mark)));
+      marks.at(owner).keySet().stream().forEach(note -> types.add(NoteKind.recordType(note)));
       for (int type : types) {
         boolean isOwn =
             rules.isInheritable(owner, type)

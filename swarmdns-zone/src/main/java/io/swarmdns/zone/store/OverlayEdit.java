@@ -74,10 +74,12 @@ final class OverlayEdit {
     affected.forEach(owner -> retain(owner, rules.at(owner).rrsets().keySet()));
   }
 
-  /// Selects the operations of a rollback that concern present or former overrides.
+  /// Selects the operations of a rollback that concern an override, now or in the restored version.
   private List<EditOperation> ofOverrides(List<EditOperation> operations) {
     var marks = new HashSet<UpdatedRRsets.Key>();
-    operations.forEach(it -> marks.add(new UpdatedRRsets.Key(it.owner(), type(it))));
+    operations.stream()
+        .filter(EditOperation.SetRRset.class::isInstance)
+        .forEach(it -> marks.add(new UpdatedRRsets.Key(it.owner(), type(it))));
     return operations.stream()
         .filter(it -> {
           int mark = NoteKind.OVERRIDE.on(type(it));

@@ -33,7 +33,7 @@ public final class OverlayFile {
   private final OwnerLookup lookup;
 
   /// @param text the file's records, with the current notes and the RRsets of UPDATE clients
-  /// @param current the overlay so far; the base zone if the overlay is new
+  /// @param current the zone so far; the base zone if the overlay is new
   public OverlayFile(
       ZoneVersion text,
       ExportComments comments,
@@ -101,6 +101,10 @@ public final class OverlayFile {
     int type = rrset.type();
     if (!OverlayRules.isSame(type, rrset.before(), rrset.after())) {
       return true;
+    }
+    if (!current.isOverlay()) {
+      return text.updated().contains(owner, type)
+          || (!notes(text, rrset).isEmpty() && !notes(text, rrset).equals(notes(base, rrset)));
     }
     var present = DerivedData.authored(current, owner, lookup).get(type);
     boolean isInherited = OverlayRules.isInherited(current, owner, type);
