@@ -33,4 +33,9 @@ public final class SharedEntries {
     }
     copies.forEach(TestLog::announceLeader);
   }
+
+  /// An edit is acknowledged before all listeners of its entry have run.
+  public void awaitListeners() {
+    copies.forEach(TestLog::applyEntries);
+  }
 }

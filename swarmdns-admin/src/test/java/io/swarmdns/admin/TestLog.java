@@ -83,7 +83,7 @@ public final class TestLog implements ReplicatedLog {
     applyEntries();
   }
 
-  private synchronized void applyEntries() {
+  synchronized void applyEntries() {
     while (!isPaused && index + 1 < shared.entries.size()) {
       var entry = shared.entries.get((int) index + 1);
       machine.apply(entry.term(), entry.index(), entry.bytes());

@@ -162,6 +162,7 @@ final class ModelCluster implements AutoCloseable {
 
   void runJobs() throws InterruptedException {
     for (var node : nodes()) {
+      shared.logs.values().forEach(SharedEntries::awaitListeners);
       node.scheduler.runUntilIdle();
     }
   }
