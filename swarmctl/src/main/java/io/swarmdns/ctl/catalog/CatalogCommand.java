@@ -296,6 +296,10 @@ public final class CatalogCommand extends CommandGroup {
       var request = CatalogTemplateSetting.newBuilder().setName(name);
       if (!delete) {
         var given = primaries.request("");
+        if (given.getUpdateKeysCount() > 0) {
+          throw CommandFailure.usage(
+              "--forward-updates does not apply to a template; use it with swarmctl catalog follow");
+        }
         var template =
             CatalogTemplate.newBuilder()
                 .addAllAddresses(given.getAddressesList())

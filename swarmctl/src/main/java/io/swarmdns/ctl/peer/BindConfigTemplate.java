@@ -75,8 +75,10 @@ final class BindConfigTemplate implements PeerConfigTemplate {
   private static String viewAdvice(PeerParameters params) {
     return params.view().isEmpty()
         ? ""
-        : ("# On a server with views, put this into: view \"%s\" { match-clients { %s }; ... };\n"
-                + "# Begin that list with !key NAME; for the key of each other view.\n")
+        : """
+        # On a server with views, put this into: view "%s" { match-clients { %s }; ... };
+        # Begin that list with !key NAME; for the key of each other view.
+        """
             .formatted(params.view(), clients(params));
   }
 

@@ -1,6 +1,7 @@
 package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.NodeVersions;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ViewOption;
@@ -121,6 +122,9 @@ final class ZoneImportCommand extends SwarmCommand {
       }
       var text = converter.convert(file);
       privacy.requireSupport(session);
+      if (overlay) {
+        NodeVersions.requireSupport(session, "--overlay");
+      }
       var header =
           edit.header(file.zone(), file.name())
               .setMustBeNew(mustBeNew)

@@ -89,6 +89,19 @@ final class ViewApiIT {
   }
 
   @Test
+  void aFileCannotCreateAnOverlayOfAHiddenBase() throws Exception {
+    owner.expect(201, createPrivate("base.test."));
+    owner.expect(201, ApiClient.create("other.test..tenant"));
+    var tenant = ApiClient.of(cluster, node, "tenant", "--zone", "base.test..tenant");
+    var request = "PUT zones/base.test..tenant/import ; swarmdns: view tenant differences\n";
+    assertTrue(tenant.expect(422, request).contains("does not cover the base zone"));
+    owner.expect(200, request);
+    node.ctl("zone", "delete", "base.test..tenant", "--yes").mustSucceed();
+    node.ctl("zone", "delete", "other.test..tenant", "--yes").mustSucceed();
+    node.ctl("view", "delete", "tenant", "--force").mustSucceed();
+  }
+
+  @Test
   void aViewThatWouldBeIgnoredIsRejected() throws Exception {
     owner.expect(422, ApiClient.create("v.test.").replace("'kind'", "'view':'office','kind'"));
     owner.expect(201, ApiClient.create("v.test."));

@@ -137,6 +137,19 @@ final class ViewFilesIT {
     assertRefused("apply --yes --strict " + file, "zone undelete");
   }
 
+  @Test
+  void aRollbackIgnoresAnOverrideThatCameAndWent() {
+    var overlay = createOverlay("reverted.test");
+    var serial =
+        ctl("record set " + overlay + " www A 10.0.0.2")
+            .replaceAll("(?s).*rollback \\S+ (\\d+).*", "$1");
+    ctl("record reset " + overlay + " www A");
+    ctl("record set " + overlay + " late A 10.0.0.3");
+    ctl("record set reverted.test www ALIAS pinned --replace");
+    ctl("zone rollback --yes " + overlay + " " + serial);
+    assertEquals("pay=10.0.0.1 pinned=192.0.2.1", addresses(overlay));
+  }
+
   /// The fingerprints in existing files must keep their meaning.
   @Test
   void theFingerprintsAreStable() {
