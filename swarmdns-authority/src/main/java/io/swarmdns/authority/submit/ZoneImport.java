@@ -287,7 +287,14 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
       }
     }
     zone.setReplace(ZoneText.getDefaultInstance());
-    return send(job, submission(job, unmoved, zone), loaded.version());
+    var edit = submission(job, unmoved, zone);
+    var outcome = send(job, edit, loaded.version());
+    if (outcome instanceof EditOutcome.Committed && loaded.version().isPrivate()) {
+      // A new overlay inherits the privacy of its base. After a failure, OrphanCleaner adds the
+      // setting.
+      var _ = names.privacy().addSetting(edit.getAuthor(), job.zone());
+    }
+    return outcome;
   }
 
   /// Whether the change leaves the zone's data unchanged: it only assigns a serial, or sets the
