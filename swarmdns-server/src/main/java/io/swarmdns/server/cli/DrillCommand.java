@@ -24,12 +24,14 @@ public final class DrillCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     // Log to standard error, because standard output carries the results.
+    var results = System.out;
+    System.setOut(System.err);
     Logging.configure(LogSection.Level.WARN, LogSection.Format.TEXT);
     var order = DrillOrder.parseDelimitedFrom(System.in);
-    var vault = new DrillPipeVault(System.in, System.out);
+    var vault = new DrillPipeVault(System.in, results);
     for (var restored : DrillRestore.run(vault, order)) {
-      DrillStep.newBuilder().setRestored(restored).build().writeDelimitedTo(System.out);
-      System.out.flush();
+      DrillStep.newBuilder().setRestored(restored).build().writeDelimitedTo(results);
+      results.flush();
     }
     return 0;
   }
