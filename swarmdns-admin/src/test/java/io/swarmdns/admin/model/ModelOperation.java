@@ -9,7 +9,8 @@ import java.util.random.RandomGenerator;
 @SuppressWarnings("ImmutableEnumChecker") // The actions are static methods.
 enum ModelOperation {
   EDIT(6, RecordOperations::edit),
-  PATCH(8, RecordOperations::patch),
+  PATCH(6, RecordOperations::patch),
+  PATCH_ALL(2, RecordOperations::patchAll),
   UPDATE(4, RecordOperations::update),
   MERGE(2, RecordOperations::merge),
   DELETE_NAME(2, RecordOperations::deleteName),
@@ -30,8 +31,9 @@ enum ModelOperation {
   UPDATE_IN_CHILD(1, ViewOperations::updateInChild),
   TRANSFER(2, ZoneOperations::transfer),
   RELEASE(2, ZoneOperations::release),
-  DELETE(3, ZoneOperations::delete),
-  UNDELETE(4, ZoneOperations::undelete),
+  DELETE(2, ZoneOperations::delete),
+  UNDELETE(3, ZoneOperations::undelete),
+  DELETE_AND_UNDELETE(2, ZoneOperations::deleteAndUndelete),
   MOVE(3, ZoneOperations::move),
   TOGGLE_PRIVACY(3, ZoneOperations::togglePrivacy),
   TOGGLE_SIGNING(3, ZoneOperations::toggleSigning),
@@ -51,6 +53,19 @@ enum ModelOperation {
   RESTORE_ZONE(4, RestoreOperations::restoreZone),
   RESTORE_LOST_GROUP(1, RestoreOperations::restoreLostGroup),
   RESTORE_CLUSTER(2, RestoreOperations::restoreCluster);
+
+  /// The steps that give the new zones some features before the drawn operations begin.
+  static final List<ModelOperation> PREAMBLE =
+      List.of(
+          CREATE,
+          CREATE,
+          CREATE,
+          CREATE,
+          PATCH_ALL,
+          PATCH_ALL,
+          PATCH_ALL,
+          TOGGLE_SIGNING,
+          DRAW_GRANTS);
 
   private final int weight;
   final Action action;

@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
 ///
 /// @param seen receives the kinds of notes and settings that occur, and the operations that succeed
 record ModelRun(long seed, Path directory, ClusterCa authority, Set<Enum<?>> seen) {
-  private static final int STEPS = 30;
+  private static final int STEPS = 26;
 
   private record Draw(ModelOperation operation, long seed) {}
 
@@ -37,11 +37,9 @@ record ModelRun(long seed, Path directory, ClusterCa authority, Set<Enum<?>> see
     var random = new SplittableRandom(seed);
     var mixture = ModelOperation.mixture(random);
     var draws = new ArrayList<Draw>();
-    for (int i = -Model.ZONES.size(); i < STEPS; i++) {
-      draws.add(
-          new Draw(
-              i < 0 ? ModelOperation.CREATE : mixture.get(random.nextInt(mixture.size())),
-              random.nextLong()));
+    ModelOperation.PREAMBLE.forEach(operation -> draws.add(new Draw(operation, random.nextLong())));
+    for (int i = 0; i < STEPS; i++) {
+      draws.add(new Draw(mixture.get(random.nextInt(mixture.size())), random.nextLong()));
     }
     check(draws);
   }

@@ -172,7 +172,10 @@ final class RecordOperations {
   /// Sends the operation into which the HTTP API translates a PATCH.
   static void patch(Step step) {
     var id = step.zoneToEdit(_ -> true);
-    var key = key(step, id, each -> !each.isSource());
+    submit(step, id, List.of(patch(step, id, key(step, id, each -> !each.isSource()))));
+  }
+
+  private static String patch(Step step, String id, RRsetKey key) {
     var old = step.model.get(id, key);
     var rows = step.records(key);
     var off = step.oneIn(2) ? Set.of(step.pick(List.copyOf(rows))) : Set.<String>of();
@@ -211,17 +214,24 @@ final class RecordOperations {
         on.stream()
             .map(text -> isSpelled ? text.replace(ModelRRset.STANDARD, ModelRRset.SPELLED) : text)
             .toList();
-    submit(
-        step,
-        id,
-        List.of(
-            "patch {records: %s replace_comments: %s rrset {%s disabled: %s comments: %s}}"
-                .formatted(
-                    mode,
-                    hasComments,
-                    rrset(key, texts),
-                    Step.list(off),
-                    comments.stream().map("{content: '%s'}"::formatted).toList())));
+    return "patch {records: %s replace_comments: %s rrset {%s disabled: %s comments: %s}}"
+        .formatted(
+            mode,
+            hasComments,
+            rrset(key, texts),
+            Step.list(off),
+            comments.stream().map("{content: '%s'}"::formatted).toList());
+  }
+
+  /// Patches every RRset of a zone, so that later operations meet many notes.
+  static void patchAll(Step step) {
+    var id = step.zoneToEdit(_ -> true);
+    var keys =
+        Model.keys(id).stream()
+            .filter(key -> !key.isSource() && step.model.get(id, key).exists())
+            .toList();
+    step.skipIf(keys.isEmpty());
+    submit(step, id, keys.stream().map(key -> patch(step, id, key)).toList());
   }
 
   static void update(Step step) throws IOException {

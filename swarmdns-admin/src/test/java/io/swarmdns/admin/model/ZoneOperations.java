@@ -204,7 +204,10 @@ final class ZoneOperations {
   }
 
   static void undelete(Step step) {
-    var id = step.pick(Model.ZONES, step.model.deleted::containsKey);
+    undelete(step, step.pick(Model.ZONES, step.model.deleted::containsKey));
+  }
+
+  private static void undelete(Step step, String id) {
     var zone = Objects.requireNonNull(step.model.deleted.remove(id));
     step.skipIf(zone.group == ModelZone.LOST_GROUP);
     if (zone.isOverlay) {
@@ -277,6 +280,13 @@ final class ZoneOperations {
         AdminBlockingStub::setZonePrivacy,
         ZonePrivacyRequest.class,
         "origin: '%s' private: %s".formatted(id, zone.isPrivate));
+  }
+
+  static void deleteAndUndelete(Step step) throws InterruptedException {
+    var id = step.zone(zone -> !zone.isSecondary);
+    delete(step);
+    step.cluster.settle(step.model.downTarget);
+    undelete(step, id);
   }
 
   static void toggleSigning(Step step) {
