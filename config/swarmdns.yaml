@@ -604,6 +604,11 @@ geo:
   # [path, or empty for none] SWARMDNS_GEO_DATABASE
   #database: ""
 
+  # Resolvers whose EDNS Client Subnet option is used for steering. Other queries are steered by
+  # their source address. Empty: the option is never used. Use the same value on all nodes.
+  # [list of: network such as 192.0.2.0/24 or 2001:db8::/32] SWARMDNS_GEO_CLIENT_SUBNET_FROM
+  #client-subnet-from: [0.0.0.0/0, "::/0"]
+
 # Resolution of host names outside the cluster.
 alias:
   # Recursive resolvers for the targets of ALIAS records and for host names in health checks.

@@ -48,6 +48,12 @@ test("a pool's health is shown live, and a steered record follows a forced state
   await page.getByRole("dialog").getByLabel("State").selectOption("DOWN");
   await submit("Save");
   await see("forced down");
+  await click("Drain pool eu");
+  await type(/^Reason/, "new <b>disks</b>");
+  await type(/^Duration/, "30");
+  await submit("Drain");
+  await see("drained, and down");
+  await see("new <b>disks</b>");
   await look("steering");
   await page.emulateMedia({ colorScheme: "dark" });
   await page.setViewportSize({ width: 390, height: 760 });
@@ -55,6 +61,9 @@ test("a pool's health is shown live, and a steered record follows a forced state
   await see("weight 10");
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
   await page.setViewportSize({ width: 1280, height: 900 });
+  await click("End the drain of pool eu");
+  await submit("End drain");
+  assert.deepEqual((await api("GET", "pools")).drains, []);
 
   await visit("zone?name=steered.test");
   await click("Add record");
@@ -86,7 +95,8 @@ test("a pool's health is shown live, and a steered record follows a forced state
 
   const url = `https://www.example.org:${target.address().port}/`;
   const check = { url, server_name: "lb.example.org", expect_status: [204], expect_text: "ok", insecure: true };
-  const { pool } = await api("PUT", "pools/tls", { pool: { targets: [{ address: "127.0.0.1" }], check } });
+  const targets = [{ address: "192.0.2.1", check_address: "127.0.0.1" }];
+  const { pool } = await api("PUT", "pools/tls", { pool: { targets, check: { ...check, follow_redirects: true } } });
   await click("Edit pool tls");
   await submit("Save");
   assert.deepEqual((await api("GET", "pools/tls")).pool, pool, "the form preserves the options of a check");

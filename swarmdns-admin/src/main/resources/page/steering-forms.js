@@ -2,7 +2,7 @@
 
 import { convert, get, me, query, seesAll, send } from "./api.js";
 import { choice, dialog, field, h, news, put, STAY_OPEN } from "./dom.js";
-import { bare, items } from "./words.js";
+import { bare, items, when } from "./words.js";
 
 export const MODES = {
   ALL: "All healthy targets",
@@ -64,13 +64,13 @@ function edit(kind, old, fields, read, done) {
     old ? "Save" : "Create",
     async (values) => {
       const id = old ?? { name: values.name.trim(), zone: values.zone.trim() && (await absolute(values.zone)) };
-      await send("PUT", path(kind, id), {
+      const reply = await send("PUT", path(kind, id), {
         [kind]: read(values),
         mode: old ? "REPLACE_ONLY" : "CREATE_ONLY",
         expected: old,
         change_types: Boolean(values.change_types),
       });
-      await done();
+      await done(reply);
     },
   );
 }
@@ -94,6 +94,7 @@ function checkFields(check = {}) {
         field("TLS server name (SNI)", "sni", { value: check.server_name, placeholder: "the URL's host" }),
       ),
       checkbox("Accept any certificate", "insecure", check.insecure),
+      checkbox("Follow redirects on the same target", "redirects", check.follow_redirects),
     ),
   ];
 }
@@ -109,14 +110,15 @@ const readCheck = (values) => ({
   user_agent: values.agent.trim(),
   server_name: values.sni.trim(),
   insecure: Boolean(values.insecure),
+  follow_redirects: Boolean(values.redirects),
 });
 
-/** A target keeps its forced state. */
+/** A target keeps its forced state and its check address. */
 function readTarget(line, old) {
   const [, address, weight] = line.match(/^([^\s=]+)(?:[\s=]+(\d+))?$/) ?? [];
   if (!address) throw new Error(`"${line}" is not a target. Enter an address or a host name, and optionally a weight.`);
-  const state = old?.targets.find((target) => bare(target.address) === bare(address).toLowerCase())?.state;
-  return { address, weight, state };
+  const known = old?.targets.find((target) => bare(target.address) === bare(address).toLowerCase());
+  return { ...known, address, weight };
 }
 
 export function editPool(old, done) {
@@ -172,7 +174,30 @@ export function setState(pool, target, done) {
   );
 }
 
-const explanation = ({ zone, view, skipped, owner, record, location, rule, match, scope, pools, warnings }) => [
+/** @param name the name of a pool, or an address */
+export function drain(name, zone, done) {
+  const help = "An address is drained in every pool. Resolvers keep their answers for the TTL.";
+  const fields = [
+    field("Reason", "reason", { required: true, maxlength: 200, help }),
+    field("Duration in minutes", "minutes", { type: "number", min: 1, placeholder: "until it is ended" }),
+  ];
+  dialog(`Drain ${name}`, fields, "Drain", ({ reason, minutes }) =>
+    send("POST", `drain${query({ zone })}`, { targets: [name], reason, duration_seconds: minutes * 60 }).then(done),
+  );
+}
+
+export function undrain({ pool, address, zone, node, reason }, done) {
+  dialog(`End the drain of ${pool || address}`, h("p", `The reason was: ${reason}`), "End drain", () =>
+    send("POST", `undrain${query({ zone })}`, { targets: [pool || address], this_node: Boolean(node) }).then(done),
+  );
+}
+
+const aliasState = ({ target, addresses, error, error_since_millis }) => [
+  h("p", `ALIAS of ${bare(target)}, with ${addresses.join(", ") || "no addresses"}.`),
+  error && news([`The lookup began to fail ${when(error_since_millis)}: ${error}`], "wrong"),
+];
+
+const explanation = ({ alias, zone, view, skipped, owner, record, location, rule, match, scope, pools, warnings }) => [
   h("p", `Zone ${bare(zone)} answers in ${view ? `view ${view}` : "the default view"}.`),
   skipped.map((reason) => h("p", reason)),
   owner
@@ -181,6 +206,7 @@ const explanation = ({ zone, view, skipped, owner, record, location, rule, match
         h("p", `Rule ${rule} applies: ${match}. ${location && `Client location: ${location}. `}ECS scope: /${scope}.`),
       ]
     : h("p", "The name is not steered."),
+  alias && aliasState(alias),
   news(warnings),
   pools.map(({ name, reason, targets }) => [
     h("p", h("b", `Pool ${name}`), `: ${reason}`),

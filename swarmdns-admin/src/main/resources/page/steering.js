@@ -3,7 +3,7 @@
 import { events, get, mayEdit, subscribe } from "./api.js";
 import { obstacle } from "./banner.js";
 import { button, dot, h, heading, news, table, update } from "./dom.js";
-import { editPolicy, editPool, explain, MODES, remove, setState } from "./steering-forms.js";
+import { drain, editPolicy, editPool, explain, MODES, remove, setState, undrain } from "./steering-forms.js";
 import { bare, count, ttl, when } from "./words.js";
 
 const POOLS_SHOWN = 50;
@@ -14,15 +14,17 @@ const REDRAW_MILLIS = 15_000;
 const label = ({ name, zone }) => (zone ? `${name} of ${bare(zone)}` : name);
 const isDown = ({ up, pending }) => !up && !pending;
 
-function verdict(pools) {
+function verdict(pools, drains) {
   const targets = pools.flatMap((pool) => pool.targets);
   const down = targets.filter(isDown).length;
   if (targets.length === 0) return "No pools yet";
   if (down > 0) return `${down} of ${count(targets.length, "target")} ${down === 1 ? "is" : "are"} down`;
+  if (drains.length > 0) return `${count(drains.length, "drain")} in effect`;
   return targets.some(({ pending }) => pending) ? "Waiting for the first health checks" : "All targets are up";
 }
 
 function state(target, status) {
+  if (status.drained) return [dot("waits"), isDown(status) ? "drained, and down" : "drained"];
   if (target.state !== "AUTO") return [dot("waits"), `forced ${target.state.toLowerCase()}`];
   if (status.pending) return [dot("waits"), "no result yet"];
   const since = status.since_millis > 0 && h("span.soft", ` (changed ${when(status.since_millis)})`);
@@ -48,8 +50,11 @@ const summary = ({ mode, min_healthy }, check) => [
 class SteeringView {
   #pools = [];
   #policies = [];
+  #drains = [];
   #eventCount = 0;
   #title = heading();
+  #warnings = h("div");
+  #drainPanel = h("div.panel");
   #poolPanels = h("div.panel");
   #policyPanel = h("div.panel");
   #filter = h("input.field", {
@@ -60,10 +65,11 @@ class SteeringView {
   });
 
   /** Discards the responses if an event overtakes them. Any later change causes another event. */
-  reload = async () => {
+  reload = async (reply) => {
+    update(this.#warnings, news(reply?.warnings ?? []));
     const eventCount = this.#eventCount;
-    const [{ pools }, { policies }] = await Promise.all([get("pools"), get("steering-policies")]);
-    if (eventCount === this.#eventCount) this.#show({ pools, policies });
+    const [{ pools, drains }, { policies }] = await Promise.all([get("pools"), get("steering-policies")]);
+    if (eventCount === this.#eventCount) this.#show({ pools, policies, drains });
   };
 
   onEvent = ({ detail }) => {
@@ -71,7 +77,8 @@ class SteeringView {
     this.#show(detail);
   };
 
-  #show({ pools, policies }) {
+  #show({ pools, policies, drains }) {
+    this.#drains = drains;
     this.#pools = pools;
     this.#policies = policies;
     this.draw();
@@ -85,7 +92,12 @@ class SteeringView {
     // Pools keep their places when their health changes, unless a failed pool would not be shown.
     if (pools.length > POOLS_SHOWN) pools.sort((a, b) => b.targets.some(isDown) - a.targets.some(isDown));
     this.#filter.hidden = !text && this.#pools.length < 5;
-    update(this.#title, obstacle.isUnknown ? "The state of the targets is unknown" : verdict(this.#pools));
+    update(
+      this.#title,
+      obstacle.isUnknown ? "The state of the targets is unknown" : verdict(this.#pools, this.#drains),
+    );
+    this.#drainPanel.hidden = this.#drains.length === 0;
+    update(this.#drainPanel, this.#drainTable());
     this.#poolPanels.classList.toggle("outdated", Boolean(obstacle.isUnknown));
     update(
       this.#poolPanels,
@@ -111,24 +123,52 @@ class SteeringView {
     );
   }
 
+  #drainButton(name, pool, description) {
+    return mayEdit() && button("Drain", () => drain(name, pool.zone, this.reload), "bare", `Drain ${description}`);
+  }
+
+  #drainTable() {
+    const rows = this.#drains.map((each) => {
+      const name = label({ name: each.pool ? `pool ${each.pool}` : each.address, zone: each.zone });
+      return [
+        [name, each.node && h("span.soft", ` only at ${each.node}`)],
+        each.reason,
+        `${when(each.since_millis)} by ${each.author}`,
+        each.until_millis > 0 ? `until ${new Date(Number(each.until_millis)).toLocaleString()}` : "until it is ended",
+        mayEdit() && button("End drain", () => undrain(each, this.reload), "bare", `End the drain of ${name}`),
+      ];
+    });
+    return h(
+      "section",
+      h("h2", "Drains"),
+      table(["Drained.name", "Reason", "Started", "Duration", ".actions"], rows, "stacked"),
+    );
+  }
+
   #pool({ pool, targets, effective_check }) {
     const rows = pool.targets.map((target, i) => [
       [h("code", target.address), (target.weight ?? 1) !== 1 && h("span.soft.weight", ` weight ${target.weight}`)],
       target.weight ?? 1,
       state(target, targets[i]),
       targets[i].results.length > 0 ? targets[i].results.map(result) : targets[i].last_error,
-      mayEdit() &&
+      mayEdit() && [
+        this.#drainButton(target.address, pool, `${target.address} of ${label(pool)}`),
         button(
           "Set state",
           () => setState(pool, target, this.reload),
           "bare",
           `Set state of ${target.address} in ${label(pool)}`,
         ),
+      ],
     ]);
     const actions = this.#actions("pool", pool, editPool, () => this.#pools.map((info) => info.pool));
     return h(
       "section.panel.pool",
-      h("div.title", h("h2", `Pool ${label(pool)}`), h("div.push", actions)),
+      h(
+        "div.title",
+        h("h2", `Pool ${label(pool)}`),
+        h("div.push", this.#drainButton(pool.name, pool, `pool ${label(pool)}`), actions),
+      ),
       h("p.help", summary(pool, effective_check)),
       targets.every(isDown) &&
         news(["All targets are down. They are served anyway, unless a policy provides another pool."], "wrong"),
@@ -160,7 +200,14 @@ class SteeringView {
       button("Explain an answer", explain),
       mayEdit() && button("New pool", () => editPool(undefined, this.reload), "main"),
     );
-    return [h("div.head", this.#title, actions), h("div.tools", this.#filter), this.#poolPanels, this.#policyPanel];
+    return [
+      h("div.head", this.#title, actions),
+      h("div.tools", this.#filter),
+      this.#warnings,
+      this.#drainPanel,
+      this.#poolPanels,
+      this.#policyPanel,
+    ];
   }
 }
 

@@ -46,7 +46,9 @@ final class CommandSuggestions {
       pool: pools healthcheck health-check health-checks monitor
       pool create: pool-add pool-new
       pool set: pool-update pool-edit pool-add-target pool-remove-target pool-weight
-      pool force: pool-up pool-down pool-auto pool-drain pool-disable pool-enable pool-state
+      pool force: pool-up pool-down pool-auto pool-state
+      pool drain: pool-disable pool-maintenance maintenance
+      pool undrain: pool-enable pool-resume
       pool show: pool-status pool-health
       pool delete: pool-remove
       steering: steer geo geoip geodns gslb failover

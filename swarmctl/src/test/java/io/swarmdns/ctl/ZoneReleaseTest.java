@@ -95,6 +95,10 @@ class ZoneReleaseTest {
     public void exportZone(ExportRequest request, StreamObserver<TextPiece> to) {
       boolean hasAlias = request.getOrigin().equals("differs.");
       var text = hasAlias ? "a.differs. 60 IN TYPE65401 \\# 3 016100\n" : "";
+      text +=
+          request.getOrigin().equals("script.")
+              ? "a.script. 60 IN TYPE65402 \\# 6 000103782829\n"
+              : "";
       respond(to, TextPiece.newBuilder().setText(text).build());
     }
 
@@ -205,5 +209,13 @@ class ZoneReleaseTest {
     assertEquals(3, failed.code());
     assertContains(failed.out(), "\"same\":true", "\"problems\":[\"no response\"]}\n");
     assertEquals(2, cli.run("zone", "compare", "file").code());
+  }
+
+  @Test
+  void aZoneWithAnUnconvertibleRecordIsNotReleased() {
+    var run = cli.run("zone", "release", "--convert-powerdns", "script");
+    assertEquals(3, run.code(), run.err());
+    assertContains(run.err(), "script. was not released", "x() is not supported");
+    assertEquals(List.of(), node.released);
   }
 }

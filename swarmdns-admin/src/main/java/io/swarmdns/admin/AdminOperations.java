@@ -32,6 +32,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.ApiKeys;
 import io.swarmdns.admin.rpc.OperationTable;
 import io.swarmdns.admin.rpc.ZoneRouting;
+import io.swarmdns.admin.steer.DrainHandler;
 import io.swarmdns.admin.steer.ExplainHandler;
 import io.swarmdns.admin.steer.SteeringHandler;
 import io.swarmdns.admin.steer.SteeringUsesHandler;
@@ -276,6 +277,11 @@ record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRe
     rows.unary(AdminGrpc.getApplySteeringMethod(), EDIT, steering::apply);
     rows.unary(AdminGrpc.getGetSteeringUsesMethod(), READ, (_, request) -> uses.find(request))
         .forwardable();
+    var drains = new DrainHandler(context);
+    rows.unary(AdminGrpc.getDrainTargetsMethod(), EDIT, drains::drain)
+        .catchUpIf(request -> !request.getThisNode());
+    rows.unary(AdminGrpc.getUndrainTargetsMethod(), EDIT, drains::undrain)
+        .catchUpIf(request -> !request.getThisNode());
     var explanations = new ExplainHandler(context);
     rows.unary(
             AdminGrpc.getExplainSteeringMethod(),

@@ -23,6 +23,8 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.AdminContext.IssuerStore;
 import io.swarmdns.admin.rpc.GossipNodeState;
 import io.swarmdns.admin.rpc.LocalNodeInfo;
+import io.swarmdns.admin.rpc.SteeringState;
+import io.swarmdns.authority.alias.AliasJob;
 import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.SystemSockets;
@@ -53,6 +55,8 @@ import io.swarmdns.cluster.audit.AuditLogger;
 import io.swarmdns.cluster.audit.AuditRecorder;
 import io.swarmdns.cluster.backup.BackupSigners;
 import io.swarmdns.cluster.backup.ReachableVaults;
+import io.swarmdns.cluster.health.NodeDrains;
+import io.swarmdns.cluster.health.PoolReport;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.gossip.identity.ClockSkew;
@@ -135,6 +139,7 @@ public final class TestNode implements AutoCloseable {
   public final AdminService service;
   public final ZoneKeyGenerator zoneKeys;
   public final AdminContext context;
+  public volatile Optional<AliasJob> aliases = Optional.empty();
   final ClusterCa authority;
 
   /// The issuing key and certificate that were most recently installed on this node.
@@ -256,6 +261,9 @@ public final class TestNode implements AutoCloseable {
     var rrsets =
         new RRsetClient(
             new DnsClient(TransferLimits.SMALL, new SystemSockets(List.of()), clock, random));
+    var served = new ServedZones(store);
+    var drains = new NodeDrains(directory.resolve("drains"), served.steering().health());
+    drains.follow(state);
     context =
         new AdminContext(
             name,
@@ -305,8 +313,13 @@ public final class TestNode implements AutoCloseable {
             secondaries(),
             events.scheduler()::status,
             new NoChecks(),
+            new SteeringState(
+                drains,
+                List::of,
+                () -> PoolReport.of(List.of(), _ -> Optional.empty()),
+                () -> aliases),
             new AddressGuard(List.of(), _ -> false),
-            new ServedZones(store),
+            served,
             workers,
             timer,
             clock,

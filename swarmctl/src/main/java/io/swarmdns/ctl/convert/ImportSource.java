@@ -2,8 +2,10 @@ package io.swarmdns.ctl.convert;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.ctl.command.TextFileDecoder;
+import io.swarmdns.proto.SteeringDefinitions;
 import io.swarmdns.system.ByteOrderMark;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.Problems;
 import io.swarmdns.zone.text.RecordSink;
 import io.swarmdns.zone.text.SourceFile;
@@ -116,15 +118,19 @@ public final class ImportSource {
   ///
   /// @param directories the directories from which `$INCLUDE` may read
   List<SourceFile> read(
-      DomainName origin,
+      ZoneId zone,
       List<Path> directories,
       Consumer<ImportedRecord> records,
+      SteeringDefinitions.Builder steering,
       Problems problems)
       throws IOException {
+    var origin = zone.origin();
     var text = new TextSource(name, BYTES_MAX, this::open);
     if (format == TextFormat.ROUTE_53) {
       try (var in = open()) {
-        new Route53Reader(name, records, problems).read(in);
+        var routing = new Route53Routing(name, zone, records, steering, problems);
+        new Route53Reader(name, records, routing, problems).read(in);
+        routing.convert();
       }
     } else if (format == TextFormat.TINYDNS) {
       long serial = Files.getLastModifiedTime(path).toInstant().getEpochSecond();

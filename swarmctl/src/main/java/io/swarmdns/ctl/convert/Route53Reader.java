@@ -12,6 +12,7 @@ import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.MalformedJsonException;
 import io.swarmdns.zone.name.AsciiNames;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.steer.Target;
 import io.swarmdns.zone.text.Problems;
 import java.io.EOFException;
 import java.io.IOException;
@@ -26,25 +27,39 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Reads the output of `aws route53 list-resource-record-sets`, or only its array of record sets.
-/// Aliases of type A and AAAA become ALIAS records. Other aliases and routing policies are errors.
+/// Aliases of type A and AAAA become ALIAS records. Other aliases are errors.
 ///
 /// @param file the file's name in messages
 /// @param aliases the owner and target of each alias that has been read, because the A and AAAA
 ///   aliases of a name become one record
 record Route53Reader(
-    String file, Consumer<ImportedRecord> records, Problems problems, Set<List<Object>> aliases) {
+    String file,
+    Consumer<ImportedRecord> records,
+    Route53Routing routing,
+    Problems problems,
+    Set<List<Object>> aliases) {
   /// Route 53 exports no TTL for an alias. Its load balancers use this TTL.
   private static final String ALIAS_TTL = "60";
 
   private static final Set<String> SIMPLE_FIELDS =
       Set.of("Name", "Type", "TTL", "ResourceRecords", "AliasTarget");
+  private static final Set<String> ROUTING_FIELDS =
+      Set.of(
+          "SetIdentifier",
+          "Weight",
+          "Failover",
+          "GeoLocation",
+          "MultiValueAnswer",
+          "HealthCheckId");
   private static final Pattern ESCAPE = Pattern.compile("\\\\(?:([0-3][0-7]{2})|.)");
   private static final Pattern LINE = Pattern.compile(" at line (\\d+)");
 
-  Route53Reader(String file, Consumer<ImportedRecord> records, Problems problems) {
-    this(file, records, problems, new HashSet<>());
+  Route53Reader(
+      String file, Consumer<ImportedRecord> records, Route53Routing routing, Problems problems) {
+    this(file, records, routing, problems, new HashSet<>());
   }
 
   void read(InputStream in) throws IOException {
@@ -114,15 +129,22 @@ record Route53Reader(
   private void readRecordSet(JsonObject set, int line) {
     var owner = DomainName.parse(AsciiNames.of(withDecimalEscapes(text(set, "Name"))));
     var type = text(set, "Type");
-    var others = set.keySet().stream().filter(key -> !SIMPLE_FIELDS.contains(key)).toList();
+    var others =
+        set.keySet().stream()
+            .filter(key ->
+                !SIMPLE_FIELDS.contains(key)
+                    && !(set.has("SetIdentifier") && ROUTING_FIELDS.contains(key)))
+            .toList();
     if (!others.isEmpty()) {
       problems.error(
           file,
           line,
-          "%s %s has a routing policy or other unsupported fields: %s"
+          "%s %s has an unsupported routing policy or other unsupported fields: %s"
               .formatted(owner, type, String.join(", ", others)),
           "keep the record sets that all clients should receive, and remove these fields;"
               + " to recreate the policy, see swarmctl steering create --help");
+    } else if (set.has("SetIdentifier")) {
+      routing.add(owner, routed(set, type, line));
     } else if (set.has("AliasTarget")) {
       readAlias(owner, type, withDecimalEscapes(text(set.get("AliasTarget"), "DNSName")), line);
     } else if (set.get("ResourceRecords") instanceof JsonArray values && !values.isEmpty()) {
@@ -133,6 +155,66 @@ record Route53Reader(
     } else {
       problems.error(file, line, owner + " " + type + " has no ResourceRecords", "");
     }
+  }
+
+  private static Route53Routing.RecordSet routed(JsonObject set, String type, int line) {
+    if (!Set.of("A", "AAAA", "CNAME").contains(type)) {
+      throw new IllegalArgumentException(
+          "only A, AAAA and CNAME records can be steered, not "
+              + type
+              + "; keep one record set, and remove its routing fields");
+    }
+    var alias = set.get("AliasTarget");
+    var values =
+        alias != null
+            ? List.of(text(alias, "DNSName"))
+            : set.get("ResourceRecords") instanceof JsonArray array && !array.isEmpty()
+                ? array.asList().stream().map(value -> text(value, "Value")).toList()
+                : List.of(text(set, "ResourceRecords"));
+    boolean evaluates =
+        alias instanceof JsonObject target
+            && new JsonPrimitive(true).equals(target.get("EvaluateTargetHealth"));
+    var check =
+        set.has("HealthCheckId")
+            ? "health check " + text(set, "HealthCheckId")
+            : evaluates ? "EvaluateTargetHealth" : "";
+    int weight = set.has("Weight") ? number(text(set, "Weight")) : 1;
+    var policy =
+        Stream.of("Weight", "Failover", "GeoLocation").filter(set::has).findFirst().orElse("");
+    var role =
+        switch (policy) {
+          case "GeoLocation" -> location(set.get(policy));
+          case "Failover" -> text(set, policy).toLowerCase(Locale.ROOT);
+          default -> weight > 0 ? "primary" : "secondary";
+        };
+    return new Route53Routing.RecordSet(
+        line,
+        policy,
+        role,
+        Math.max(1, weight),
+        number(alias == null ? text(set, "TTL") : ALIAS_TTL),
+        values.stream().map(Target::new).toList(),
+        alias != null && !type.equals("CNAME"),
+        check);
+  }
+
+  private static int number(String text) {
+    if (!text.matches("\\d{1,9}")) {
+      throw new IllegalArgumentException("expected a TTL or a weight, found '" + text + "'");
+    }
+    return Integer.parseInt(text);
+  }
+
+  private static String location(JsonElement place) {
+    var keys = place.getAsJsonObject().keySet();
+    if (keys.contains("ContinentCode")) {
+      return "continent=" + text(place, "ContinentCode");
+    }
+    var country = text(place, "CountryCode");
+    if (keys.contains("SubdivisionCode")) {
+      return "subdivision=" + country + "-" + text(place, "SubdivisionCode");
+    }
+    return country.equals("*") ? "default" : "country=" + country;
   }
 
   private void readAlias(DomainName owner, String type, String target, int line) {

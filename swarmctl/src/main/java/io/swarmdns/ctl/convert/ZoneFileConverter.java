@@ -5,6 +5,7 @@ import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.Operations;
+import io.swarmdns.proto.SteeringDefinitions;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.DomainName;
@@ -43,6 +44,7 @@ public final class ZoneFileConverter implements AutoCloseable {
   private final List<Path> includeDirectories;
   private final List<Path> temporaryFiles = new ArrayList<>();
   private final Set<Path> includedFiles = new HashSet<>();
+  private final SteeringDefinitions.Builder steering = SteeringDefinitions.newBuilder();
   private boolean changesViews;
 
   /// @param includeDirectories further directories from which all files may include other files
@@ -194,6 +196,11 @@ public final class ZoneFileConverter implements AutoCloseable {
     return result(operations.build(), file, problems);
   }
 
+  /// Returns the pools and policies that the converted files need.
+  public SteeringDefinitions steering() {
+    return steering.build();
+  }
+
   /// Returns whether any of the converted files includes this file.
   public boolean isIncluded(Path file) {
     return includedFiles.contains(file.toAbsolutePath().normalize());
@@ -204,7 +211,7 @@ public final class ZoneFileConverter implements AutoCloseable {
       throws IOException {
     var directories =
         Stream.concat(file.directories().stream(), includeDirectories.stream()).toList();
-    for (var included : source.read(origin(file), directories, records, problems)) {
+    for (var included : source.read(id(file), directories, records, steering, problems)) {
       includedFiles.add(included.path().toAbsolutePath().normalize());
     }
     if (changesViews) {

@@ -30,7 +30,7 @@ public final class EditRunner implements EditSubmitter.Listener {
   private final String file;
   private final Set<String> reportedNodes = new HashSet<>();
   private int retries;
-  private boolean warned;
+  private final Set<Object> warned = new HashSet<>();
   private boolean changedNothing;
   private Refused.Kind refusal = Refused.Kind.KIND_UNSPECIFIED;
   private String bulkZone = "";
@@ -107,6 +107,9 @@ public final class EditRunner implements EditSubmitter.Listener {
     var messages = ofBatch.map(BatchResult::getProgressList).orElse(List.of());
     for (var message : messages) {
       session.warn(message.getImporting().getWarning());
+      if (call instanceof ChangesetCall) { // The preview of an import has shown its warnings.
+        session.warn(message.getImporting().getWarningsList(), "");
+      }
       if (message.hasCommitted()) {
         committed(message.getCommitted());
         return new SubmissionResult.Done(
@@ -184,11 +187,10 @@ public final class EditRunner implements EditSubmitter.Listener {
 
   @Override
   public void importing(ImportProgress progress) {
-    if (!warned && (!progress.getWarning().isEmpty() || progress.getWarningsCount() > 0)) {
-      warned = true;
+    if (warned.add(progress.getWarning())) {
       session.warn(progress.getWarning());
-      session.warn(progress.getWarningsList(), file);
     }
+    session.warn(progress.getWarningsList().stream().filter(warned::add).toList(), file);
     if (session.isJson() || !session.terminal().isTerminal()) {
       return;
     }

@@ -165,7 +165,7 @@ public final class RecordCommand extends CommandGroup {
         names = REPLACE,
         description =
             "In the same change, delete the name's A, AAAA, CNAME, POOL, STEER, ALIAS and LUA"
-                + " records that cannot coexist with the new records.")
+                + " records that compete with the new records. Without --ttl, their lowest TTL is kept.")
     private boolean replaces;
 
     private RRsetText wanted = RRsetText.getDefaultInstance();
@@ -176,7 +176,20 @@ public final class RecordCommand extends CommandGroup {
       wanted = set.getSet();
       var operations = new ArrayList<Operation>();
       if (replaces) {
-        for (var old : AnswerConflicts.of(wanted, existing.rrsets(""))) {
+        var replaced = AnswerConflicts.of(wanted, existing.rrsets(""));
+        if (!wanted.hasTtlSeconds() && !replaced.isEmpty()) {
+          set =
+              set.toBuilder()
+                  .setSet(
+                      wanted.toBuilder()
+                          .setTtlSeconds(
+                              replaced.stream()
+                                  .mapToInt(RRsetText::getTtlSeconds)
+                                  .min()
+                                  .orElseThrow()))
+                  .build();
+        }
+        for (var old : replaced) {
           var key = RRsetKey.newBuilder().setOwner(old.getOwner()).setType(old.getType());
           operations.add(Operation.newBuilder().setRemoveRrset(key).build());
         }

@@ -131,7 +131,17 @@ public final class ExplainCommand extends SwarmCommand {
   }
 
   private static Columns<SteeringExplanation> columns(SteeringExplanation result) {
-    return result.getOwner().isEmpty() ? SUMMARY : STEERING;
+    var columns = result.getOwner().isEmpty() ? SUMMARY : STEERING;
+    return result.hasAlias()
+        ? columns
+            .with("ALIAS TARGET", "alias_target", it -> it.getAlias().getTarget())
+            .with("ADDRESSES", "addresses", it -> List.copyOf(it.getAlias().getAddressesList()))
+            .with("LAST ERROR", "last_error", it -> Cells.orNull(it.getAlias().getError()))
+            .with(
+                "FAILING SINCE",
+                "failing_since",
+                it -> Cells.time(it.getAlias().getErrorSinceMillis()))
+        : columns;
   }
 
   private static void print(CommandSession session, Pool pool) {

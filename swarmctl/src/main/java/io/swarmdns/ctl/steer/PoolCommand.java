@@ -37,7 +37,14 @@ public final class PoolCommand extends CommandGroup {
   @Override
   public List<AnnotatedElement> commands() {
     return List.of(
-        Create.class, method("list"), method("show"), Change.class, Force.class, method("delete"));
+        Create.class,
+        method("list"),
+        method("show"),
+        Change.class,
+        DrainCommand.Drain.class,
+        DrainCommand.Undrain.class,
+        Force.class,
+        method("delete"));
   }
 
   @Command(
@@ -45,7 +52,7 @@ public final class PoolCommand extends CommandGroup {
       description = "Creates a pool and starts its health checks.",
       footer = {
         "",
-        "A target with a health check is served after its first successful check. If all targets"
+        "A target without a check result is served only if too few others are up. If all targets"
             + " are down, all are served. To use the pool, add a POOL record or name the pool in"
             + " a steering policy.",
         "",
@@ -63,6 +70,7 @@ public final class PoolCommand extends CommandGroup {
     protected ExitCode run(CommandSession session) throws InterruptedException {
       var pool = PoolSpec.newBuilder().setName(name.get().getName()).setZone(name.get().getZone());
       options.applyTo(session, pool);
+      options.applyCheckAddresses(session, pool);
       if (pool.getTargetsCount() == 0) {
         throw CommandFailure.usage("a pool needs at least one target: add --target ADDRESS");
       }
@@ -92,7 +100,8 @@ public final class PoolCommand extends CommandGroup {
 
   @Command(
       name = "show",
-      description = "Shows a pool, and each target's state per region with the last error.",
+      description =
+          "Shows a pool with its drains, each target's state per region, and recent transitions.",
       footer = {"", "Example:", "  swarmctl pool show eu"})
   void show(@Mixin NameArgument name) throws InterruptedException {
     print(session, session.cluster().call(admin -> admin.getPool(name.get())));
@@ -142,6 +151,7 @@ public final class PoolCommand extends CommandGroup {
       options.applyTo(session, pool);
       removed.forEach(target -> remove(pool, PoolOptions.address(target)));
       added.forEach(target -> add(pool, PoolOptions.target(target, before.getTargetsList())));
+      options.applyCheckAddresses(session, pool);
       if (pool.build().equals(before)) {
         session.warn("the options do not change the pool");
       }
@@ -181,7 +191,7 @@ public final class PoolCommand extends CommandGroup {
       description = "Forces a target up or down, or returns it to the control of the health check.",
       footer = {
         "",
-        "Use this command for maintenance, or from an external monitor.",
+        "Use this command from an external monitor. For maintenance, see swarmctl pool drain.",
         "",
         "Examples:",
         "  swarmctl pool force eu 192.0.2.1 down",

@@ -1,14 +1,17 @@
 package io.swarmdns.ctl.steer;
 
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.NodeVersions;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.CheckSpec;
 import io.swarmdns.proto.PoolSpec;
 import io.swarmdns.proto.TargetSpec;
 import io.swarmdns.zone.steer.Target;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -110,6 +113,20 @@ final class PoolOptions {
       description = "Do not verify the targets' TLS certificates.")
   private @Nullable Boolean insecure;
 
+  @Option(
+      names = "--follow-redirects",
+      negatable = true,
+      description = "Follow HTTP redirects, always on the same target.")
+  private @Nullable Boolean followsRedirects;
+
+  @Option(
+      names = "--check-address",
+      paramLabel = "TARGET=ADDRESS",
+      split = ",",
+      description =
+          "Probe another address or host name instead of a target. An empty ADDRESS undoes this.")
+  private Map<String, String> checkAddresses = new LinkedHashMap<>();
+
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command = CommandSpec.create();
 
@@ -134,6 +151,31 @@ final class PoolOptions {
     }
   }
 
+  /// Call this last, when the targets are complete.
+  void applyCheckAddresses(CommandSession session, PoolSpec.Builder pool)
+      throws InterruptedException {
+    checkAddresses.forEach((served, checked) ->
+        pool.getTargetsBuilderList().stream()
+            .filter(target -> target.getAddress().equals(address(served)))
+            .findFirst()
+            .orElseThrow(
+                () -> CommandFailure.usage("--check-address: the pool has no target " + served))
+            .setCheckAddress(checked.isEmpty() ? "" : address(checked)));
+    requireSupport(session, List.of(pool.build()));
+  }
+
+  /// An older node would ignore these fields.
+  static void requireSupport(CommandSession session, List<PoolSpec> pools)
+      throws InterruptedException {
+    if (pools.stream()
+        .anyMatch(pool ->
+            pool.getCheck().getFollowRedirects()
+                || pool.getTargetsList().stream()
+                    .anyMatch(target -> !target.getCheckAddress().isEmpty()))) {
+      NodeVersions.requireSupport(session, "follow-redirects or check-address");
+    }
+  }
+
   private CheckSpec check(CheckSpec.Builder check) {
     Optional.ofNullable(url).ifPresent(check::setUrl);
     millis("--interval", interval).ifPresent(check::setIntervalMillis);
@@ -146,6 +188,7 @@ final class PoolOptions {
     Optional.ofNullable(text).ifPresent(check::setExpectText);
     Optional.ofNullable(userAgent).ifPresent(check::setUserAgent);
     Optional.ofNullable(serverName).ifPresent(check::setServerName);
+    Optional.ofNullable(followsRedirects).ifPresent(check::setFollowRedirects);
     Optional.ofNullable(insecure).ifPresent(check::setInsecure);
     return check.build();
   }
@@ -165,7 +208,8 @@ final class PoolOptions {
     }
   }
 
-  /// Parses `TARGET[=WEIGHT]`. A target that is among `before` keeps its forced state.
+  /// Parses `TARGET[=WEIGHT]`. A target that is among `before` keeps its forced state and check
+  /// address.
   static TargetSpec target(String argument, List<TargetSpec> before) {
     var parts = argument.split("=", 2);
     var target = TargetSpec.newBuilder().setAddress(address(parts[0]));
@@ -178,7 +222,7 @@ final class PoolOptions {
     }
     before.stream()
         .filter(old -> old.getAddress().equals(target.getAddress()))
-        .forEach(old -> target.setState(old.getState()));
+        .forEach(old -> target.setState(old.getState()).setCheckAddress(old.getCheckAddress()));
     return target.build();
   }
 

@@ -10,6 +10,7 @@ import io.swarmdns.proto.PoolInfo;
 import io.swarmdns.proto.PoolSpec;
 import io.swarmdns.proto.TargetSpec;
 import io.swarmdns.proto.TargetStatus;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -18,6 +19,8 @@ final class PoolView {
   private static final String PENDING = "pending";
 
   private record Row(PoolSpec pool, TargetSpec target, TargetStatus status) {}
+
+  private record TransitionRow(String target, TargetStatus.Transition transition) {}
 
   private record RegionRow(String target, TargetStatus.Result result) {}
 
@@ -40,9 +43,12 @@ final class PoolView {
           .with("EXPECTED TEXT", "expect_text", check -> Cells.orNull(check.getExpectText()))
           .with("USER-AGENT", "user_agent", check -> Cells.orNull(check.getUserAgent()))
           .with("SERVER NAME", "server_name", check -> Cells.orNull(check.getServerName()))
-          .with("SKIP VERIFICATION", "insecure", CheckSpec::getInsecure);
+          .with("SKIP VERIFICATION", "insecure", CheckSpec::getInsecure)
+          .with("FOLLOW REDIRECTS", "follow_redirects", CheckSpec::getFollowRedirects);
 
-  private static final Columns<Row> TARGET = withTarget(Columns.none());
+  private static final Columns<Row> TARGET =
+      withTarget(Columns.none())
+          .with("CHECKED AT", "check_address", row -> Cells.orNull(row.target.getCheckAddress()));
 
   private static final Columns<Row> LIST =
       withTarget(
@@ -64,6 +70,13 @@ final class PoolView {
           .withDetail("AGE", "age_millis", row -> row.result.getAgeMillis())
           .with("LAST ERROR", "last_error", row -> Cells.orNull(row.result.getLastError()));
 
+  private static final Columns<TransitionRow> TRANSITION =
+      Columns.<TransitionRow>none()
+          .with("TIME", "time", row -> Cells.time(row.transition.getTimeMillis()))
+          .withTableOnly("TARGET", TransitionRow::target)
+          .with("BECAME", "state", row -> upOrDown(row.transition.getUp()))
+          .with("ERROR", "error", row -> Cells.orNull(row.transition.getError()));
+
   private PoolView() {}
 
   private static Columns<Row> withTarget(Columns<Row> columns) {
@@ -75,6 +88,7 @@ final class PoolView {
             "state",
             row -> row.status.getPending() ? PENDING : upOrDown(row.status.getUp()))
         .with("FORCED", "forced", row -> row.target.getState() != TargetSpec.State.AUTO)
+        .with("DRAINED", "drained", row -> row.status.getDrained())
         .with("SINCE", "since", row -> Cells.time(row.status.getSinceMillis()))
         .with("LAST ERROR", "last_error", row -> Cells.orNull(row.status.getLastError()));
   }
@@ -110,10 +124,12 @@ final class PoolView {
         json.array("pools");
         reply.getPoolsList().forEach(info -> fields(json.object(), info).endObject());
         json.endArray();
+        DrainCommand.COLUMNS.array(json, "drains", reply.getDrainsList());
       });
     } else {
       var rows = reply.getPoolsList().stream().flatMap(info -> rows(info).stream()).toList();
       session.list(LIST, "pools", "no pools; create one with swarmctl pool create", rows);
+      printSection(session, DrainCommand.COLUMNS, reply.getDrainsList());
     }
     if (reply.getResultsOmitted()) {
       session.warn("there are too many targets to list each region; see swarmctl pool show");
@@ -132,9 +148,27 @@ final class PoolView {
     session.print("");
     TARGET.printTable(session.terminal(), rows(info));
     var regions = info.getTargetsList().stream().flatMap(each -> regions(each).stream()).toList();
-    if (!regions.isEmpty()) {
+    printSection(session, DrainCommand.COLUMNS, info.getDrainsList());
+    printSection(session, REGION, regions);
+    printSection(
+        session,
+        TRANSITION,
+        info.getTargetsList().stream()
+            .flatMap(each -> transitions(each).stream())
+            .sorted(Comparator.comparingLong(row -> -row.transition.getTimeMillis()))
+            .toList());
+  }
+
+  private static List<TransitionRow> transitions(TargetStatus status) {
+    return status.getTransitionsList().stream()
+        .map(each -> new TransitionRow(status.getAddress(), each))
+        .toList();
+  }
+
+  private static <T> void printSection(CommandSession session, Columns<T> columns, List<T> rows) {
+    if (!rows.isEmpty()) {
       session.print("");
-      REGION.printTable(session.terminal(), regions);
+      columns.printTable(session.terminal(), rows);
     }
   }
 
@@ -144,10 +178,12 @@ final class PoolView {
       CHECK.fields(json.object("check"), info.getEffectiveCheck());
       json.endObject();
     }
+    DrainCommand.COLUMNS.array(json, "drains", info.getDrainsList());
     json.array("targets");
     for (var row : rows(info)) {
       TARGET.fields(json.object(), row);
       REGION.array(json, "regions", regions(row.status));
+      TRANSITION.array(json, "transitions", transitions(row.status));
       json.endObject();
     }
     return json.endArray();

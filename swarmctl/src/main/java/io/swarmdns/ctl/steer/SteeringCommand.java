@@ -9,6 +9,7 @@ import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.JsonOutput;
+import io.swarmdns.proto.ApplySteeringRequest;
 import io.swarmdns.proto.ListSteeringRequest;
 import io.swarmdns.proto.PutMode;
 import io.swarmdns.proto.PutSteeringPolicyRequest;
@@ -126,6 +127,7 @@ public final class SteeringCommand extends CommandGroup {
               .setMode(PutMode.CREATE_ONLY)
               .build();
       print(session, session.cluster().callOnce(admin -> admin.putSteeringPolicy(request)));
+      warn(session, request.getPolicy());
       return ExitCode.DONE;
     }
   }
@@ -198,6 +200,7 @@ public final class SteeringCommand extends CommandGroup {
               .setChangeTypes(changeTypes.given())
               .build();
       print(session, session.cluster().call(admin -> admin.putSteeringPolicy(request)));
+      warn(session, request.getPolicy());
       return ExitCode.DONE;
     }
   }
@@ -217,7 +220,7 @@ public final class SteeringCommand extends CommandGroup {
       description = "Prints all pools and steering policies as YAML, which swarmctl apply reads.",
       footer = {"", "Example:", "  swarmctl steering export > steering.yaml"})
   void export() throws InterruptedException {
-    var yaml = SteeringYaml.write(SteeringFiles.fetch(session, _ -> true));
+    var yaml = SteeringYaml.write(SteeringFiles.exported(session, _ -> true));
     session.printJson(json -> json.field("lines", yaml.lines().toList()));
     session.print(yaml.stripTrailing());
   }
@@ -238,5 +241,16 @@ public final class SteeringCommand extends CommandGroup {
     POLICY.fields(json, policy);
     RULE.array(json, "rules", policy.getRulesList());
     return json;
+  }
+
+  /// The reply to a stored policy has no warnings, but a preview of the same definition does.
+  private static void warn(CommandSession session, SteeringPolicySpec policy)
+      throws InterruptedException {
+    var preview = ApplySteeringRequest.newBuilder().addPolicies(policy).setDryRun(true).build();
+    session
+        .cluster()
+        .call(admin -> admin.applySteering(preview))
+        .getWarningsList()
+        .forEach(session::warn);
   }
 }

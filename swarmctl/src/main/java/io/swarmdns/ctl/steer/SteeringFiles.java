@@ -10,16 +10,21 @@ import io.swarmdns.proto.ApplySteeringReply.Change;
 import io.swarmdns.proto.ApplySteeringRequest;
 import io.swarmdns.proto.ListSteeringRequest;
 import io.swarmdns.proto.PoolInfo;
+import io.swarmdns.proto.PoolSpec;
+import io.swarmdns.proto.PoolSpecOrBuilder;
 import io.swarmdns.proto.SteeringDefinitions;
 import io.swarmdns.proto.SteeringSetting;
+import io.swarmdns.proto.TargetSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Locale;
+import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// The pools and steering policies in the YAML files of `swarmctl apply`, with the changes that
 /// they would make. Pools and policies that no file mentions are left unchanged.
@@ -35,10 +40,15 @@ public record SteeringFiles(ApplySteeringRequest request, List<Change> changes) 
   }
 
   /// Reads and validates the files, and prints the changes that they would make.
+  ///
+  /// @param imported definitions that were converted from a provider's export
   public static SteeringFiles plan(
-      CommandSession session, List<Path> files, ChangeTypesOption changeTypes)
+      CommandSession session,
+      List<Path> files,
+      SteeringDefinitions imported,
+      ChangeTypesOption changeTypes)
       throws IOException, InterruptedException {
-    if (files.isEmpty()) {
+    if (files.isEmpty() && imported.getPoolsCount() == 0) {
       return NONE;
     }
     var request = ApplySteeringRequest.newBuilder().setChangeTypes(changeTypes.given());
@@ -46,13 +56,56 @@ public record SteeringFiles(ApplySteeringRequest request, List<Change> changes) 
       var definitions = new SteeringYaml(file.toString()).read(Files.readString(file));
       request.addAllPools(definitions.getPoolsList()).addAllPolicies(definitions.getPoliciesList());
     }
+    if (imported.getPoolsCount() > 0) {
+      var existing = pools(session);
+      // An export has no health checks, so those that the operator has recreated must stay.
+      for (var pool : imported.getPoolsList()) {
+        var old = existing.getOrDefault(id(pool), pool);
+        request.addPools(old.hasCheck() ? pool.toBuilder().setCheck(old.getCheck()).build() : pool);
+      }
+      request.addAllPolicies(imported.getPoliciesList());
+    }
+    PoolOptions.requireSupport(session, request.getPoolsList());
     return plan(session, request.build());
+  }
+
+  private static List<String> id(PoolSpecOrBuilder pool) {
+    return List.of(pool.getName(), pool.getZone().toLowerCase(Locale.ROOT).replaceAll("\\.$", ""));
+  }
+
+  private static Map<List<String>, PoolSpec> pools(CommandSession session)
+      throws InterruptedException {
+    return fetch(session, _ -> true).getPoolsList().stream()
+        .collect(Collectors.toMap(SteeringFiles::id, pool -> pool));
+  }
+
+  /// Gives each target its current forced state, unless the request sets one.
+  private static ApplySteeringRequest.Builder withForcedStates(
+      CommandSession session, ApplySteeringRequest request) throws InterruptedException {
+    var existing = pools(session);
+    var merged = request.toBuilder();
+    for (var pool : merged.getPoolsBuilderList()) {
+      var forced =
+          existing.getOrDefault(id(pool), PoolSpec.getDefaultInstance()).getTargetsList().stream()
+              .filter(old -> old.getState() != TargetSpec.State.AUTO)
+              .toList();
+      for (var target : pool.getTargetsBuilderList()) {
+        if (target.getStateValue() == SteeringYaml.EXPLICIT_AUTO) {
+          target.clearState();
+        } else if (target.getState() == TargetSpec.State.AUTO) {
+          forced.stream()
+              .filter(old -> old.getAddress().equals(PoolOptions.address(target.getAddress())))
+              .forEach(old -> target.setState(old.getState()));
+        }
+      }
+    }
+    return merged;
   }
 
   /// Validates the definitions, and prints the changes that they would make.
   public static SteeringFiles plan(CommandSession session, ApplySteeringRequest request)
       throws InterruptedException {
-    var dryRun = request.toBuilder().setDryRun(true).build();
+    var dryRun = withForcedStates(session, request).setDryRun(true).build();
     var reply = session.cluster().call(admin -> admin.applySteering(dryRun));
     var changes = reply.getChangesList();
     for (var change : changes) {
@@ -85,7 +138,8 @@ public record SteeringFiles(ApplySteeringRequest request, List<Change> changes) 
 
   public void commit(CommandSession session) throws InterruptedException {
     if (!changes.isEmpty()) {
-      session.cluster().call(admin -> admin.applySteering(request));
+      var merged = withForcedStates(session, request).build();
+      session.cluster().call(admin -> admin.applySteering(merged));
       session.print("pools and steering policies: " + changes.size() + " changed");
     }
   }
@@ -134,10 +188,10 @@ public record SteeringFiles(ApplySteeringRequest request, List<Change> changes) 
 
   /// Writes the pools and policies of the cluster and of the given zones to [#NAME] in a directory.
   /// Writes nothing if there are none.
-  public static void export(CommandSession session, List<String> zones, Path directory)
+  public static void export(CommandSession session, Predicate<String> zones, Path directory)
       throws IOException, InterruptedException {
-    var selected = Set.copyOf(zones);
-    var definitions = fetch(session, zone -> zone.isEmpty() || selected.contains(zone));
+
+    var definitions = exported(session, zone -> zone.isEmpty() || zones.test(zone));
     if (!definitions.equals(SteeringDefinitions.getDefaultInstance())) {
       var partial = directory.resolve("." + NAME + ".part");
       Files.writeString(partial, SteeringYaml.write(definitions));
@@ -145,7 +199,17 @@ public record SteeringFiles(ApplySteeringRequest request, List<Change> changes) 
     }
   }
 
-  static SteeringDefinitions fetch(CommandSession session, Predicate<String> zones)
+  /// Omits forced states, so that an export from a maintenance window can be applied later.
+  static SteeringDefinitions exported(CommandSession session, Predicate<String> zones)
+      throws InterruptedException {
+    var definitions = fetch(session, zones).toBuilder();
+    definitions
+        .getPoolsBuilderList()
+        .forEach(pool -> pool.getTargetsBuilderList().forEach(TargetSpec.Builder::clearState));
+    return definitions.build();
+  }
+
+  private static SteeringDefinitions fetch(CommandSession session, Predicate<String> zones)
       throws InterruptedException {
     var all = ListSteeringRequest.getDefaultInstance();
     return session

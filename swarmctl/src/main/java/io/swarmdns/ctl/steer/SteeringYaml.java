@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.SteeringDefinitions;
+import io.swarmdns.proto.TargetSpec;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +27,9 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 ///
 /// @param file the file name for error messages
 record SteeringYaml(String file) {
+  /// Stands for `state: auto`, which protobuf cannot distinguish from an omitted state.
+  static final int EXPLICIT_AUTO = -1;
+
   private static final String MILLIS = "_millis";
   private static final int CHARACTERS_MAX = 16 << 20;
 
@@ -91,6 +95,11 @@ record SteeringYaml(String file) {
         throw error(entry.getKeyNode(), "the key '" + key + "' occurs twice");
       }
       set(message, field, entry.getValueNode());
+    }
+    if (message instanceof TargetSpec.Builder target
+        && seen.contains("state")
+        && target.getState() == TargetSpec.State.AUTO) {
+      target.setStateValue(EXPLICIT_AUTO);
     }
     return message.build();
   }

@@ -1,5 +1,7 @@
 package io.swarmdns.ctl.zone;
 
+import io.grpc.Status;
+import io.grpc.StatusException;
 import io.swarmdns.ctl.bulk.BatchRunner;
 import io.swarmdns.ctl.bulk.BulkReport;
 import io.swarmdns.ctl.command.CommandSession;
@@ -7,6 +9,7 @@ import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.command.YesOption;
+import io.swarmdns.ctl.convert.Conversion;
 import io.swarmdns.ctl.convert.ZoneFileConverter.ZoneFile;
 import io.swarmdns.ctl.convert.ZoneFileOptions;
 import io.swarmdns.ctl.edit.EditOptions;
@@ -17,6 +20,7 @@ import io.swarmdns.ctl.edit.RequestId;
 import io.swarmdns.ctl.edit.SubmissionResult;
 import io.swarmdns.ctl.edit.ZoneChangePlan;
 import io.swarmdns.ctl.edit.ZoneFilePlan;
+import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
@@ -28,6 +32,8 @@ import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.ctl.zone.ZoneFileArguments.Selection;
 import io.swarmdns.ctl.zone.ZoneFileArguments.Skipped;
 import io.swarmdns.proto.BatchItem;
+import io.swarmdns.proto.CatalogInfo;
+import io.swarmdns.proto.ListCatalogsRequest;
 import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.WholeImport;
 import java.io.IOException;
@@ -37,6 +43,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
@@ -61,7 +68,7 @@ import picocli.CommandLine.Parameters;
       "",
       "A file named *.yaml, or steering.yaml in a directory, defines pools and steering policies"
           + " in the format of swarmctl steering export. They are committed before the zones."
-          + " Pools and policies that no file mentions are kept.",
+          + " Pools and policies that no file mentions are kept, as are drains, and forced states that no file sets.",
       "",
       "If any file contains an error, nothing is committed. Otherwise each zone is"
           + " committed separately, and only if it has not changed since the preview. If the"
@@ -154,13 +161,25 @@ public final class ApplyCommand extends SwarmCommand {
               .formatted(selection.steering().getFirst()));
     }
     privacy.requireSupport(session);
-    steering = SteeringFiles.plan(session, selection.steering(), changeTypes);
+    var catalogs = selection.files().size() > 1 ? producedCatalogs(session) : Set.<String>of();
     try (var converter = fileOptions.converter()) {
       var plans = new ArrayList<ZoneFilePlan>();
       var calls = new ArrayList<ZoneImportCall>();
       var zones = selection.files().stream().map(ZoneFile::zone).collect(Collectors.toSet());
+      var omitted = new ArrayList<>(selection.skipped());
+      var texts = new ArrayList<Map.Entry<ZoneFile, Conversion<ZoneFileUpload>>>();
       for (var file : selection.files()) {
-        var text = converter.convert(file);
+        if (catalogs.contains(file.zone())) {
+          omitted.add(new Skipped(file.path(), "the cluster maintains this catalog zone", false));
+        } else {
+          texts.add(Map.entry(file, converter.convert(file)));
+        }
+      }
+      steering =
+          SteeringFiles.plan(session, selection.steering(), converter.steering(), changeTypes);
+      for (var each : texts) {
+        var file = each.getKey();
+        var text = each.getValue();
         var header =
             placement
                 .applyTo(edit.header(file.zone(), file.name()))
@@ -179,12 +198,32 @@ public final class ApplyCommand extends SwarmCommand {
           plans.add(new ZoneFilePlan(header, text.content(), plan));
         }
       }
-      skipped =
-          selection.skipped().stream().filter(each -> !converter.isIncluded(each.path())).toList();
+      skipped = omitted.stream().filter(each -> !converter.isIncluded(each.path())).toList();
       plans.addAll(plans(session, calls));
       reportSkipped(session);
       return confirmAndCommit(session, plans);
     }
+  }
+
+  private static Set<String> producedCatalogs(CommandSession session) throws InterruptedException {
+    return session
+        .cluster()
+        .call(admin -> {
+          try {
+            return admin
+                .listCatalogs(ListCatalogsRequest.getDefaultInstance())
+                .getCatalogsList()
+                .stream()
+                .filter(CatalogInfo::hasOffered)
+                .map(CatalogInfo::getOrigin)
+                .collect(Collectors.toSet());
+          } catch (StatusException e) {
+            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+              return Set.of();
+            }
+            throw e;
+          }
+        });
   }
 
   private void reportSkipped(CommandSession session) {

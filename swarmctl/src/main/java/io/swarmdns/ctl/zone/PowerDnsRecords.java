@@ -9,20 +9,38 @@ import io.swarmdns.ctl.edit.SubmissionResult;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Printable;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.ExportRequest;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.steer.HealthCheck;
+import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.SourceChecks;
+import io.swarmdns.zone.store.SourceRecord;
+import io.swarmdns.zone.text.RecordTexts;
+import io.swarmdns.zone.text.RecordTypes;
+import io.swarmdns.zone.text.TextRefused;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// The ALIAS and LUA records that PowerDNS has transferred to a zone. They arrive as private types,
 /// which have no effect until they are converted.
 record PowerDnsRecords(CommandSession session, String origin) {
   private static final Map<String, String> TYPES = Map.of("TYPE65401", "ALIAS", "TYPE65402", "LUA");
+
+  boolean exist() throws InterruptedException {
+    return !fetch().isEmpty();
+  }
 
   /// Warns if the zone has such records.
   void warn() throws InterruptedException {
@@ -69,12 +87,91 @@ record PowerDnsRecords(CommandSession session, String origin) {
     return rrsets;
   }
 
+  /// Runs the checks of a conversion here, because a node cannot preview changes of a secondary
+  /// zone.
+  ///
+  /// @throws CommandFailure if any record could not be converted
+  void requireConvertible() throws InterruptedException {
+    var sources = fetch().stream().map(PowerDnsRecords::source).toList();
+    if (sources.isEmpty()) {
+      return;
+    }
+    var byName = new HashMap<DomainName, Map<Integer, RRsetData>>();
+    sources.stream()
+        .flatMap(source -> source.owner().upwards())
+        .forEach(name -> byName.put(name, new HashMap<>()));
+    // Only the types of the other records matter, so their data is the root name.
+    ExportedRecord.forEach(
+        session,
+        ExportRequest.newBuilder().setOrigin(origin).build(),
+        record -> {
+          var rrsets = byName.get(DomainName.parse(record.name()));
+          if (rrsets != null && !TYPES.containsKey(record.type())) {
+            rrsets.put(
+                RecordTypes.parse(record.type()).orElseThrow(),
+                new RRsetData(0, List.of(DomainName.ROOT.wire())));
+          }
+        });
+    sources.forEach(source ->
+        byName
+            .computeIfAbsent(source.owner(), _ -> new HashMap<>())
+            .put(source.type(), source.data()));
+    var lines = new ArrayList<String>();
+    sources.forEach(source ->
+        problem(source, name -> byName.getOrDefault(name, Map.of()))
+            .ifPresent(text -> lines.add(Printable.of("  " + source.owner() + ": " + text))));
+    if (!lines.isEmpty()) {
+      lines.addFirst(origin + " was not released, because these records cannot be converted:");
+      lines.add(
+          "change them on the primary server; or release the zone without --convert-powerdns, and then convert the others with: "
+              + command());
+      throw new CommandFailure(ExitCode.REFUSED, lines);
+    }
+  }
+
+  private Optional<String> problem(
+      SourceRecord source, Function<DomainName, Map<Integer, RRsetData>> rrsetsAt) {
+    var apex = DomainName.parse(ZoneOrigins.origin(origin));
+    try {
+      var _ = source.luaPlans(apex, rrsetsAt);
+    } catch (IllegalArgumentException e) {
+      return Optional.ofNullable(e.getMessage());
+    }
+    return SourceChecks.contentError(source)
+        .or(() -> SourceChecks.conflict(source, apex, rrsetsAt));
+  }
+
+  private static SourceRecord source(List<ExportedRecord> rrset) {
+    var first = rrset.getFirst();
+    int type = RecordTypes.parse(Objects.requireNonNull(TYPES.get(first.type()))).orElseThrow();
+    var records = new ArrayList<byte[]>();
+    try {
+      for (var record : rrset) {
+        records.add(RecordTexts.parse(type, record.data(), DomainName.ROOT));
+      }
+    } catch (TextRefused e) {
+      throw CommandFailure.refused(
+          "the " + first.type() + " record of " + first.name() + " is malformed: " + e.message());
+    }
+    return new SourceRecord(
+        DomainName.parse(first.name()),
+        type,
+        RRsetData.of(type, 0, records),
+        HealthCheck.Reach.ANY);
+  }
+
+  private static boolean isIncluded(List<ExportedRecord> rrset) {
+    var source = source(rrset);
+    return source.type() == RrType.LUA && source.scripts().containsKey(RrType.POWERDNS_LUA);
+  }
+
   /// Converts each RRset in its own change, so that an unsupported script affects only its name.
   ///
   /// @throws CommandFailure if any RRset is left
   void convert() throws InterruptedException {
     var lines = new ArrayList<String>();
-    for (var rrset : fetch()) {
+    for (var rrset :
+        fetch().stream().sorted(Comparator.comparing(each -> !isIncluded(each))).toList()) {
       var first = rrset.getFirst();
       var type = Objects.requireNonNull(TYPES.get(first.type()));
       var options = new EditOptions();

@@ -13,6 +13,7 @@ import io.swarmdns.ctl.steer.SteeringFiles;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.TextPiece;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -91,10 +92,13 @@ final class ZoneExportCommand extends SwarmCommand {
     var request =
         ExportRequest.newBuilder().setDifferences(differences).setWithoutUpdates(withoutUpdates);
     if (directory != null) {
+      var written = directory;
       var zones = zonesOption.zones(session, zone.view());
       var outcome = ZoneExporter.toDirectory(session, zones, request.build(), directory);
       if (outcome != ExitCode.UNREACHABLE) {
-        SteeringFiles.export(session, zones, directory);
+        // The directory may also have zones from the export of another view.
+        SteeringFiles.export(
+            session, id -> Files.exists(written.resolve(ZoneFileArguments.nameFor(id))), directory);
       }
       return outcome;
     }

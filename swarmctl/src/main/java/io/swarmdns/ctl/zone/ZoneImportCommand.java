@@ -6,6 +6,7 @@ import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.convert.Conversion;
+import io.swarmdns.ctl.convert.ZoneFileConverter;
 import io.swarmdns.ctl.convert.ZoneFileConverter.ZoneFile;
 import io.swarmdns.ctl.convert.ZoneFileOptions;
 import io.swarmdns.ctl.edit.ChangesetCall;
@@ -18,12 +19,15 @@ import io.swarmdns.ctl.edit.SubmissionResult;
 import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.steer.ChangeTypesOption;
+import io.swarmdns.ctl.steer.SteeringFiles;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.zone.text.ZoneFileNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -118,20 +122,27 @@ final class ZoneImportCommand extends SwarmCommand {
         var rrsets = converter.merge(file);
         var zone = ZoneEdit.newBuilder().setOrigin(file.zone()).setOperations(rrsets.content());
         var changeset = edit.changeset(file.zone()).addZones(zone).build();
-        return submit(session, file, rrsets, new ChangesetCall(changeset, edit.level()));
+        return submit(
+            session,
+            file,
+            rrsets,
+            steering(session, converter, rrsets),
+            new ChangesetCall(changeset, edit.level()));
       }
       var text = converter.convert(file);
       privacy.requireSupport(session);
       if (overlay) {
         NodeVersions.requireSupport(session, "--overlay");
       }
+      var steering = steering(session, converter, text);
       var header =
           edit.header(file.zone(), file.name())
+              .addAllPlannedSteering(steering.plannedRecords(file.zone()))
               .setMustBeNew(mustBeNew)
               .setOverlay(overlay)
               .setPrivate(privacy.isGiven());
       var call = new ZoneImportCall(placement.applyTo(header).build(), text.content());
-      var code = submit(session, file, text, call);
+      var code = submit(session, file, text, steering, call);
       if (code == ExitCode.REFUSED
           && text.errors().isEmpty()
           && !ZoneFileNames.hasSoa(text.content().file())) {
@@ -144,11 +155,39 @@ final class ZoneImportCommand extends SwarmCommand {
     }
   }
 
+  private SteeringFiles steering(
+      CommandSession session, ZoneFileConverter converter, Conversion<?> conversion)
+      throws IOException, InterruptedException {
+    var planned =
+        conversion.errors().isEmpty()
+            ? SteeringFiles.plan(session, List.of(), converter.steering(), new ChangeTypesOption())
+            : SteeringFiles.NONE;
+    if (merge && edit.dryRun() && !planned.changes().isEmpty()) {
+      throw CommandFailure.usage(
+          "a merge cannot be previewed before these pools exist; preview the file without --merge");
+    }
+    return planned;
+  }
+
   private ExitCode submit(
-      CommandSession session, ZoneFile file, Conversion<?> conversion, EditCall call)
+      CommandSession session,
+      ZoneFile file,
+      Conversion<?> conversion,
+      SteeringFiles steering,
+      EditCall call)
       throws InterruptedException {
     var runner = new EditRunner(session, edit, file.name());
     var refused = conversion.report(session, file.zone(), file.name());
+    if (!steering.changes().isEmpty() && !edit.dryRun()) {
+      refused =
+          merge
+              ? Optional.empty()
+              : Optional.ofNullable(call.plan(session.withoutText()).refused());
+      if (refused.isEmpty()) {
+        edit.enforceStrict(session);
+        steering.commit(session);
+      }
+    }
     return refused.isPresent()
         ? runner.finish(new SubmissionResult.Rejected(refused.get()), call.requestId())
         : runner.run(call);

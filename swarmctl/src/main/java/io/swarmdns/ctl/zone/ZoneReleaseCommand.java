@@ -52,7 +52,7 @@ final class ZoneReleaseCommand extends SwarmCommand {
       description =
           "After the release, convert the ALIAS and LUA records that PowerDNS has transferred as"
               + " TYPE65401 and TYPE65402, so that they take effect. Also works for a released zone."
-              + " If a record cannot be converted, the exit code is 3.")
+              + " If a record cannot be converted, the zone is not released, and the exit code is 3.")
   private boolean convertsPowerDns;
 
   @Mixin private ViewOption view = new ViewOption();
@@ -149,6 +149,9 @@ final class ZoneReleaseCommand extends SwarmCommand {
     try {
       zone = session.cluster().call(admin -> admin.getZone(request));
     } catch (CommandFailure e) {
+      if (convertsPowerDns) {
+        throw e;
+      }
       release(session, request, ZoneInfo.getDefaultInstance());
       session.warn(
           "could not check whether %s was transferred or needs its DNSSEC keys: %s"
@@ -161,6 +164,15 @@ final class ZoneReleaseCommand extends SwarmCommand {
   private void release(CommandSession session, ZoneRequest request, ZoneInfo zone)
       throws InterruptedException {
     var origin = request.getOrigin();
+    if (convertsPowerDns && hasSource(zone) && !zone.getAwaited()) {
+      var records = new PowerDnsRecords(session, origin);
+      records.requireConvertible();
+      if (needsKeys(zone) && records.exist()) {
+        throw CommandFailure.refused(
+            origin
+                + " was not released, because converting records in a signed zone needs its keys; release it without --convert-powerdns, run swarmctl dnssec import, and repeat this command");
+      }
+    }
     if (zone.getAwaited()) {
       session.warn(
           "%s has never been transferred%s; releasing drops the zone, so the cluster will not serve it"

@@ -70,7 +70,7 @@ class ZoneFileConverterTest {
             """
             {"ResourceRecordSets": [
               {"Name": "a.test.", "Type": "MX", "AliasTarget": {"DNSName": "lb.b.test."}},
-              {"Name": "w.a.test.", "Type": "A", "TTL": 1, "SetIdentifier": "x", "Weight": 0,
+              {"Name": "w.a.test.", "Type": "A", "TTL": 1, "SetIdentifier": "x", "Region": "us-east-1",
                "ResourceRecords": [{"Value": "192.0.2.1"}]},
               {"Name": "x.a.test.", "Type": "A", "TTL": 1, "ResourceRecords": []},
               {"Name": "y.a.test.", "Type": "A", "ResourceRecords": [{"Value": "192.0.2.1"}]}
@@ -80,7 +80,7 @@ class ZoneFileConverterTest {
     assertProblems(
         zone.errors(),
         "2 a.test. MX is an alias for lb.b.test.",
-        "3 SetIdentifier, Weight",
+        "3 fields: Region",
         "5 has no ResourceRecords",
         "6 field TTL",
         "8 only a part of the zone");

@@ -3,13 +3,13 @@ package io.swarmdns.admin.backup;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.SourcePlans;
 import io.swarmdns.authority.settings.SteeringSettings;
-import io.swarmdns.authority.settings.SteeringSpecs;
 import io.swarmdns.proto.ApplySteeringRequest;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SteeringDefinitions;
 import io.swarmdns.proto.SteeringSetting;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.steer.Target;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.LinkedHashSet;
@@ -44,7 +44,7 @@ record DeletedSteering(Settings saved, Settings now) {
     var missing = new LinkedHashSet<Setting>();
     for (var source : SourceRecord.in(zone)) {
       SourcePlans.kind(source)
-          .flatMap(kind -> then.resolve(kind, zone.id().toString(), source.name()))
+          .flatMap(kind -> then.resolve(kind, zone.steeringScopes(), source.name()))
           .ifPresent(setting -> addIfMissing(setting, as, missing));
     }
     return missing;
@@ -93,6 +93,8 @@ record DeletedSteering(Settings saved, Settings now) {
   private static boolean needsRestriction(SteeringSetting value) {
     return value.getRestricted()
         && value.getPool().hasCheck()
-        && SteeringSpecs.pool(value).targets().stream().anyMatch(it -> it.address().isEmpty());
+        && value.getPool().getTargetsList().stream()
+            .anyMatch(it ->
+                !it.getCheckAddress().isEmpty() || new Target(it.getAddress()).address().isEmpty());
   }
 }

@@ -2,6 +2,7 @@ package io.swarmdns.admin.node;
 
 import io.swarmdns.admin.dnssec.HsmReport;
 import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.steer.SteeringWarnings;
 import io.swarmdns.admin.zone.ViewWarnings;
 import io.swarmdns.authority.catalog.CatalogWarnings;
 import io.swarmdns.authority.dnssec.operator.SigningReport;
@@ -96,7 +97,8 @@ final class StatusWarnings {
     warnings.addAll(new SigningReport(settings).problems(now));
     context.parents().missingDelegations().limit(COUNT_MAX).forEach(warnings::add);
     new ViewWarnings(context).all().limit(COUNT_MAX).forEach(warnings::add);
-    return warnings.stream().limit(COUNT_MAX).toList();
+    return Stream.concat(warnings.stream().limit(COUNT_MAX), new SteeringWarnings(context).all())
+        .toList();
   }
 
   private void add(String code, String text) {

@@ -96,6 +96,7 @@ public record AdminContext(
     NotifyService secondaries,
     Supplier<List<JobScheduler.JobStatus>> jobs,
     HealthView health,
+    SteeringState steering,
     AddressGuard checkGuard,
     ServedZones served,
     Executor workers,

@@ -4,22 +4,32 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.ZoneVisibility;
+import io.swarmdns.authority.health.Verdict;
+import io.swarmdns.authority.settings.DrainSettings;
 import io.swarmdns.authority.settings.SourcePlans;
+import io.swarmdns.authority.state.ZoneTargetLookup;
 import io.swarmdns.authority.submit.ZoneLocator;
+import io.swarmdns.proto.AliasStatus;
+import io.swarmdns.proto.AliasStatusRequest;
 import io.swarmdns.proto.ExplainRequest;
 import io.swarmdns.proto.SteeringExplanation;
 import io.swarmdns.zone.answer.SteeringExplainer;
 import io.swarmdns.zone.name.RrType;
-import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.select.Explanation;
-import io.swarmdns.zone.store.Ownership;
+import io.swarmdns.zone.steer.Pool;
+import io.swarmdns.zone.steer.Target;
+import io.swarmdns.zone.store.AliasFamilies;
+import io.swarmdns.zone.store.OverlayRules;
+import io.swarmdns.zone.store.Placeholders;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.RdataText;
 import io.swarmdns.zone.text.RecordTypes;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,7 +46,7 @@ public record ExplainHandler(AdminContext context) {
     }
   }
 
-  public SteeringExplanation explain(ExplainRequest request) {
+  public SteeringExplanation explain(ExplainRequest request) throws InterruptedException {
     var query = AnsweringZone.find(context, request);
     var zone = query.zone().orElseThrow(() -> noZone(query, request));
     var reply =
@@ -60,8 +70,62 @@ public record ExplainHandler(AdminContext context) {
               request.getRegion())
           .ifPresent(result ->
               addSteering(reply.setLocation(location(query.client())), version.get(), result));
+      var lookup = new ZoneTargetLookup(version.get(), context.served().hasher());
+      var alias = lookup.source(query.name()).filter(source -> source.type() == RrType.ALIAS);
+      if (alias.isPresent()) {
+        addAlias(reply, version.get(), lookup, alias.get());
+      }
+      if (Placeholders.isSuspended(version.get())) {
+        reply.addWarnings(
+            "the zone refuses all queries, because its SOA record is disabled or has not been transferred");
+      }
     }
     return reply.build();
+  }
+
+  private void addAlias(
+      SteeringExplanation.Builder reply,
+      ZoneVersion zone,
+      ZoneTargetLookup lookup,
+      SourceRecord source)
+      throws InterruptedException {
+    var alias = reply.getAliasBuilder().setTarget(source.target().toString());
+    for (int type : AliasFamilies.TYPES) {
+      lookup
+          .records(source.owner(), type)
+          .forEach(rdata -> alias.addAddresses(RdataText.of(type, rdata)));
+    }
+    var job = context.steering().aliases().get();
+    try (var owner =
+        context
+            .served()
+            .lease(
+                OverlayRules.isInherited(zone, source.owner(), RrType.ALIAS)
+                    ? zone.keyOwner()
+                    : zone.id())
+            .orElse(null)) {
+      var status =
+          job.isEmpty() || owner == null
+              ? Optional.<AliasStatus>empty()
+              : job.get()
+                  .status(
+                      AliasStatusRequest.newBuilder()
+                          .setOrigin(owner.get().id().toString())
+                          .setSerial(owner.get().serial())
+                          .addOwners(source.owner().toString())
+                          .build());
+      status.ifPresentOrElse(
+          known ->
+              known
+                  .getFailuresList()
+                  .forEach(failure ->
+                      alias
+                          .setError(failure.getReason())
+                          .setErrorSinceMillis(failure.getSinceMillis())),
+          () ->
+              reply.addWarnings(
+                  "the result of the last ALIAS lookup is unknown, because the zone's leader did not report it"));
+    }
   }
 
   private StatusRuntimeException noZone(AnsweringZone query, ExplainRequest request) {
@@ -97,7 +161,8 @@ public record ExplainHandler(AdminContext context) {
         .setMatch(result.plan().rules().get(result.ruleIndex()).match().toString())
         .setScope(result.scopePrefixLength());
     SourceRecord.at(zone, result.owner()).ifPresent(source -> addSource(reply, zone, source));
-    result.pools().forEach(pool -> addPool(reply, pool));
+    result.pools().forEach(pool -> addPool(reply, zone, pool));
+    new SteeringWarnings(context).ofRules(result.plan().rules()).forEach(reply::addWarnings);
   }
 
   private String location(InetAddress client) {
@@ -119,16 +184,14 @@ public record ExplainHandler(AdminContext context) {
           default -> type + " " + source.name();
         });
     try {
-      boolean isInherited =
-          Ownership.of(zone, source.owner(), source.type()) == Ownership.BASE_ZONE;
-      var owner = isInherited ? ZoneId.of(zone.origin()) : zone.id();
-      var _ = new SourcePlans(context.clusterSettings(), owner).of(source);
+      var _ = new SourcePlans(context.clusterSettings(), zone).of(source);
     } catch (IllegalArgumentException e) {
       reply.addWarnings(e.getMessage() + ". The name keeps its last targets");
     }
   }
 
-  private static void addPool(SteeringExplanation.Builder reply, Explanation.PoolResult result) {
+  private void addPool(
+      SteeringExplanation.Builder reply, ZoneVersion zone, Explanation.PoolResult result) {
     var pool =
         reply
             .addPoolsBuilder()
@@ -139,7 +202,23 @@ public record ExplainHandler(AdminContext context) {
       pool.addTargetsBuilder()
           .setAddress(target.target().host())
           .setChosen(target.share() > 0)
-          .setReason(target.reason());
+          .setReason(target.reason() + causes(zone, result.pool(), target.target()));
     }
+  }
+
+  private String causes(ZoneVersion zone, Pool pool, Target target) {
+    var failure =
+        pool.checkOf(target)
+            .flatMap(check -> context.health().status(check.id()))
+            .filter(status -> status.verdict() != Verdict.UP && !status.error().isEmpty())
+            .map(status -> "the check has not passed " + status.sinceAndError());
+    var drains =
+        context.steering().drains().all().stream()
+            .filter(drain ->
+                DrainSettings.index(List.of(drain)).covers(pool, target, zone.steeringScopes()))
+            .map(DrainSettings::describe);
+    return Stream.concat(failure.stream(), drains)
+        .map(text -> "; " + text)
+        .collect(Collectors.joining());
   }
 }

@@ -3,6 +3,7 @@ package io.swarmdns.admin.steer;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.SourcePlans;
 import io.swarmdns.authority.settings.SteeringSettings;
@@ -21,7 +22,9 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.AddressGuard;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
 import io.swarmdns.zone.steer.Pool;
+import io.swarmdns.zone.steer.PoolDetails;
 import io.swarmdns.zone.steer.SteeringPlan;
+import io.swarmdns.zone.steer.Target;
 import io.swarmdns.zone.text.RecordTypes;
 import java.util.HashSet;
 import java.util.List;
@@ -83,24 +86,18 @@ final class SteeringChange {
     if (value.getRestricted() && spec.hasCheck()) {
       requirePublic(key, pool);
     }
-    reply.addAllWarnings(refusals(pool, uses.context().checkGuard()));
+    if (!pool.details().equals(PoolDetails.NONE)) {
+      uses.context().requireLevel(FeatureLevel.DRAINS);
+    }
+    reply.addAllWarnings(SteeringWarnings.of(pool, uses.context().checkGuard()));
     add(key, value.build());
-  }
-
-  /// Returns a warning for each address that the guard would not let the pool's check connect to.
-  /// Host names are resolved only when they are checked.
-  static List<String> refusals(Pool pool, AddressGuard guard) {
-    return pool.check().stream()
-        .flatMap(check ->
-            pool.targets().stream()
-                .flatMap(target -> target.address().stream())
-                .flatMap(address -> guard.refusal(address, check.port(), check.reach()).stream()))
-        .map(reason -> "pool " + pool.name() + " has a target that cannot be checked: " + reason)
-        .toList();
   }
 
   private void add(SteeringPolicySpec spec, Reach reach) {
     var key = SteeringHandler.key(Kind.STEERING_POLICY, spec.getZone(), spec.getName());
+    new SteeringWarnings(uses.context())
+        .ofRules(validated(key, () -> SteeringSpecs.rules(spec)))
+        .forEach(text -> reply.addWarnings(SteeringSettings.describe(key) + ": " + text));
     add(
         key,
         value(key, reach).setPolicy(spec.toBuilder().setZone(SteeringSettings.zone(key))).build());
@@ -142,7 +139,8 @@ final class SteeringChange {
   }
 
   private static void requirePublic(SettingKey key, Pool pool) {
-    for (var target : pool.targets()) {
+    for (var served : pool.targets()) {
+      var target = new Target(pool.checkOf(served).orElseThrow().host());
       if (target.address().filter(address -> !AddressGuard.isPublic(address)).isPresent()) {
         throw Arguments.invalid(
             "%s cannot check %s: pools of zone-scoped credentials may check only public addresses"

@@ -45,6 +45,13 @@ public record SteeringHandler(AdminContext context, SteeringUsesHandler uses) {
     var reply = ListPoolsReply.newBuilder();
     var now = settings();
     list(now, Kind.POOL, request).forEach(setting -> reply.addPools(info(now, setting)));
+    reply.getPoolsBuilderList().stream()
+        .flatMap(pool -> pool.getTargetsBuilderList().stream())
+        .forEach(TargetStatus.Builder::clearTransitions);
+    context.steering().drains().all().stream()
+        .filter(
+            drain -> request.getZone().isEmpty() || drain.getZone().equals(zone(request.getZone())))
+        .forEach(reply::addDrains);
     if (reply.build().getSerializedSize() > REPLY_BYTES_MAX) {
       reply.setResultsOmitted(true).getPoolsBuilderList().stream()
           .flatMap(pool -> pool.getTargetsBuilderList().stream())
@@ -74,12 +81,13 @@ public record SteeringHandler(AdminContext context, SteeringUsesHandler uses) {
   private PoolInfo info(SettingKey key) {
     var now = settings();
     var setting = existing(now, key);
-    var warnings = SteeringChange.refusals(now.pool(setting), context.checkGuard());
+    var warnings = SteeringWarnings.of(now.pool(setting), context.checkGuard());
     return info(now, setting).toBuilder().addAllWarnings(warnings).build();
   }
 
   private PoolInfo info(SteeringSettings now, Setting setting) {
-    return new PoolStatus(context.health(), now.pool(setting)).info(setting.getSteering());
+    return new PoolStatus(context.health(), now.pool(setting))
+        .info(setting.getSteering(), context.steering().drains().all());
   }
 
   public SteeringPolicySpec getPolicy(SteeringName name) {
@@ -269,7 +277,7 @@ public record SteeringHandler(AdminContext context, SteeringUsesHandler uses) {
     });
   }
 
-  private static String zone(String text) {
+  static String zone(String text) {
     return text.isEmpty() ? "" : Arguments.zone(text).toString();
   }
 

@@ -7,15 +7,16 @@ import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.authority.settings.SourcePlans;
 import io.swarmdns.authority.settings.SteeringSettings;
 import io.swarmdns.authority.submit.GroupContext;
-import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SteeringUses;
 import io.swarmdns.proto.SteeringUsesRequest;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.SourceRecord;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Finds the records and steering policies that use a pool or a policy. Blocks.
 public record SteeringUsesHandler(AdminContext context, GroupHandlerRegistry groups) {
@@ -67,7 +68,7 @@ public record SteeringUsesHandler(AdminContext context, GroupHandlerRegistry gro
       var policy = setting.getSteering().getPolicy();
       if (key.getKind() == Kind.POOL
           && SteeringSettings.poolNames(policy).contains(request.getName())
-          && isVisible(key, policy.getZone())) {
+          && isVisible(key, List.of(policy.getZone()))) {
         uses.addPolicies(SteeringSettings.describe(setting.getKey()));
       }
     }
@@ -81,7 +82,7 @@ public record SteeringUsesHandler(AdminContext context, GroupHandlerRegistry gro
       try (var version = group.store().lease(zone.id()).orElse(null)) {
         if (version != null
             && !version.get().notes().isEmpty()
-            && isVisible(key, zone.id().toString())) {
+            && isVisible(key, version.get().steeringScopes())) {
           SourceRecord.ownIn(version.get()).forEach(source -> count(zone.id(), source, key, uses));
         }
       }
@@ -102,15 +103,13 @@ public record SteeringUsesHandler(AdminContext context, GroupHandlerRegistry gro
 
   /// Whether the key's name refers to that key's setting in a zone, or will once the setting
   /// exists.
-  private boolean isVisible(SettingKey key, String zone) {
-    if (!SteeringSettings.zone(key).isEmpty()) {
-      return SteeringSettings.zone(key).equals(zone);
-    }
-    return new SteeringSettings(context.clusterSettings())
-        .resolve(key.getKind(), zone, SteeringSettings.name(key))
-        .map(Setting::getKey)
-        .orElse(key)
-        .equals(key);
+  private boolean isVisible(SettingKey key, List<String> zones) {
+    var settings = new SteeringSettings(context.clusterSettings());
+    return Stream.concat(zones.stream(), Stream.of(""))
+        .map(zone -> SteeringSettings.key(key.getKind(), zone, SteeringSettings.name(key)))
+        .filter(each -> each.equals(key) || settings.get(each).isPresent())
+        .findFirst()
+        .equals(Optional.of(key));
   }
 
   /// Returns a phrase such as `www.example.org. and 12 more`.

@@ -136,10 +136,11 @@ public record EditHandler(
   }
 
   /// Runs on the editor's thread. A rejection is passed to a worker, because searching for a
-  /// similar zone name to suggest would delay the editor.
+  /// similar zone name to suggest would delay the editor. So is a change that must wait for ALIAS
+  /// lookups.
   private void onOutcome(
       EditOutcome outcome, EditRequest request, ResponseStream<EditProgress> responses) {
-    if (outcome instanceof EditOutcome.Rejected) {
+    if (outcome instanceof EditOutcome.Rejected || AliasWarnings.concerns(outcome)) {
       calls.run(responses, () -> sendOutcome(outcome, request, responses));
     } else {
       sendOutcome(outcome, request, responses);
@@ -163,14 +164,32 @@ public record EditHandler(
   ///   larger values than the maximum are capped
   private void sendOutcome(
       EditOutcome outcome, Wait wait, int waitMillis, ResponseStream<EditProgress> responses) {
+    long index =
+        outcome instanceof EditOutcome.Committed committed ? awaitAliases(committed, responses) : 0;
     responses.send(
         outcome instanceof EditOutcome.Rejected(var refused)
             ? EditReplies.of(ZoneNotFound.withSuggestion(context.locator(), refused))
             : EditReplies.of(outcome));
-    if (outcome instanceof EditOutcome.Committed committed && wait == Wait.LIVE) {
-      awaitLive(committed.index(), liveTimeoutMillis(waitMillis), responses);
+    if (outcome instanceof EditOutcome.Committed && wait == Wait.LIVE) {
+      awaitLive(index, liveTimeoutMillis(waitMillis), responses);
     } else {
       responses.complete();
+    }
+  }
+
+  /// Returns the log index that a node must have applied to serve the change.
+  private long awaitAliases(
+      EditOutcome.Committed committed, ResponseStream<EditProgress> responses) {
+    try {
+      return new AliasWarnings(context)
+          .await(
+              committed,
+              warning ->
+                  responses.send(
+                      EditReplies.of(ImportProgress.newBuilder().addWarnings(warning).build())));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return committed.index();
     }
   }
 

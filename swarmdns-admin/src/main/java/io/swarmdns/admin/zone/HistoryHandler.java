@@ -115,7 +115,10 @@ public record HistoryHandler(
     return (int)
         changes.stream()
             .map(change -> change.getType())
-            .filter(type -> !NoteKind.isDerived(type) && !NoteKind.OVERRIDE.has(type))
+            .filter(type ->
+                !NoteKind.isDerived(type)
+                    && !NoteKind.FIXED_FAMILY.has(type)
+                    && !NoteKind.OVERRIDE.has(type))
             .count();
   }
 

@@ -18,6 +18,7 @@ import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -30,6 +31,7 @@ import io.swarmdns.zone.text.RecordTypes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -42,7 +44,12 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster, ViewWa
   private static final int DHCID = 49;
 
   /// The summary and the diff for one zone.
-  private record ZonePlan(PlanSummary.Builder summary, PlanBuilder lines) {}
+  private record ZonePlan(
+      PlanSummary.Builder summary, PlanBuilder lines, Supplier<List<TextProblem>> ofAliases) {
+    ZonePlan(PlanSummary.Builder summary, PlanBuilder lines) {
+      this(summary, lines, List::of);
+    }
+  }
 
   public void planEdit(Actor actor, EditRequest request, ResponseStream<PlanPiece> responses)
       throws InterruptedException {
@@ -84,7 +91,7 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster, ViewWa
       }
     }
     for (var plan : plans) {
-      plan.lines.send(plan.summary, responses);
+      plan.lines.send(plan.summary.addAllWarnings(plan.ofAliases.get()), responses);
     }
     responses.complete();
   }
@@ -113,18 +120,25 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster, ViewWa
             .addAllWarnings(ChangeWarnings.of(after, group.store().hasher(), changes))
             .addAllWarnings(ofViews.ofChanges(after, changes));
         yield new ZonePlan(
-            summary, PlanBuilder.of(changes, signed -> RrsigLookup.rrsetsAt(after, signed)));
+            summary,
+            PlanBuilder.of(changes, signed -> RrsigLookup.rrsetsAt(after, signed)),
+            aliasWarnings(after));
       }
       case ZoneResult.Replaced(var _, var _, var version) ->
           new ZonePlan(
               summary
                   .addAllWarnings(ChangeWarnings.ofApex(version, group.store().hasher()))
                   .addAllWarnings(ofViews.ofProposed(version)),
-              PlanBuilder.ofNewZone(version));
+              PlanBuilder.ofNewZone(version),
+              aliasWarnings(version));
       case ZoneResult.Removed _ ->
           new ZonePlan(
               summary.setWarning(String.join("; ", ofViews.ofDeleting(zone))), deletionPlan(zone));
     };
+  }
+
+  private Supplier<List<TextProblem>> aliasWarnings(ZoneVersion proposed) {
+    return new AliasWarnings(ofViews.context()).preview(proposed);
   }
 
   private PlanBuilder deletionPlan(ZoneId zone) {
@@ -160,7 +174,8 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster, ViewWa
             PlanSummary.newBuilder()
                 .setWarning(tracker.warning())
                 .addAllWarnings(tracker.warnings())
-                .addAllWarnings(ofViews.ofProposed(loaded.version()));
+                .addAllWarnings(ofViews.ofProposed(loaded.version()))
+                .addAllWarnings(aliasWarnings(loaded.version()).get());
         sendPlan(base, loaded, summary, responses);
       }
     }
@@ -171,7 +186,7 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster, ViewWa
   private Optional<Refused> unknownSteering(
       ImportHeader header, ImportBase base, ZoneVersion version) {
     boolean isRestore = base.isNew() && header.getRestoreKeys();
-    return new SourcePlans(cluster.get(), version.id())
+    return new SourcePlans(cluster.get(), version)
         .unknownNames(version).entrySet().stream()
             .filter(error -> !isRestore && !isPlanned(header, error.getKey()))
             .filter(error -> base.version().filter(it -> hasPlan(it, error.getKey())).isEmpty())
@@ -181,15 +196,17 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster, ViewWa
 
   /// Whether the name already has this record, and so can keep its copy of a deleted pool.
   private static boolean hasPlan(ZoneVersion current, SourceRecord source) {
-    return SourceRecord.at(current, source.owner())
-        .filter(old -> old.type() == source.type() && old.name().equals(source.name()))
-        .isPresent();
+    return source.type() != RrType.LUA
+        && SourceRecord.at(current, source.owner())
+            .filter(old -> old.type() == source.type() && old.name().equals(source.name()))
+            .isPresent();
   }
 
   private static boolean isPlanned(ImportHeader header, SourceRecord source) {
-    return header
-        .getPlannedSteeringList()
-        .contains(RecordTypes.name(source.type()) + " " + source.name());
+    return source.type() != RrType.LUA
+        && header
+            .getPlannedSteeringList()
+            .contains(RecordTypes.name(source.type()) + " " + source.name());
   }
 
   private static void sendPlan(

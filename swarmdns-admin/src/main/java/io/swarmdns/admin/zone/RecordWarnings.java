@@ -10,6 +10,7 @@ import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
+import io.swarmdns.zone.store.AliasFamilies;
 import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.NoteKind;
@@ -49,6 +50,9 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
             .toList();
     return Stream.of(
             privateChildren().flatMap(child -> publicRecords(child, written)),
+            changes.stream()
+                .filter(change -> change.type() == AliasFamilies.FIXED && change.before() == null)
+                .map(this::fixedFamily),
             mixedAddresses(
                 changes.stream()
                     .filter(change -> FAMILIES.contains(NoteKind.recordType(change.type())))
@@ -59,6 +63,15 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
                 .filter(_ ->
                     changes.stream().anyMatch(change -> change.type() == AutomaticPtrs.SOURCES)))
         .flatMap(Function.identity());
+  }
+
+  private StatusWarning fixedFamily(RRsetChange mark) {
+    return warning(
+        "alias-family",
+        "%s has its own %s records, so its ALIAS record supplies only the other address family; to replace one with the other, use swarmctl record set --replace"
+            .formatted(
+                mark.owner(),
+                AliasFamilies.isFixed(zone.notes().at(mark.owner()), RrType.A) ? "A" : "AAAA"));
   }
 
   private Stream<ZoneId> privateChildren() {

@@ -4,6 +4,7 @@ import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.ApplySteeringRequest;
+import io.swarmdns.proto.DrainTargetsRequest;
 import io.swarmdns.proto.FollowCatalogRequest;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.OfferCatalogRequest;
@@ -19,7 +20,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The operations on the nodes, the logs and the settings that belong to no zone.
 final class ClusterOperations {
@@ -48,21 +53,56 @@ final class ClusterOperations {
         AdminBlockingStub::setSigningPolicy,
         SigningPolicySetting.class,
         "name: 'hashed' policy {denial: NSEC3}");
+    step.model.pool = step.oneIn(2) ? Set.of(Model.UNCHECKED) : Set.of();
     changePool(step);
+    // A large policy is stored once per zone.
+    var networks =
+        IntStream.range(0, step.oneIn(4) ? 0 : 40)
+            .mapToObj(",198.18.%d.0/24"::formatted)
+            .collect(Collectors.joining());
     step.call(
         AdminBlockingStub::applySteering,
         ApplySteeringRequest.class,
-        "pools {name: 'office' targets {address: '%s'}} policies {name: 'geo' rules {match: 'network=10.0.0.0/8' pools: 'office'} default_pools: 'web'}"
-            .formatted(Model.OFFICE_ADDRESS));
+        "pools {name: 'office' targets {address: '%s'}} pools {name: 'standby' targets {address: '%s'}} policies {name: 'geo' rules {match: 'network=10.0.0.0/8%s' pools: 'office'} default_pools: ['web', 'standby']}"
+            .formatted(Model.OFFICE_ADDRESS, Model.STANDBY_ADDRESS, networks));
   }
 
   static void changePool(Step step) {
-    step.model.pool = step.some(TARGETS);
+    step.model.pool =
+        Stream.concat(
+                step.some(TARGETS).stream(),
+                step.model.pool.stream().filter(Model.UNCHECKED::equals))
+            .collect(Collectors.toCollection(TreeSet::new));
     step.call(
         AdminBlockingStub::putPool,
         PutPoolRequest.class,
         "pool {name: 'web' check {url: 'tcp://:80'} targets: %s}"
             .formatted(step.model.pool.stream().map("{address: '%s'}"::formatted).toList()));
+  }
+
+  /// Starts or ends a drain, of the cluster or of one zone.
+  static void toggleDrain(Step step) {
+    var id =
+        step.oneIn(3)
+            ? step.pick(List.of(Model.BASE, Model.OTHER), step.model.zones::containsKey)
+            : "";
+    var name =
+        step.pick(
+            List.of("web", "web", TARGETS.getFirst(), TARGETS.getLast(), Model.STANDBY_ADDRESS));
+    var drains = new TreeSet<>(id.isEmpty() ? step.model.drains : step.model.zone(id).drains);
+    var request = "targets: '%s' zone: '%s'".formatted(name, id);
+    if (drains.remove(name)) {
+      step.call(AdminBlockingStub::undrainTargets, DrainTargetsRequest.class, request);
+    } else {
+      drains.add(name);
+      step.call(
+          AdminBlockingStub::drainTargets, DrainTargetsRequest.class, request + " reason: 'test'");
+    }
+    if (id.isEmpty()) {
+      step.model.drains = drains;
+    } else {
+      step.model.zone(id).drains = drains;
+    }
   }
 
   static void failTarget(Step step) {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// The properties `model.first` and `model.seeds` select other seeds; see `scripts/soak model`.
 class LifeCycleModelTest {
-  private static final int SEEDS_IN_CI = 32;
+  private static final int SEEDS_IN_CI = 40;
 
   /// A run often waits for other threads, so several runs share the processors.
   private static final int PARALLEL_RUNS = 4;
@@ -63,7 +63,7 @@ class LifeCycleModelTest {
                       run.check();
                     }
                   }
-                } catch (Exception | AssertionError e) {
+                } catch (Exception | Error e) {
                   failures.add(e);
                 }
               }));

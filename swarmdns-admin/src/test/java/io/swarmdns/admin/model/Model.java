@@ -32,6 +32,11 @@ final class Model {
 
   static final String OFFICE_ADDRESS = "203.0.113.99";
 
+  static final String STANDBY_ADDRESS = "203.0.113.98";
+
+  /// A target whose check never has a result.
+  static final String UNCHECKED = "203.0.113.9";
+
   final Map<String, ModelZone> zones = new TreeMap<>();
   final Map<String, ModelZone> deleted = new TreeMap<>();
 
@@ -52,6 +57,9 @@ final class Model {
   boolean offersCatalog;
   boolean followsCatalog;
   boolean hasMember;
+
+  /// The drained pools and addresses of the cluster.
+  Set<String> drains = Set.of();
 
   /// The target whose health check fails.
   String downTarget = "";
@@ -88,6 +96,7 @@ final class Model {
     deleted.forEach((id, zone) -> copy.deleted.put(id, zone.copy()));
     copy.settings.putAll(settings);
     copy.pool = pool;
+    copy.drains = drains;
     copy.grants = grants;
     copy.export = export;
     copy.hasPrivateChild = hasPrivateChild;
@@ -146,7 +155,9 @@ final class Model {
     }
     boolean conflicts =
         (zone.source(key.owner()).isPresent() && !key.type().equals("TXT"))
-            || (key.isSource() && zone.rrsets.containsKey(new RRsetKey(key.owner(), "A")));
+            || (key.isSource()
+                && zone.rrsets.containsKey(new RRsetKey(key.owner(), "A"))
+                && !isFixed(BASE, key.owner()));
     return conflicts ? ModelRRset.NONE : zone(BASE).get(key).withUpdateMark(false);
   }
 
@@ -187,7 +198,8 @@ final class Model {
   /// Returns the records that a zone serves; empty for an ALIAS record that cannot be resolved,
   /// which keeps its former addresses.
   Optional<Set<String>> answer(String id, RRsetKey key, Client client) {
-    var source = source(id, key.owner()).filter(_ -> key.type().equals("A"));
+    var source =
+        source(id, key.owner()).filter(_ -> key.type().equals("A") && !isFixed(id, key.owner()));
     if (source.isEmpty()) {
       return Optional.of(
           key.type().equals("PTR") && !get(id, key).exists()
@@ -197,12 +209,35 @@ final class Model {
     if (source.get().type().equals("ALIAS")) {
       return resolve(zone(id).rrsets.containsKey(source.get()) ? id : BASE, source.get());
     }
-    var healthy =
-        pool.stream().filter(target -> !target.equals(downTarget)).collect(Collectors.toSet());
-    return Optional.of(
-        source.get().type().equals("STEER") && client.isInOffice()
-            ? Set.of(OFFICE_ADDRESS)
-            : healthy.isEmpty() ? pool : healthy);
+    boolean isPolicy = source.get().type().equals("STEER");
+    if (isPolicy && client.isInOffice()) {
+      return Optional.of(Set.of(OFFICE_ADDRESS));
+    }
+    var drained = new TreeSet<>(drains);
+    drained.addAll(zone(zone(id).isOverlay ? BASE : id).drains);
+    var inService = drained.contains("web") ? Set.<String>of() : without(pool, drained);
+    var notDown = without(inService, Set.of(downTarget));
+    return Stream.of(
+            without(notDown, Set.of(UNCHECKED)),
+            notDown,
+            isPolicy ? without(Set.of(STANDBY_ADDRESS), drained) : Set.<String>of(),
+            inService,
+            pool)
+        .filter(targets -> !targets.isEmpty())
+        .findFirst();
+  }
+
+  private static Set<String> without(Set<String> all, Set<String> removed) {
+    return all.stream().filter(each -> !removed.contains(each)).collect(Collectors.toSet());
+  }
+
+  /// Returns whether the name's ALIAS record stands beside A records, in the zone that defines it.
+  boolean isFixed(String id, String owner) {
+    var alias = new RRsetKey(owner, "ALIAS");
+    return get(id, alias).exists()
+        && zone(zone(id).rrsets.containsKey(alias) ? id : BASE)
+            .get(new RRsetKey(owner, "A"))
+            .exists();
   }
 
   private Optional<Set<String>> resolve(String id, RRsetKey alias) {
@@ -247,5 +282,21 @@ final class Model {
             zones.keySet().stream().filter(id -> !id.equals(IN_VIEW) && !zone(id).isPrivate),
             Stream.of(MEMBER).filter(_ -> hasMember))
         .collect(Collectors.toSet());
+  }
+
+  /// An imported ALIAS record and the A records beside it are both overrides, unless the base zone
+  /// has such a pair too.
+  ///
+  /// @param imported the RRsets as the import leaves them
+  void keepAliasesWithAddresses(ModelZone imported) {
+    var overrides = zone(IN_VIEW).rrsets;
+    for (var owner : owners(IN_VIEW)) {
+      var pair = List.of(new RRsetKey(owner, "ALIAS"), new RRsetKey(owner, "A"));
+      if (pair.stream().allMatch(key -> imported.get(key).exists())
+          && (overrides.containsKey(pair.getFirst())
+              || (overrides.containsKey(pair.getLast()) && !isFixed(BASE, owner)))) {
+        pair.forEach(key -> overrides.putIfAbsent(key, imported.get(key)));
+      }
+    }
   }
 }

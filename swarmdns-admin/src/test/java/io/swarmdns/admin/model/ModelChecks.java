@@ -16,6 +16,7 @@ import io.swarmdns.zone.sign.DnssecValidator;
 import io.swarmdns.zone.sign.SignatureVerifier;
 import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.SharedPlans;
 import io.swarmdns.zone.store.VersionStamp;
 import io.swarmdns.zone.store.ZoneDigest;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -223,6 +224,11 @@ final class ModelChecks {
                 }));
     Model.keys(id).forEach(key -> expected.put(key, model.get(id, key).shown()));
     expected.values().removeIf(ModelRRset.NONE::equals);
+    assertEquals(
+        SharedPlans.completed(
+            version.notes().filter(type -> !NoteKind.PLAN_PARTS.has(type)), version.origin()),
+        version.notes(),
+        "the shared plans of " + id);
     assertEquals(expected, actual, "the content of " + id);
     assertEquals(zone.isOverlay, version.isOverlay(), "the overlay mark of " + id);
     assertEquals(
@@ -316,7 +322,18 @@ final class ModelChecks {
               .flatMap(rrset -> rrset.rrs().stream())
               .map(Record::rdataToString)
               .collect(Collectors.toSet());
-      assertTrue(response.getHeader().getFlag(Flags.AA), "authority of " + question);
+      var addresses = new RRsetKey(key.owner(), "A");
+      boolean isUnresolved =
+          actual.isEmpty() && model.answer(id.get(), addresses, client).isEmpty();
+      if (isUnresolved && key.equals(addresses)) {
+        assertEquals(Rcode.SERVFAIL, response.getRcode(), question);
+      }
+      // An overlay can hide the fixed records, and leave a name with only an unresolved family.
+      assertTrue(
+          isUnresolved
+              || (actual.isEmpty() && model.isFixed(id.get(), key.owner()))
+              || response.getHeader().getFlag(Flags.AA),
+          "authority of " + question);
       model
           .answer(id.get(), key, client)
           .ifPresent(expected -> assertEquals(expected, actual, question));

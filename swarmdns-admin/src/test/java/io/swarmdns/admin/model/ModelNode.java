@@ -96,7 +96,8 @@ final class ModelNode implements HealthView, AutoCloseable {
     var requests = requestHandler(client);
     node.peerServices.addService(
         new ForwardedRequestService(context::clusterSettings, () -> requests));
-    node.peerServices.addService(new AliasTargetService(served, context::clusterSettings));
+    node.peerServices.addService(
+        new AliasTargetService(served, context::clusterSettings, () -> node.aliases));
     node.peerServices.addService(new ForwardZoneService(served, context::clusterSettings));
 
     scheduler = new JobScheduler(clockMillis, context.timer(), node.workers);
@@ -111,7 +112,11 @@ final class ModelNode implements HealthView, AutoCloseable {
             context.parents(),
             new DnskeyCheck(context::clusterSettings, Map::of, new RRsetClient(client)))
         .start();
-    new AliasJob(new AliasLookups(jobs, served, context.holderChannels(), resolver)).start();
+    var aliases =
+        new AliasJob(
+            new AliasLookups(jobs, served, context.holderChannels(), resolver), context.clock());
+    aliases.start();
+    node.aliases = Optional.of(aliases);
     new PtrJob(jobs, context.holderChannels()).start();
     new SteeringJob(jobs, this).start();
     new InheritedSerialJob(jobs, _ -> {}).start();
@@ -188,13 +193,14 @@ final class ModelNode implements HealthView, AutoCloseable {
     return new Message(responses.getFirst().getMessage().toByteArray());
   }
 
-  /// Reports the results of all health checks, of which only one fails.
+  /// Reports the results of the health checks, of which one fails and one never ends.
   void reportHealth(String downTarget) {
     var next = new HashMap<Long, Boolean>();
     for (var pool : SteeringSettings.pools(node.state.settings())) {
       pool.check()
           .ifPresent(check ->
-              pool.targets()
+              pool.targets().stream()
+                  .filter(target -> !target.host().equals(Model.UNCHECKED))
                   .forEach(
                       target -> next.put(check.id(target), !target.host().equals(downTarget))));
     }

@@ -40,6 +40,7 @@ enum ModelOperation {
   ADD_OWN_SETTINGS(1, ZoneOperations::addOwnSettings),
   CHANGE_POOL(1, ClusterOperations::changePool),
   FAIL_TARGET(1, ClusterOperations::failTarget),
+  TOGGLE_DRAIN(3, ClusterOperations::toggleDrain),
   TOGGLE_SETTINGS(2, ClusterOperations::toggleSettings),
   OFFER_CATALOG(1, ClusterOperations::offerCatalog),
   FOLLOW_CATALOG(1, ClusterOperations::followCatalog),

@@ -26,10 +26,13 @@ final class ModelZone {
   /// The earlier states of the zone, by serial.
   final Map<Integer, ModelZone> versions = new TreeMap<>();
 
+  Set<String> drains = Set.of();
+
   ModelZone copy() {
     var copy = new ModelZone();
     copy.copyContent(this);
     copy.group = group;
+    copy.drains = drains;
     copy.isOverlay = isOverlay;
     copy.isPrivate = isPrivate;
     copy.isSigned = isSigned;
@@ -57,11 +60,15 @@ final class ModelZone {
         .findFirst();
   }
 
-  /// Returns whether a source record stands beside addresses or another source record.
+  /// Returns whether a POOL or STEER record stands beside addresses or another source record.
   boolean hasConflict() {
     var owners =
         rrsets.keySet().stream()
-            .filter(key -> get(key).exists() && (key.isSource() || key.type().equals("A")))
+            .filter(key ->
+                get(key).exists()
+                    && (key.isSource()
+                        || (key.type().equals("A")
+                            && !get(new RRsetKey(key.owner(), "ALIAS")).exists())))
             .map(RRsetKey::owner)
             .toList();
     return Set.copyOf(owners).size() < owners.size();

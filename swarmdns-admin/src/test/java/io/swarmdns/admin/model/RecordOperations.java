@@ -263,7 +263,10 @@ final class RecordOperations {
     } else if (adds) {
       step.model.put(id, key, old);
     }
-    step.mustRefuseIf(key.type().equals("A") && step.before.source(id, key.owner()).isPresent());
+    step.mustRefuseIf(
+        key.type().equals("A")
+            && step.before.source(id, key.owner()).isPresent()
+            && !step.before.isFixed(id, key.owner()));
     step.note(id + (adds ? " add " : " delete ") + key + " " + records);
     var node =
         step.model.zone(id).group == ModelCluster.LAST_GROUP

@@ -111,6 +111,9 @@ final class RestoreOperations {
         .forEach(zone -> zone.group = ModelZone.LOST_GROUP);
     for (var id : lost) {
       step.model.zone(id).versions.clear();
+      if (step.model.zone(id).isSecondary) {
+        step.model.zone(id).rrsets.replaceAll((_, rrset) -> rrset.withUpdateMark(false));
+      }
       step.cluster.runJobs();
       try (var group = backup.open(ModelCluster.LAST_GROUP, Set.of(ZoneId.parse(id)));
           var version = group.lease(ZoneId.parse(id)).orElseThrow()) {
@@ -159,6 +162,9 @@ final class RestoreOperations {
 
     var model = backup.model().copy();
     step.model = model;
+    model.drains = step.before.drains;
+    model.zones.forEach(
+        (id, zone) -> zone.drains = step.before.zones.getOrDefault(id, new ModelZone()).drains);
     model.everDeletedWithKeys.addAll(step.before.everDeletedWithKeys);
     for (var id : Model.ZONES) {
       last(model, id)

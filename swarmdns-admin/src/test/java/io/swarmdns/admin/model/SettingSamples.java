@@ -41,6 +41,7 @@ final class SettingSamples {
           DELETED_ZONE_SERIAL,
           POOL,
           STEERING_POLICY,
+          TARGET_DRAIN,
           PRIVATE_ZONE ->
           Optional.empty();
       case SWARM -> sample(kind, "", "swarm {hmac_md5_allowed: true}", Restored.AS_SAVED);

@@ -160,6 +160,7 @@ final class ViewOperations {
     step.skipIf(zone.isOverlay || !model.zones.containsKey(Model.BASE));
     var base = model.zone(Model.BASE);
     step.mustRefuseIf(zone.isSigned || zone.group != base.group);
+    var separate = zone.copy();
     for (var key : Model.keys(Model.IN_VIEW)) {
       var own = zone.get(key);
       boolean isInherited =
@@ -168,6 +169,7 @@ final class ViewOperations {
               && (own.hasSameNotes(ModelRRset.NONE) || own.hasSameNotes(base.get(key)));
       zone.rrsets.compute(key, (_, _) -> isInherited ? null : own);
     }
+    model.keepAliasesWithAddresses(separate);
     zone.isOverlay = true;
     zone.isPrivate |= base.isPrivate;
     zone.versions.clear();
@@ -208,7 +210,10 @@ final class ViewOperations {
     for (var key : Model.keys(Model.IN_VIEW)) {
       var old = isNew ? ModelRRset.NONE : step.before.get(Model.IN_VIEW, key);
       var wanted = saved.get(key);
-      if (old.byUpdate() && !(key.type().equals("A") && saved.source(key.owner()).isPresent())) {
+      if (old.byUpdate()
+          && !(key.type().equals("A")
+              && saved.source(key.owner()).isPresent()
+              && !wanted.exists())) {
         continue;
       }
       if (saved.rrsets.containsKey(key)) {

@@ -104,10 +104,14 @@ final class ZoneOperations {
     for (var key : Model.keys(id)) {
       var old = step.before.get(id, key);
       var records = file.get(key).records();
-      if (!old.byUpdate() || (key.type().equals("A") && file.source(key.owner()).isPresent())) {
+      if (!old.byUpdate()
+          || (key.type().equals("A")
+              && file.source(key.owner()).isPresent()
+              && records.isEmpty())) {
         var next =
             old.withRecords(records)
                 .withRestriction(old.isRestricted() && records.equals(old.records()));
+        file.rrsets.put(key, next);
         if (step.model.zone(id).isOverlay) {
           step.model
               .zone(id)
@@ -117,6 +121,9 @@ final class ZoneOperations {
           step.model.put(id, key, next);
         }
       }
+    }
+    if (step.model.zone(id).isOverlay) {
+      step.model.keepAliasesWithAddresses(file);
     }
     step.judge(id, step.at.importText(step.at.header(id), text(step, file, 1)).getLast());
   }
@@ -195,6 +202,7 @@ final class ZoneOperations {
     var id = step.zoneToEdit(_ -> true);
     step.mustRefuseIf(step.model.overlayOf(id).isPresent());
     step.model.zone(id).hasMetadata = false;
+    step.model.zone(id).drains = Set.of();
     if (step.model.zone(id).isSigned) {
       step.model.everDeletedWithKeys.add(id);
     }

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -23,10 +25,13 @@ import java.util.stream.Stream;
 ///
 /// @param steps returns the last lookup of a name, or empty if the first one has not finished
 /// @param served returns the RDATA of the owner's current records of a type
+/// @param steeredHosts resolves the plan of a steered CNAME record; returns empty to follow the
+///   default RRset instead
 record AliasChain(
     DomainName owner,
     Function<DomainName, Optional<AliasStep>> steps,
-    IntFunction<List<byte[]>> served) {
+    IntFunction<List<byte[]>> served,
+    BiFunction<SteeringPlan, Reach, Optional<Result>> steeredHosts) {
 
   private static final int LENGTH_MAX = 16;
 
@@ -36,46 +41,81 @@ record AliasChain(
 
   /// What the owner serves: either addresses or plans. If both are empty, the owner keeps its
   /// current records, unless they are withdrawn.
+  ///
+  /// @param ttlSeconds the lowest TTL in the chain
+  /// @param failedTypes the address types whose lookups have failed
   record Result(
       List<byte[]> addresses,
       List<SteeringPlan> plans,
       Optional<String> failure,
-      boolean withdraws) {
+      boolean withdraws,
+      int ttlSeconds,
+      Set<Integer> failedTypes) {
     static final Result PENDING = new Result(List.of(), List.of(), Optional.empty());
 
     Result(List<byte[]> addresses, List<SteeringPlan> plans, Optional<String> failure) {
-      this(addresses, plans, failure, false);
+      this(addresses, plans, failure, false, AliasStep.NO_TTL, Set.of());
     }
 
     static Result failed(String reason) {
       return new Result(List.of(), List.of(), Optional.of(reason));
     }
+
+    boolean isEmpty() {
+      return addresses.isEmpty() && plans.isEmpty();
+    }
+
+    Result withTtlAtMost(int seconds) {
+      return isEmpty()
+          ? this
+          : new Result(
+              addresses, plans, failure, withdraws, Math.min(ttlSeconds, seconds), failedTypes);
+    }
+  }
+
+  AliasChain(
+      DomainName owner,
+      Function<DomainName, Optional<AliasStep>> steps,
+      IntFunction<List<byte[]>> served) {
+    this(owner, steps, served, (_, _) -> Optional.empty());
   }
 
   Result follow(DomainName target, Reach allowed) {
     var visited = new LinkedHashSet<>(List.of(owner));
     var name = target;
     var reach = allowed;
+    int ttl = AliasStep.NO_TTL;
     while (visited.size() <= LENGTH_MAX && visited.add(name)) {
       switch (steps.apply(name).orElse(null)) {
         case null -> {
           return Result.PENDING;
         }
-        case AliasStep.Failed(var reason) -> {
+        case AliasStep.Failed(var reason, _) -> {
           return Result.failed(reason);
         }
         case AliasStep.Hidden hidden -> {
-          return new Result(List.of(), List.of(), Optional.of(hidden.reason()), true);
+          return new Result(
+              List.of(), List.of(), Optional.of(hidden.reason()), true, ttl, Set.of());
         }
         case AliasStep.Redirect next -> {
           name = next.target();
           reach = reach == Reach.ANY ? next.reach() : reach;
+          ttl = Math.min(ttl, next.ttlSeconds());
+          var steered =
+              next.hosts().isEmpty()
+                  ? Optional.<Result>empty()
+                  : steeredHosts.apply(next.hosts().get(), reach);
+          if (steered.isPresent()) {
+            return steered.get().withTtlAtMost(ttl);
+          }
         }
         case AliasStep.Found found -> {
           if (found.cnames().stream().anyMatch(visited::contains)) {
             return Result.failed("the CNAME chain of " + name + " leads back to an ALIAS record");
           }
-          return found.plans().isEmpty() ? addresses(name, found, reach) : plans(found, reach);
+          var result =
+              found.plans().isEmpty() ? addresses(name, found, reach) : plans(found, reach);
+          return result.withTtlAtMost(Math.min(ttl, found.ttlSeconds()));
         }
       }
     }
@@ -101,7 +141,8 @@ record AliasChain(
       return Result.failed(failure.orElse(name + " has no A or AAAA record"));
     }
     found.errors().keySet().forEach(type -> addresses.addAll(served.apply(type)));
-    return new Result(addresses, List.of(), failure);
+    return new Result(
+        addresses, List.of(), failure, false, AliasStep.NO_TTL, found.errors().keySet());
   }
 
   /// If only one address family is steered, the addresses of the other become a plan too.
@@ -120,11 +161,14 @@ record AliasChain(
         : Result.failed(NOT_PUBLIC);
   }
 
-  private static Stream<Target> targets(SteeringPlan plan) {
-    return plan.pools().stream().flatMap(pool -> pool.targets().stream());
+  static Stream<Target> targets(SteeringPlan plan) {
+    return plan.pools().stream()
+        .flatMap(pool -> pool.rdata(pool.targets()).stream())
+        .map(ByteString::copyFrom)
+        .map(AliasChain::target);
   }
 
-  private static Target target(ByteString rdata) {
+  static Target target(ByteString rdata) {
     return new Target(
         RdataText.of(rdata.size() == 4 ? RrType.A : RrType.AAAA, rdata.toByteArray()));
   }

@@ -1,28 +1,25 @@
 package io.swarmdns.authority.alias;
 
 import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.health.SteeringDeriver;
 import io.swarmdns.authority.jobs.GroupEvents;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
-import io.swarmdns.authority.settings.SourcePlans;
 import io.swarmdns.authority.submit.DerivationSubmitter;
+import io.swarmdns.proto.AliasStatus;
+import io.swarmdns.proto.AliasStatusRequest;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Keeps the addresses of the ALIAS records current in the placement groups that this node leads.
 /// Thread-safe.
@@ -31,7 +28,10 @@ import org.slf4j.LoggerFactory;
 /// it. A changed result updates the dependent zones, with one edit per zone. Queries to resolvers
 /// are a separate job, so that a slow resolver does not delay the targets in the cluster.
 public final class AliasJob implements GroupEvents.Listener {
-  private static final Logger LOG = LoggerFactory.getLogger(AliasJob.class);
+  /// The time for which a client waits for the first lookup of a target; enough for one lost
+  /// datagram.
+  static final Duration WAIT_MAX = Duration.ofSeconds(3);
+
   private static final String AUTHOR = "alias";
 
   private static final Duration RETRY = Duration.ofSeconds(2);
@@ -49,10 +49,10 @@ public final class AliasJob implements GroupEvents.Listener {
   private final KeyedJob<ZoneId> zoneUpdate;
   private final KeyedJob<DomainName> targetZoneChange;
 
-  /// The reason for each failing ALIAS record, by zone and owner.
-  private final Map<ZoneId, Map<DomainName, String>> failures = new ConcurrentHashMap<>();
+  private final AliasResults results;
 
-  public AliasJob(AliasLookups lookups) {
+  public AliasJob(AliasLookups lookups, InstantSource clock) {
+    results = new AliasResults(clock);
     this.lookups = lookups;
     context = lookups.context();
     var scheduler = context.scheduler();
@@ -70,17 +70,43 @@ public final class AliasJob implements GroupEvents.Listener {
 
   /// Describes each ALIAS record whose addresses could not be updated, ordered by zone and owner.
   public List<String> failures() {
-    var all = new ArrayList<String>();
-    new TreeMap<>(failures)
-        .forEach((zone, failed) ->
-            failed.forEach(
-                (owner, reason) -> all.add(SourcePlans.describe(zone, owner) + ": " + reason)));
-    return all;
+    return results.describeFailures();
+  }
+
+  public AliasLookups lookups() {
+    return lookups;
+  }
+
+  /// Returns the report of the zone's leader, or empty if no leader replies in time. Blocks.
+  public Optional<AliasStatus> status(AliasStatusRequest request) throws InterruptedException {
+    var zone = ZoneId.parse(request.getOrigin());
+    return context.ledGroup(zone).isPresent()
+        ? ownStatus(request)
+        : AliasTargetService.status(
+            lookups.holders().apply(context.locator().groupOf(zone).orElse(0)), request);
+  }
+
+  Optional<AliasStatus> ownStatus(AliasStatusRequest request) throws InterruptedException {
+    var zone = ZoneId.parse(request.getOrigin());
+    var group = context.ledGroup(zone);
+    if (group.isEmpty()) {
+      return Optional.empty();
+    }
+    zoneUpdate.schedule(zone, Duration.ZERO);
+    return results
+        .await(zone, request, WAIT_MAX)
+        .map(failures ->
+            AliasStatus.newBuilder()
+                .setIndex(group.get().state().visibleIndex())
+                .addAllFailures(failures)
+                .build());
   }
 
   private void onSetting(SettingKey key) {
 
-    if (key.getKind() == Kind.VIEW) {
+    if (key.getKind() == Kind.FEATURE_LEVEL) {
+      groupsChanged();
+    } else if (key.getKind() == Kind.VIEW) {
       onTargetZoneChanged(DomainName.ROOT);
     } else if (key.getKind() == Kind.PLACED_ZONE || key.getKind() == Kind.PRIVATE_ZONE) {
       var zone = ZoneId.parse(key.getName());
@@ -153,19 +179,25 @@ public final class AliasJob implements GroupEvents.Listener {
   private Duration update(ZoneId id) throws InterruptedException {
     var group = context.ledGroup(id);
     var update = new AliasUpdate();
-    var apex = new AliasTarget(id.origin(), id.view(), Optional.of(id).filter(lookups::isPrivate));
+    var apex = lookups.seenFrom(id, id.origin());
+    int serial = 0;
     try (var zone = group.flatMap(led -> led.store().lease(id)).orElse(null)) {
       if (zone != null) {
-        var verdicts = group.orElseThrow().state().verdicts();
+        serial = zone.get().serial();
+        var deriver =
+            new SteeringDeriver(
+                group.orElseThrow().state().verdicts(),
+                context.cluster(),
+                zone.get().steeringScopes());
         update.addAll(
             zone.get(),
             lookups.served().hasher(),
             name -> table.use(id, apex.withName(name)),
-            verdicts);
+            deriver);
       }
     }
     table.retain(id, update.names().stream().map(apex::withName).collect(Collectors.toSet()));
-    var failed = new TreeMap<>(update.failures());
+
     var delay = JobScheduler.NEVER;
     if (!update.derivations().isEmpty()) {
       var outcome =
@@ -174,23 +206,11 @@ public final class AliasJob implements GroupEvents.Listener {
                   id, AUTHOR, "ALIAS targets resolved", List.copyOf(update.derivations().values()));
       if (!(outcome instanceof EditOutcome.Committed)) {
         var reason = "cannot commit the addresses: " + outcome.text();
-        update.derivations().keySet().forEach(owner -> failed.put(owner, reason));
+        update.derivations().keySet().forEach(owner -> update.failures().put(owner, reason));
         delay = RETRY;
       }
     }
-    report(id, failed);
+    results.put(id, serial, update);
     return delay;
-  }
-
-  private void report(ZoneId zone, Map<DomainName, String> failed) {
-    var before = failed.isEmpty() ? failures.remove(zone) : failures.put(zone, failed);
-    failed.forEach((owner, reason) -> {
-      if (before == null || !before.containsKey(owner)) {
-        LOG.warn(
-            "resolving the ALIAS record of {} failed and will be retried: {}",
-            SourcePlans.describe(zone, owner),
-            reason);
-      }
-    });
   }
 }

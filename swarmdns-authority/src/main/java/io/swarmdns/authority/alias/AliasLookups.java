@@ -44,6 +44,15 @@ public record AliasLookups(
   /// @param refresh the time after which the lookup must be repeated
   record Result(Optional<AliasStep> step, Duration refresh) {}
 
+  /// Returns the name as the records of a zone see it.
+  AliasTarget seenFrom(ZoneId zone, DomainName name) {
+    return new AliasTarget(name, zone.view(), Optional.of(zone).filter(this::isPrivate));
+  }
+
+  AliasStep anywhere(AliasTarget target) {
+    return inCluster(target).step().or(() -> atResolver(target).step()).orElseThrow();
+  }
+
   Result inCluster(AliasTarget target) {
     var result =
         visibleZone(target)
@@ -76,7 +85,7 @@ public record AliasLookups(
     return isPrivate(zone) && !target.privateZone().equals(Optional.of(zone));
   }
 
-  private Optional<ZoneId> visibleZone(AliasTarget target) {
+  Optional<ZoneId> visibleZone(AliasTarget target) {
     return ViewSettings.views(context.cluster())
         .closest(target.view(), target.name(), zone -> exists(zone) && !isHidden(zone, target));
   }
@@ -113,11 +122,24 @@ public record AliasLookups(
     var cnames = new HashSet<DomainName>();
     var errors = new TreeMap<Integer, String>();
     int seconds = REFRESH_SECONDS_MAX;
+    int ttl = AliasStep.NO_TTL;
     for (int type : ZoneTargetLookup.ADDRESS_TYPES) {
       try {
-        var answer = resolver.resolve(target.name(), type);
+        var answer = resolver.query(target.name(), type).orElse(null);
+        if (answer == null && addresses.isEmpty()) {
+          return new Result(
+              Optional.of(new AliasStep.Failed(target.name() + " does not exist (NXDOMAIN)", true)),
+              Duration.ofSeconds(RETRY_SECONDS));
+        }
+        if (answer == null) {
+          continue; // RFC 4074 §4.2: some servers deny the name instead of its AAAA records.
+        }
         answer.records().forEach(rdata -> addresses.add(ByteString.copyFrom(rdata)));
         cnames.addAll(answer.cnames());
+        ttl =
+            answer.records().isEmpty()
+                ? ttl
+                : Math.min(ttl, Math.max(answer.ttlSeconds(), REFRESH_SECONDS_MIN));
         seconds = Math.min(seconds, answer.ttlSeconds());
       } catch (TransferFailed e) {
         errors.put(type, e.reason());
@@ -125,7 +147,7 @@ public record AliasLookups(
       }
     }
     return new Result(
-        Optional.of(screen(target, new AliasStep.Found(addresses, List.of(), errors, cnames))),
+        Optional.of(screen(target, new AliasStep.Found(addresses, List.of(), errors, cnames, ttl))),
         Duration.ofSeconds(Math.max(seconds, REFRESH_SECONDS_MIN)));
   }
 

@@ -25,6 +25,7 @@ final class AliasTable {
     final Set<ZoneId> zones = new HashSet<>();
     @Nullable AliasStep step;
     boolean isExternal;
+    final TtlEstimate ttl = new TtlEstimate();
   }
 
   /// @param onAdded starts the first lookup of a name; must not block
@@ -84,7 +85,15 @@ final class AliasTable {
   /// Stores a resolver's result, unless the name has meanwhile moved into the cluster. Returns the
   /// zones to update.
   synchronized List<ZoneId> putExternal(AliasTarget target, AliasStep step) {
-    return isExternal(target) ? put(target, step) : List.of();
+    var entry = entries.get(target);
+    if (entry == null || !entry.isExternal) {
+      return List.of();
+    }
+    return put(
+        target,
+        step instanceof AliasStep.Found found && !found.addresses().isEmpty()
+            ? found.withTtl(entry.ttl.add(found.ttlSeconds()))
+            : step);
   }
 
   private List<ZoneId> put(AliasTarget target, AliasStep step) {

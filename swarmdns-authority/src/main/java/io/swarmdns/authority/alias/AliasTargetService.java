@@ -2,6 +2,7 @@ package io.swarmdns.authority.alias;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
+import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
@@ -11,6 +12,8 @@ import io.swarmdns.authority.state.AliasStep;
 import io.swarmdns.authority.state.ZoneTargetLookup;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.channel.GrpcError;
+import io.swarmdns.proto.AliasStatus;
+import io.swarmdns.proto.AliasStatusRequest;
 import io.swarmdns.proto.AliasTargetReply;
 import io.swarmdns.proto.AliasTargetRequest;
 import io.swarmdns.proto.AliasTargetsGrpc;
@@ -21,6 +24,7 @@ import io.swarmdns.zone.steer.PlanCodec;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.ServedZones;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -33,16 +37,18 @@ public final class AliasTargetService extends AliasTargetsGrpc.AliasTargetsImplB
 
   private final ServedZones served;
   private final Supplier<Settings> settings;
+  private final Supplier<Optional<AliasJob>> job;
 
-  public AliasTargetService(ServedZones served, Supplier<Settings> settings) {
+  public AliasTargetService(
+      ServedZones served, Supplier<Settings> settings, Supplier<Optional<AliasJob>> job) {
+    this.job = job;
     this.served = served;
     this.settings = settings;
   }
 
   @Override
   public void lookUp(AliasTargetRequest request, StreamObserver<AliasTargetReply> observer) {
-    var caller = Caller.currentNode();
-    if (caller.isEmpty() || NodePermissions.isRestricted(settings.get(), caller.get().name())) {
+    if (!isFromPrimaryNode()) {
       observer.onError(
           GrpcError.of(Status.PERMISSION_DENIED, "only primary nodes may look up ALIAS targets"));
       return;
@@ -60,6 +66,46 @@ public final class AliasTargetService extends AliasTargetsGrpc.AliasTargetsImplB
     } catch (StatusRuntimeException e) {
       observer.onError(e);
     }
+  }
+
+  private boolean isFromPrimaryNode() {
+    return Caller.currentNode()
+        .filter(caller -> !NodePermissions.isRestricted(settings.get(), caller.name()))
+        .isPresent();
+  }
+
+  @Override
+  public void getStatus(AliasStatusRequest request, StreamObserver<AliasStatus> observer) {
+    if (!isFromPrimaryNode()) {
+      observer.onError(
+          GrpcError.of(
+              Status.PERMISSION_DENIED,
+              "only primary nodes may request the status of ALIAS records"));
+      return;
+    }
+    Thread.startVirtualThread(() -> {
+      try {
+        observer.onNext(job.get().orElseThrow().ownStatus(request).orElseThrow());
+        observer.onCompleted();
+      } catch (NoSuchElementException | IllegalArgumentException | InterruptedException _) {
+        observer.onError(
+            GrpcError.of(Status.UNAVAILABLE, "this node has no results for that zone"));
+      }
+    });
+  }
+
+  /// Returns the report of the node that leads the zone. Blocks.
+  static Optional<AliasStatus> status(List<Channel> nodes, AliasStatusRequest request) {
+    var deadline = Deadline.after(AliasJob.WAIT_MAX.toSeconds() + 1, TimeUnit.SECONDS);
+    for (var node : nodes) {
+      try {
+        return Optional.of(
+            AliasTargetsGrpc.newBlockingStub(node).withDeadline(deadline).getStatus(request));
+      } catch (StatusRuntimeException _) {
+        // The node is a follower, is unreachable, or runs an earlier release.
+      }
+    }
+    return Optional.empty();
   }
 
   private AliasTargetReply reply(ZoneId id, DomainName name) {
@@ -100,38 +146,49 @@ public final class AliasTargetService extends AliasTargetsGrpc.AliasTargetsImplB
   static AliasTargetReply encode(AliasStep step) {
     var reply = AliasTargetReply.newBuilder();
     switch (step) {
-      case AliasStep.Redirect(var target, var reach) ->
+      case AliasStep.Redirect(var target, var reach, int ttl, var hosts) ->
           reply
+              .setTtlSeconds(ttl)
               .getRedirectBuilder()
+              .setPlan(
+                  hosts.map(PlanCodec::encode).map(ByteString::copyFrom).orElse(ByteString.EMPTY))
               .setTarget(target.toString())
               .setPublicOnly(reach == Reach.PUBLIC_ONLY);
       case AliasStep.Found found ->
           reply
+              .setTtlSeconds(found.ttlSeconds())
               .getFoundBuilder()
               .addAllAddresses(found.addresses())
               .addAllPlans(
                   found.plans().stream().map(PlanCodec::encode).map(ByteString::copyFrom).toList());
-      case AliasStep.Failed(var reason) -> reply.setFailure(reason);
+      case AliasStep.Failed(var reason, boolean isNxdomain) ->
+          reply.setFailure(reason).setNxdomain(isNxdomain);
       case AliasStep.Hidden hidden -> reply.setPrivateZone(hidden.zone().toString());
     }
     return reply.build();
   }
 
   static Optional<AliasStep> decode(AliasTargetReply reply) {
+    int ttl = reply.hasTtlSeconds() ? reply.getTtlSeconds() : AliasStep.NO_TTL;
     return switch (reply.getResultCase()) {
       case REDIRECT ->
           Optional.of(
               new AliasStep.Redirect(
                   DomainName.parse(reply.getRedirect().getTarget()),
-                  reply.getRedirect().getPublicOnly() ? Reach.PUBLIC_ONLY : Reach.ANY));
+                  reply.getRedirect().getPublicOnly() ? Reach.PUBLIC_ONLY : Reach.ANY,
+                  ttl,
+                  Optional.of(reply.getRedirect().getPlan())
+                      .filter(plan -> !plan.isEmpty())
+                      .map(plan -> PlanCodec.decode(plan.toByteArray()))));
       case FOUND ->
           Optional.of(
               new AliasStep.Found(
-                  Set.copyOf(reply.getFound().getAddressesList()),
-                  reply.getFound().getPlansList().stream()
-                      .map(plan -> PlanCodec.decode(plan.toByteArray()))
-                      .toList()));
-      case FAILURE -> Optional.of(new AliasStep.Failed(reply.getFailure()));
+                      Set.copyOf(reply.getFound().getAddressesList()),
+                      reply.getFound().getPlansList().stream()
+                          .map(plan -> PlanCodec.decode(plan.toByteArray()))
+                          .toList())
+                  .withTtl(ttl));
+      case FAILURE -> Optional.of(new AliasStep.Failed(reply.getFailure(), reply.getNxdomain()));
       case PRIVATE_ZONE -> Optional.of(new AliasStep.Hidden(ZoneId.parse(reply.getPrivateZone())));
       case RESULT_NOT_SET -> Optional.empty();
     };

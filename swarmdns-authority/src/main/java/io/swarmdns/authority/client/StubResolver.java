@@ -5,7 +5,6 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Rcode;
 import io.swarmdns.zone.name.RrType;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -65,34 +64,9 @@ public record StubResolver(DnsClient client, Supplier<List<ServerAddress>> serve
   /// Returns the addresses of a name, from the first resolver that gives a definite response.
   ///
   /// @param type A or AAAA
-  /// @throws TransferFailed if the name does not exist, or if every resolver fails
-  public Answer resolve(DomainName name, int type) throws TransferFailed {
-    return query(name, type)
-        .orElseThrow(() -> new TransferFailed(name + " does not exist (NXDOMAIN)"));
-  }
-
-  /// Returns the IPv4 addresses of a host or, if it has none, its IPv6 addresses. The list is empty
-  /// if the name does not exist.
-  ///
-  /// @throws IOException if every resolver fails
-  public List<InetAddress> addresses(String host) throws IOException {
-    var addresses = new ArrayList<InetAddress>();
-    try {
-      for (var types = List.of(RrType.A, RrType.AAAA).iterator();
-          addresses.isEmpty() && types.hasNext(); ) {
-        var answer = query(DomainName.parse(host), types.next());
-        for (byte[] rdata : answer.map(Answer::records).orElse(List.of())) {
-          addresses.add(InetAddress.getByAddress(rdata));
-        }
-      }
-    } catch (TransferFailed e) {
-      throw new IOException(e.reason(), e);
-    }
-    return addresses;
-  }
-
-  /// Returns empty for NXDOMAIN.
-  private Optional<Answer> query(DomainName name, int type) throws TransferFailed {
+  /// @return empty for NXDOMAIN
+  /// @throws TransferFailed if every resolver fails
+  public Optional<Answer> query(DomainName name, int type) throws TransferFailed {
     var failures = new ArrayList<String>();
     for (var address : servers.get()) {
       var server = new TargetServer(address, Optional.empty());

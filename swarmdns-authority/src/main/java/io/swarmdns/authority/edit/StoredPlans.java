@@ -7,6 +7,7 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.steer.SteeringPlan;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.SharedPlans;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.SteeredRRset;
 import java.util.ArrayList;
@@ -69,7 +70,9 @@ final class StoredPlans {
       for (var change : ZoneMessages.changes(record.getChanges().getChangesList())) {
         var before = change.before();
         if (before != null && NoteKind.isNote(change.type())) {
-          byOwner.computeIfAbsent(change.owner(), _ -> new HashMap<>()).put(change.type(), before);
+          byOwner
+              .computeIfAbsent(change.owner(), _ -> new HashMap<>())
+              .put(change.type(), SharedPlans.interned(change.type(), before));
         }
       }
       byOwner.forEach(

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One check of one target: the nodes that should run it, and the verdict from their results. Not
@@ -24,7 +25,10 @@ final class TrackedCheck {
   /// single vote therefore cannot overturn a saved verdict if other nodes could vote too.
   static final Duration RESTART_HOLD = Duration.ofSeconds(10);
 
+  private static final int TRANSITIONS_MAX = 10;
+
   private final Assignment definition;
+  private List<CheckStatus.Transition> transitions = List.of();
   private final long knownNanos;
   private final boolean isRestored;
   private List<Checker> chosen = List.of();
@@ -123,6 +127,11 @@ final class TrackedCheck {
     if (next == verdict) {
       return false;
     }
+    var transition =
+        new CheckStatus.Transition(
+            now, verdict, next, next == Verdict.DOWN ? status(nodes, nowNanos).error() : "");
+    transitions =
+        Stream.concat(Stream.of(transition), transitions.stream()).limit(TRANSITIONS_MAX).toList();
     verdict = next;
     since = now;
     isNew &= next != Verdict.UP;
@@ -152,6 +161,7 @@ final class TrackedCheck {
       }
     }
     results.sort(Comparator.comparing(NodeResult::region).thenComparing(NodeResult::node));
-    return new CheckStatus(verdict, since, Duration.ofNanos(nowNanos - votedNanos), results);
+    return new CheckStatus(
+        verdict, since, Duration.ofNanos(nowNanos - votedNanos), results, transitions);
   }
 }

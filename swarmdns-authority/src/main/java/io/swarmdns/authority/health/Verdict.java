@@ -8,7 +8,7 @@ import java.util.function.LongPredicate;
 
 /// This node's conclusion from the results of one health check.
 public enum Verdict {
-  /// No result has arrived yet. The target is not served.
+  /// No result has arrived yet.
   PENDING,
   UP,
   DOWN;

@@ -72,6 +72,11 @@ public final class FeatureLevel {
   /// with broken references.
   public static final int ONE_LIFE_CYCLE = 11;
 
+  /// From this level on, targets can be drained, names share large steering plans, plans have
+  /// `PoolDetails`, ALIAS records treat the address families separately, and zones can be
+  /// suspended.
+  public static final int DRAINS = 11;
+
   /// The highest feature level that this build supports.
   public static final int CURRENT = 11;
 

@@ -235,6 +235,13 @@ public final class SettingKinds {
               .audit("policy %s for signing set", "policy %s for signing removed")
               .exported();
       case KEY_SEAL -> new SettingKind(Restore.NEWEST, FeatureLevel.SIGNING);
+      // A server in maintenance stays there, whatever the restored point in time.
+      case TARGET_DRAIN ->
+          new SettingKind(Restore.NEWEST, FeatureLevel.DRAINS)
+              .ownedBy(SteeringSettings::zone, Lifetime.ENDS_WITH_ZONE)
+              .audit(
+                  (_, now) -> DrainSettings.describe(now.getTargetDrain()),
+                  it -> DrainSettings.subject(it.getTargetDrain()) + " is no longer drained");
       case POOL, STEERING_POLICY ->
           new SettingKind(Restore.AS_SAVED, FeatureLevel.STEERING)
               .ownedBy(SteeringSettings::zone, Lifetime.RETAINED)

@@ -6,10 +6,11 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.HealthCheck;
-import io.swarmdns.zone.steer.LuaScript;
+import io.swarmdns.zone.steer.PoolDetails;
 import io.swarmdns.zone.steer.SteeringPlan;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.SteeredRRset;
+import io.swarmdns.zone.store.ZoneNotes;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,13 +28,23 @@ public final class SourcePlans {
   public static final int RESTRICTED_CHECKS_MAX = 200;
 
   private final SteeringSettings settings;
-  private final String zone;
+  private final List<String> zones;
+  private final DomainName origin;
+  private final ZoneNotes notes;
   private final Map<Setting, SteeringPlan> plans = new HashMap<>();
   private final Set<Long> restrictedChecks = new HashSet<>();
 
-  public SourcePlans(Settings cluster, ZoneId id) {
+  public SourcePlans(Settings cluster, ZoneVersion zone) {
+    this(cluster, zone.steeringScopes(), zone.notes());
+  }
+
+  /// @param zones see [ZoneVersion#steeringScopes]
+  /// @param notes the zone's notes, in which `include()` finds other LUA records
+  public SourcePlans(Settings cluster, List<String> zones, ZoneNotes notes) {
     settings = new SteeringSettings(cluster);
-    zone = id.toString();
+    this.zones = zones;
+    this.notes = notes;
+    origin = ZoneId.parse(zones.getFirst()).origin();
   }
 
   /// Returns the kind of setting that a record names; empty for LUA and ALIAS records.
@@ -55,27 +66,49 @@ public final class SourcePlans {
   /// @throws IllegalArgumentException if the record names an unknown pool or policy
   public List<SteeringPlan> of(SourceRecord source) {
     if (source.type() == RrType.LUA) {
-      return source.scripts().entrySet().stream()
-          .map(script -> LuaScript.translate(script.getKey(), script.getValue()))
-          .map(plan -> plan.withReach(source.reach()))
-          .toList();
+      return source.luaPlans(origin, notes::at).stream().map(this::withDetails).toList();
     }
     return kind(source).stream()
         .map(kind ->
             settings
-                .resolve(kind, zone, source.name())
+                .resolve(kind, zones, source.name())
                 .orElseThrow(() -> new IllegalArgumentException(unknown(source, kind))))
         .map(setting -> plans.computeIfAbsent(setting, settings::plan))
         .toList();
   }
 
-  /// Returns an error message for each record that names an unknown pool or policy, unless the zone
-  /// already stores a plan of that name, as a restored zone can.
+  /// `ifurlup()` follows redirects, as in PowerDNS.
+  private SteeringPlan withDetails(SteeringPlan lua) {
+    if (settings.settings().featureLevel() < FeatureLevel.DRAINS) {
+      return lua;
+    }
+    var pools =
+        lua.pools().stream()
+            .map(pool -> pool.ownedBy(zones.getFirst()))
+            .map(pool ->
+                pool.check()
+                        .filter(check -> check.protocol() != HealthCheck.Protocol.TCP)
+                        .isPresent()
+                    ? pool.with(pool.details().with(PoolDetails.Option.FOLLOW_REDIRECTS))
+                    : pool);
+    return new SteeringPlan(lua.name(), lua.rules(), pools.toList());
+  }
+
+  /// Returns an error message for each LUA record with an unusable `include()`, and for each record
+  /// that names an unknown pool or policy, unless the zone already stores a plan of that name, as a
+  /// restored zone can.
   public Map<SourceRecord, String> unknownNames(ZoneVersion version) {
     var errors = new LinkedHashMap<SourceRecord, String>();
     for (var source : SourceRecord.ownIn(version)) {
+      if (source.type() == RrType.LUA) {
+        try {
+          var _ = of(source);
+        } catch (IllegalArgumentException e) {
+          errors.put(source, source.owner() + ": " + e.getMessage());
+        }
+      }
       kind(source)
-          .filter(kind -> settings.resolve(kind, zone, source.name()).isEmpty())
+          .filter(kind -> settings.resolve(kind, zones, source.name()).isEmpty())
           .filter(_ ->
               SteeredRRset.at(version, source.owner()).stream()
                   .noneMatch(stored -> stored.plan().name().equals(source.name())))
@@ -116,7 +149,7 @@ public final class SourcePlans {
   private String unknown(SourceRecord source, Kind kind) {
     var other = kind == Kind.POOL ? Kind.STEERING_POLICY : Kind.POOL;
     var advice =
-        settings.resolve(other, zone, source.name()).isPresent()
+        settings.resolve(other, zones, source.name()).isPresent()
             ? "use the record type POOL for a pool, and STEER for a steering policy"
             : "create it with " + SteeringSettings.command(kind) + " create " + source.name();
     return "%s does not exist; %s"

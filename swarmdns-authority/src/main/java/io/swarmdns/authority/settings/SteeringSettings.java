@@ -7,6 +7,7 @@ import io.swarmdns.proto.SteeringPolicySpec;
 import io.swarmdns.proto.SteeringSetting.Lifetime;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.Pool;
+import io.swarmdns.zone.steer.RuleList;
 import io.swarmdns.zone.steer.SteeringPlan;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /// Looks up the pools and steering policies in the cluster's settings. Each belongs to the cluster
@@ -25,6 +27,10 @@ public record SteeringSettings(Settings settings) {
   private static final SettingsLookup<Map<SettingKey, Pool>> POOLS =
       new SettingsLookup<>(Kind.POOL, SteeringSettings::poolsByKey);
 
+  /// Parsing the networks of a large policy takes milliseconds, and every zone needs the result.
+  private static final SettingsLookup<Map<SettingKey, RuleList>> RULES =
+      new SettingsLookup<>(Kind.STEERING_POLICY, _ -> new ConcurrentHashMap<>());
+
   private static Map<SettingKey, Pool> poolsByKey(List<Setting> all) {
     var pools = new LinkedHashMap<SettingKey, Pool>();
     all.stream()
@@ -35,7 +41,13 @@ public record SteeringSettings(Settings settings) {
 
   /// Returns all pools, except those of deleted zones.
   public static Collection<Pool> pools(Settings settings) {
-    return List.copyOf(settings.lookup(POOLS).values());
+    var steering = new SteeringSettings(settings);
+    return steering.all(Kind.POOL).stream().map(steering::pool).toList();
+  }
+
+  /// Returns whether a change of this setting can change a plan.
+  public static boolean affectsPlans(SettingKey key) {
+    return isSteering(key) || key.getKind() == Kind.FEATURE_LEVEL;
   }
 
   public static boolean isSteering(SettingKey key) {
@@ -86,7 +98,14 @@ public record SteeringSettings(Settings settings) {
 
   /// Returns the setting that a name refers to in a zone: the zone's own, or else the cluster's.
   public Optional<Setting> resolve(Kind kind, String zone, String name) {
-    return get(key(kind, zone, name)).or(() -> get(key(kind, "", name)));
+    return resolve(kind, List.of(zone), name);
+  }
+
+  /// Like the other overload, for a zone that may be an overlay; see `ZoneVersion.steeringScopes`.
+  public Optional<Setting> resolve(Kind kind, List<String> zones, String name) {
+    return Stream.concat(zones.stream(), Stream.of(""))
+        .flatMap(zone -> get(key(kind, zone, name)).stream())
+        .findFirst();
   }
 
   /// Returns the names of the pools in a policy's rules, without duplicates.
@@ -110,11 +129,18 @@ public record SteeringSettings(Settings settings) {
         poolNames(policy).stream()
             .flatMap(name -> resolve(Kind.POOL, policy.getZone(), name).stream())
             .map(this::pool);
-    return new SteeringPlan(policy.getName(), SteeringSpecs.rules(policy), pools.toList());
+    var rules =
+        settings
+            .lookup(RULES)
+            .computeIfAbsent(setting.getKey(), _ -> RuleList.of(SteeringSpecs.rules(policy)));
+    return new SteeringPlan(policy.getName(), rules, pools.toList());
   }
 
   /// Returns the value of a live pool in these settings.
   public Pool pool(Setting setting) {
-    return Objects.requireNonNull(settings.lookup(POOLS).get(setting.getKey()));
+    var pool = Objects.requireNonNull(settings.lookup(POOLS).get(setting.getKey()));
+    return settings.featureLevel() < FeatureLevel.DRAINS
+        ? pool
+        : pool.ownedBy(zone(setting.getKey()));
   }
 }

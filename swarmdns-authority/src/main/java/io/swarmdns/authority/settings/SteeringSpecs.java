@@ -12,16 +12,20 @@ import io.swarmdns.zone.steer.HealthCheck;
 import io.swarmdns.zone.steer.HealthCheck.Protocol;
 import io.swarmdns.zone.steer.HealthCheck.Timing;
 import io.swarmdns.zone.steer.Pool;
+import io.swarmdns.zone.steer.PoolDetails;
 import io.swarmdns.zone.steer.SteeringRule;
 import io.swarmdns.zone.steer.Target;
 import io.swarmdns.zone.text.Prefix;
 import io.swarmdns.zone.text.RecordTypes;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -44,12 +48,31 @@ public final class SteeringSpecs {
     require(spec.getMode() != PoolSpec.Mode.UNRECOGNIZED, "the pool's mode is unknown");
     var pool =
         new Pool(
-            spec.getName(),
-            spec.getTargetsList().stream().map(SteeringSpecs::target).toList(),
-            spec.hasCheck() ? Optional.of(check(spec.getCheck())) : Optional.empty(),
-            orDefault(spec.getMinHealthy(), 1),
-            Pool.Mode.valueOf(spec.getMode().name()));
+                spec.getName(),
+                spec.getTargetsList().stream().map(SteeringSpecs::target).toList(),
+                spec.hasCheck() ? Optional.of(check(spec.getCheck())) : Optional.empty(),
+                orDefault(spec.getMinHealthy(), 1),
+                Pool.Mode.valueOf(spec.getMode().name()))
+            .with(details(spec));
     return setting.getRestricted() ? pool.withReach(HealthCheck.Reach.PUBLIC_ONLY) : pool;
+  }
+
+  private static PoolDetails details(PoolSpec spec) {
+    var checked = new HashMap<String, String>();
+    spec.getTargetsList().stream()
+        .filter(target -> !target.getCheckAddress().isEmpty())
+        .forEach(target ->
+            checked.put(target(target).host(), new Target(target.getCheckAddress()).host()));
+    require(
+        checked.isEmpty() || spec.hasCheck(),
+        "a target has a check address, but the pool has no health check");
+    return new PoolDetails(
+        "",
+        spec.getCheck().getFollowRedirects()
+            ? Set.of(PoolDetails.Option.FOLLOW_REDIRECTS)
+            : Set.of(),
+        checked,
+        Map.of());
   }
 
   private static Target target(TargetSpec spec) {
@@ -111,7 +134,10 @@ public final class SteeringSpecs {
                 && spec.getExpectText().isEmpty()
                 && spec.getUserAgent().isEmpty()),
         "an expected status, an expected text and a User-Agent apply only to HTTP and HTTPS checks");
-    boolean isTls = protocol == Protocol.TLS || protocol == Protocol.HTTPS;
+    require(
+        isHttp || !spec.getFollowRedirects(), "only HTTP and HTTPS checks can follow redirects");
+    boolean isTls =
+        protocol == Protocol.TLS || protocol == Protocol.HTTPS || spec.getFollowRedirects();
     require(isTls || !spec.getInsecure(), "only TLS and HTTPS checks can be insecure");
     require(
         isTls || spec.getServerName().isEmpty(), "only TLS and HTTPS checks have a server name");
@@ -153,7 +179,7 @@ public final class SteeringSpecs {
   }
 
   /// Returns the policy's rules, followed by its default rule.
-  static List<SteeringRule> rules(SteeringPolicySpec policy) {
+  public static List<SteeringRule> rules(SteeringPolicySpec policy) {
     var rules = new ArrayList<SteeringRule>();
     for (var rule : policy.getRulesList()) {
       var conditions =

@@ -36,6 +36,9 @@ final class SteeringText {
   private static String target(TargetSpec target) {
     return target.getAddress()
         + (target.hasWeight() ? "=" + target.getWeight() : "")
+        + (target.getCheckAddress().isEmpty()
+            ? ""
+            : " (checked at " + target.getCheckAddress() + ")")
         + (target.getState() == TargetSpec.State.AUTO
             ? ""
             : " (forced " + target.getState().name().toLowerCase(Locale.ROOT) + ")");

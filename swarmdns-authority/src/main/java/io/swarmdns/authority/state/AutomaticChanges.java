@@ -1,6 +1,6 @@
 package io.swarmdns.authority.state;
 
-import io.swarmdns.authority.health.Verdict;
+import io.swarmdns.authority.health.SteeringDeriver;
 import io.swarmdns.authority.settings.SourcePlans;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.RRsetChange;
@@ -70,7 +70,9 @@ public final class AutomaticChanges {
   /// they keep their stored plans and the leader's job reports them.
   private static List<Derivation> derive(
       GroupContents state, ZoneVersion next, Optional<ZoneVersion> current) {
-    var plans = new SourcePlans(state.clusterSettings(), next.id());
+    var plans = new SourcePlans(state.clusterSettings(), next);
+    var deriver =
+        new SteeringDeriver(state.verdicts(), state.clusterSettings(), next.steeringScopes());
     var derivations = new ArrayList<Derivation>();
     for (var source : SourceRecord.in(next)) {
       List<SteeringPlan> wanted;
@@ -82,8 +84,7 @@ public final class AutomaticChanges {
       }
       if (!wanted.isEmpty()) {
         var stored = SteeredRRset.at(next, source.owner());
-        var healthy = Verdict.healthy(state.verdicts(), stored, wanted);
-        derivations.add(Derivation.steered(source, source.ttlSeconds(), wanted, healthy));
+        derivations.add(deriver.derive(source, source.ttlSeconds(), stored, wanted));
       }
     }
     return derivations;
@@ -119,9 +120,10 @@ public final class AutomaticChanges {
     for (var change : all) {
       if (!NoteKind.isDerived(change.getType())) {
         kept.addChanges(change);
-      } else if (NoteKind.PLAN.has(change.getType())
-          && change.hasBefore()
-          && steered.contains(change.getOwner())) {
+      } else if (change.hasBefore()
+          && (NoteKind.PLAN.has(change.getType())
+              ? steered.contains(change.getOwner())
+              : NoteKind.PLAN_PARTS.has(change.getType()) && !steered.isEmpty())) {
         kept.addChanges(change.toBuilder().clearAfter());
       }
     }

@@ -10,9 +10,12 @@ import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.ZoneSerial;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.canonical.CanonicalZoneReader;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Commit;
 import io.swarmdns.zone.store.InView;
+import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.PrivacyMark;
 import io.swarmdns.zone.store.VersionStamp;
 import io.swarmdns.zone.store.ZoneResult;
@@ -247,6 +250,31 @@ final class ChangesetApplier {
         version);
   }
 
+  /// Lists names whose lookups the client's node should await.
+  private List<String> writtenAliases(ZoneId id, io.swarmdns.proto.ZoneResult result) {
+    var zone = store.current().get(id);
+    if (zone == null || zone.current().notes().isEmpty()) {
+      return List.of();
+    }
+    var version = zone.current();
+    var owners =
+        result.hasChanges()
+            ? ZoneMessages.changes(
+                    result.getChanges().getChangesList().stream()
+                        .filter(change -> change.getType() == RrType.ALIAS)
+                        .toList())
+                .stream()
+                .map(change -> change.owner())
+            : version.notes().byOwner().keySet().stream();
+    return owners
+        .filter(owner ->
+            version.notes().at(owner).containsKey(RrType.ALIAS)
+                && !OverlayRules.isInherited(version, owner, RrType.ALIAS))
+        .limit(AliasStep.LISTED_OWNERS_MAX)
+        .map(DomainName::toString)
+        .toList();
+  }
+
   /// Records a change or a deletion in the zone's history.
   private ZoneSerial record(
       io.swarmdns.proto.ZoneResult result, HistoryRecord step, Settings settings) {
@@ -258,7 +286,10 @@ final class ChangesetApplier {
         zones.forgetDeleted(zone);
       }
       zones.recordChange(zone, keepsDeleted ? result.getHistoryList() : List.of(), step);
-      return serial.setSerial(result.getAfter().getSerial()).build();
+      return serial
+          .setSerial(result.getAfter().getSerial())
+          .addAllAliases(writtenAliases(zone, result))
+          .build();
     }
     if (kept) {
       var versions = removed.get(zone);

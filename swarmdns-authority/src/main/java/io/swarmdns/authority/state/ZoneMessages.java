@@ -122,7 +122,8 @@ public final class ZoneMessages {
   public static List<RRsetChange> changes(List<io.swarmdns.proto.RRsetChange> messages) {
     var changes = new ArrayList<RRsetChange>(messages.size());
     for (var message : messages) {
-      if (message.getType() < 0 || message.getType() > NoteKind.TYPE_MAX) {
+      if (message.getType() < 0
+          || (message.getType() > 0xffff && !NoteKind.isNote(message.getType()))) {
         throw new IllegalArgumentException("record type " + message.getType() + " is out of range");
       }
       changes.add(

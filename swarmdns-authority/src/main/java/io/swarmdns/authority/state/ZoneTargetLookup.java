@@ -6,9 +6,12 @@ import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
 import io.swarmdns.zone.steer.SteeringPlan;
+import io.swarmdns.zone.store.AliasFamilies;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.OwnerNode;
+import io.swarmdns.zone.store.Placeholders;
+import io.swarmdns.zone.store.RRset;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.SteeredRRset;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -17,11 +20,12 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Looks up an ALIAS target in one zone, following RFC 1034 §4.3.2. The caller must hold a lease on
 /// the zone version. Not thread-safe.
 public final class ZoneTargetLookup {
-  public static final List<Integer> ADDRESS_TYPES = List.of(RrType.A, RrType.AAAA);
+  public static final List<Integer> ADDRESS_TYPES = AliasFamilies.TYPES;
 
   private static final DomainName ASTERISK = DomainName.parse("*.");
 
@@ -37,6 +41,26 @@ public final class ZoneTargetLookup {
   ///
   /// @param name a name at or below the zone's apex
   public Optional<AliasStep> find(DomainName name) {
+    return Placeholders.isSuspended(zone)
+        ? Optional.of(
+            new AliasStep.Failed("zone " + zone.origin() + " is suspended, or has no data yet"))
+        : search(name, this::step);
+  }
+
+  /// Returns the source record that answers a name, which may be a wildcard's.
+  public Optional<SourceRecord> source(DomainName name) {
+    var found = new ArrayList<SourceRecord>();
+    var _ =
+        search(
+            name,
+            owner -> {
+              SourceRecord.at(zone, owner).ifPresent(found::add);
+              return step(owner);
+            });
+    return found.stream().findFirst();
+  }
+
+  private Optional<AliasStep> search(DomainName name, Function<DomainName, AliasStep> atOwner) {
     var encloser = zone.origin();
     var path = name.upwards().takeWhile(each -> each.isAtOrBelow(zone.origin())).toList();
     for (var each : path.reversed().stream().filter(this::exists).toList()) {
@@ -49,17 +73,19 @@ public final class ZoneTargetLookup {
       if (dname.isPresent() && !each.equals(name)) {
         return Optional.of(
             substitute(name, each, dname.get())
-                .<AliasStep>map(target -> new AliasStep.Redirect(target, Reach.ANY))
+                .<AliasStep>map(target ->
+                    new AliasStep.Redirect(
+                        target, Reach.ANY, ttl(each, RrType.DNAME), Optional.empty()))
                 .orElseGet(() -> missing(name)));
       }
     }
     var owner =
         encloser.equals(name) ? Optional.of(name) : substitute(ASTERISK, DomainName.ROOT, encloser);
-    return Optional.of(owner.filter(this::exists).map(this::step).orElseGet(() -> missing(name)));
+    return Optional.of(owner.filter(this::exists).map(atOwner).orElseGet(() -> missing(name)));
   }
 
   private AliasStep missing(DomainName name) {
-    return new AliasStep.Failed(name + " does not exist in zone " + zone.origin());
+    return new AliasStep.Failed(name + " does not exist in zone " + zone.origin(), true);
   }
 
   /// A name with an unresolved ALIAS record has no node yet, and its parents may have none.
@@ -83,13 +109,26 @@ public final class ZoneTargetLookup {
         : Optional.of(DomainName.ofWire(wire, 0, length));
   }
 
-  /// For a steered CNAME, the chain continues with the default RRset.
+  /// An ALIAS record beside a fixed record ends the chain, because the two families have different
+  /// sources.
   private AliasStep step(DomainName owner) {
+    var notes = zone.notes().at(owner);
+    var hosts = Optional.ofNullable(SteeredRRset.read(notes, RrType.CNAME)).map(SteeredRRset::plan);
     return SourceRecord.at(zone, owner)
-        .filter(source -> source.type() == RrType.ALIAS)
-        .<AliasStep>map(alias -> new AliasStep.Redirect(alias.target(), alias.reach()))
-        .or(() -> target(owner, RrType.CNAME).map(to -> new AliasStep.Redirect(to, Reach.ANY)))
+        .filter(source -> source.type() == RrType.ALIAS && !notes.containsKey(AliasFamilies.FIXED))
+        .<AliasStep>map(alias ->
+            new AliasStep.Redirect(
+                alias.target(), alias.reach(), alias.ttlSeconds(), Optional.empty()))
+        .or(() ->
+            target(owner, RrType.CNAME)
+                .map(to -> new AliasStep.Redirect(to, Reach.ANY, ttl(owner, RrType.CNAME), hosts)))
         .orElseGet(() -> found(owner));
+  }
+
+  private int ttl(DomainName owner, int type) {
+    long node = nodes.find(zone, owner);
+    long rrset = node == 0 ? 0 : OwnerNode.rrset(node, type);
+    return rrset == 0 ? AliasStep.NO_TTL : RRset.ttl(rrset);
   }
 
   private AliasStep found(DomainName owner) {
@@ -103,7 +142,8 @@ public final class ZoneTargetLookup {
         plans.add(steered.plan());
       }
     }
-    return new AliasStep.Found(addresses, plans);
+    return new AliasStep.Found(addresses, plans)
+        .withTtl(Math.min(ttl(owner, RrType.A), ttl(owner, RrType.AAAA)));
   }
 
   private Optional<DomainName> target(DomainName owner, int type) {

@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Keeps the steered names current in the placement groups that this node leads. A zone is updated
-/// when its notes, a pool, a steering policy or the verdict of one of its checks changes. Answers
-/// fail over without this job; the job updates the default RRsets for secondary servers, and the
-/// signed sets of healthy targets. All state is in the zones, so any leader can continue.
+/// when its notes, a pool, a steering policy, a drain or the verdict of one of its checks changes.
+/// Answers fail over without this job; the job updates the default RRsets for secondary servers,
+/// and the signed sets of healthy targets. All state is in the zones, so any leader can continue.
 /// Thread-safe.
 public final class SteeringJob implements GroupEvents.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(SteeringJob.class);
@@ -66,7 +66,9 @@ public final class SteeringJob implements GroupEvents.Listener {
   }
 
   private void onSettingsChanged(Settings now, Set<SettingKey> keys) {
-    if (keys.stream().anyMatch(SteeringSettings::isSteering)) {
+    if (keys.stream()
+        .anyMatch(key ->
+            SteeringSettings.affectsPlans(key) || key.getKind() == SettingKey.Kind.TARGET_DRAIN)) {
       zones.keySet().forEach(this::wake);
     }
   }

@@ -1,13 +1,16 @@
 package io.swarmdns.authority.steer;
 
+import io.swarmdns.authority.health.SteeringDeriver;
 import io.swarmdns.authority.health.Verdict;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.SourcePlans;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.steer.CommittedHealth;
 import io.swarmdns.zone.steer.Pool;
 import io.swarmdns.zone.steer.SteeringPlan;
 import io.swarmdns.zone.steer.Target;
+import io.swarmdns.zone.steer.TargetCheck;
 import io.swarmdns.zone.store.Derivation;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.SourceRecord;
@@ -20,9 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.LongFunction;
-import java.util.function.LongPredicate;
-import java.util.stream.Stream;
 
 /// Computes the derivations that bring the steered names of one zone version up to date with the
 /// settings and the health verdicts. Confined to one thread.
@@ -38,6 +40,7 @@ final class SteeringUpdate {
 
   private final Map<SteeringPlan, Set<Long>> checkIds = new HashMap<>();
   private final SourcePlans plans;
+  private final SteeringDeriver deriver;
   private final OwnerLookup lookup;
   private final LongFunction<Verdict> health;
   private final List<SourceRecord> sources;
@@ -47,7 +50,10 @@ final class SteeringUpdate {
       ZoneVersion zone, NameHash hasher, Settings settings, LongFunction<Verdict> health) {
     lookup = new OwnerLookup(hasher);
     this.health = health;
-    plans = new SourcePlans(settings, zone.id());
+    plans = new SourcePlans(settings, zone);
+    deriver =
+        new SteeringDeriver(
+            id -> verdicts.getOrDefault(id, Verdict.PENDING), settings, zone.steeringScopes());
     sources = SourceRecord.ownIn(zone);
     sources.forEach(source -> update(zone, source));
   }
@@ -82,8 +88,7 @@ final class SteeringUpdate {
     }
     int ttl = isAlias ? stored.getFirst().ttlSeconds() : source.ttlSeconds();
     wanted.forEach(this::readVerdicts);
-    var healthy = Verdict.healthy(id -> verdicts.getOrDefault(id, Verdict.PENDING), stored, wanted);
-    var derivation = Derivation.steered(source, ttl, wanted, healthy);
+    var derivation = deriver.derive(source, ttl, stored, wanted);
     if (derivation.isApplied(zone, lookup)) {
       return;
     }
@@ -94,8 +99,19 @@ final class SteeringUpdate {
                 problems.add(
                     zone.id().isInDefaultView() ? conflict : "zone " + zone.id() + ": " + conflict),
             () -> {
+              var healthy = Verdict.healthy(deriver.verdicts(), stored, wanted);
               var wasHealthy = SteeredRRset.inheritedHealth(stored, wanted);
-              LongPredicate changed = id -> healthy.test(id) != wasHealthy.contains(id);
+              BiPredicate<Pool, Target> changed =
+                  (pool, target) ->
+                      pool.checkOf(target)
+                          .map(TargetCheck::id)
+                          .filter(id ->
+                              healthy.test(id) != wasHealthy.contains(id)
+                                  || (verdicts.get(id) == Verdict.DOWN
+                                      && wasHealthy.contains(
+                                          CommittedHealth.mark(
+                                              CommittedHealth.State.PENDING, pool, target))))
+                          .isPresent();
               var author = isSame(wanted, stored) ? healthAuthor(wanted, changed) : AUTHOR;
               byAuthor.computeIfAbsent(author, _ -> new ArrayList<>()).add(derivation);
             });
@@ -123,19 +139,15 @@ final class SteeringUpdate {
     return Set.copyOf(perType).equals(Set.copyOf(stored.stream().map(SteeredRRset::plan).toList()));
   }
 
-  private static String healthAuthor(List<SteeringPlan> plans, LongPredicate changed) {
+  private static String healthAuthor(List<SteeringPlan> plans, BiPredicate<Pool, Target> changed) {
     return plans.stream()
         .flatMap(plan -> plan.pools().stream())
-        .filter(pool -> ids(pool).anyMatch(changed::test))
+        .filter(pool ->
+            pool.serving(_ -> true).stream()
+                .anyMatch(
+                    target -> target.state() == Target.State.AUTO && changed.test(pool, target)))
         .map(pool -> "health " + pool.name())
         .findFirst()
         .orElse(AUTHOR);
-  }
-
-  /// Returns the IDs of the checks that affect the answers of a pool.
-  private static Stream<Long> ids(Pool pool) {
-    var checked =
-        pool.serving(_ -> true).stream().filter(it -> it.state() == Target.State.AUTO).toList();
-    return pool.check().stream().flatMap(check -> checked.stream().map(check::id));
   }
 }

@@ -7,10 +7,13 @@ import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Derivation;
+import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.Soa;
 import io.swarmdns.zone.store.ZoneVersion;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
 
 /// Commits derived data, such as the default RRset of a steered name or the addresses of an ALIAS.
@@ -72,7 +75,16 @@ public record DerivationSubmitter(GroupContext group, RandomGenerator random) {
   private EditOutcome submitOnce(
       ZoneId zone, String author, String comment, List<List<RRsetChange>> derivations)
       throws InterruptedException {
-    var data = ZoneMessages.message(derivations.stream().flatMap(List::stream).toList());
+    // The parts of plans are interned, so their lists are compared without reading them.
+    var sentParts = new HashSet<List<byte[]>>();
+    var data =
+        ZoneMessages.message(
+            derivations.stream()
+                .flatMap(List::stream)
+                .filter(change ->
+                    !NoteKind.PLAN_PARTS.has(change.type())
+                        || sentParts.add(Objects.requireNonNull(change.after()).records()))
+                .toList());
     if (data.getSerializedSize() > REQUEST_BYTES_MAX) {
       return EditOutcome.rejected(Refused.Kind.TOO_LARGE, "the derived data is too large");
     }

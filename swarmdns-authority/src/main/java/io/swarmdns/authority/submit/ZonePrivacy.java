@@ -92,9 +92,17 @@ public record ZonePrivacy(GroupContext group, SettingsWriter settings) {
       removeUnusedSettings(edit.getAuthor(), declared);
     } else if (outcome instanceof EditOutcome.Committed committed) {
       var published = published(edit, created);
-      if (!published.isEmpty()) {
+      var inViews =
+          created.stream()
+              .filter(zone -> !zone.isInDefaultView() && isPrivate(ZoneId.of(zone.origin())))
+              .toList();
+      if (!published.isEmpty() || !inViews.isEmpty()) {
         new SettingsWriter(group.leader(), group.state(), group.log(), settings.random())
             .awaitApplied(committed.index());
+      }
+      for (var overlay : inViews.stream().filter(this::hasMark).toList()) {
+        // The overlay has inherited the mark. After a failure, OrphanCleaner adds the setting.
+        var _ = addSetting(edit.getAuthor(), overlay);
       }
       if (!removeUnusedSettings(edit.getAuthor(), published)) {
         return new EditOutcome.Unknown(

@@ -72,9 +72,9 @@ final class AliasChainTest {
   @Test
   void anErrorKeepsTheLastAddressesOfItsType() {
     var errors = Map.of(RrType.AAAA, "SERVFAIL");
-    steps.put(A, new AliasStep.Found(rdata("192.0.2.1"), List.of(), errors, Set.of()));
+    steps.put(A, new AliasStep.Found(rdata("192.0.2.1"), List.of(), errors, Set.of(), 60));
     assertResult(Reach.ANY, "SERVFAIL", "192.0.2.1", "2001:db8::9");
-    steps.put(A, new AliasStep.Found(rdata(), List.of(), errors, Set.of()));
+    steps.put(A, new AliasStep.Found(rdata(), List.of(), errors, Set.of(), 60));
     assertResult(Reach.ANY, "SERVFAIL");
   }
 
@@ -89,7 +89,7 @@ final class AliasChainTest {
     steps.put(A, new AliasStep.Redirect(B, Reach.ANY));
     steps.put(B, new AliasStep.Redirect(A, Reach.ANY));
     assertResult(Reach.ANY, "owner. -> a. -> b. -> a.");
-    steps.put(B, new AliasStep.Found(rdata("192.0.2.9"), List.of(), Map.of(), Set.of(OWNER)));
+    steps.put(B, new AliasStep.Found(rdata("192.0.2.9"), List.of(), Map.of(), Set.of(OWNER), 60));
     assertResult(Reach.ANY, "leads back");
   }
 

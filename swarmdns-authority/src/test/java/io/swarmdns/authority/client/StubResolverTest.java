@@ -49,7 +49,9 @@ final class StubResolverTest {
   }
 
   private static StubResolver.Answer resolve(ScriptedResolver... servers) throws TransferFailed {
-    return through(servers).resolve(DomainName.parse("lb.test."), RrType.A);
+    return through(servers)
+        .query(DomainName.parse("lb.test."), RrType.A)
+        .orElseThrow(() -> new TransferFailed("NXDOMAIN"));
   }
 
   private static void assertFails(String reason, ScriptedResolver... servers) {
@@ -86,7 +88,6 @@ final class StubResolverTest {
     assertFails("loop", first);
     first.respond(QUESTION, Rcode.SERVFAIL);
     assertFails("SERVFAIL", first);
-    assertThrows(IOException.class, () -> through(first).addresses("lb.test."));
   }
 
   @Test
@@ -96,14 +97,6 @@ final class StubResolverTest {
     assertEquals(1, resolve(first, second).records().size());
     first.respond(QUESTION, Rcode.NXDOMAIN);
     assertFails("NXDOMAIN", first, second);
-    assertEquals(List.of(), through(first, second).addresses("lb.test."));
-  }
-
-  @Test
-  void aHostWithoutIpv4AddressesYieldsItsIpv6Addresses() throws Exception {
-    first.respond("lb.test. AAAA", Rcode.NOERROR, "lb.test. 60 AAAA 2001:db8::1");
-    assertEquals(
-        List.of(InetAddress.ofLiteral("2001:db8::1")), through(first).addresses("lb.test"));
   }
 
   @Test

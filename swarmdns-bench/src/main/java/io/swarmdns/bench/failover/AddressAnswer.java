@@ -19,9 +19,9 @@ import org.xbill.DNS.Type;
 /// The response to an A query with the DO bit.
 ///
 /// @param isValidated whether the response has the AD flag
-record AddressAnswer(Set<String> addresses, boolean isSigned, boolean isValidated) {
+public record AddressAnswer(Set<String> addresses, boolean isSigned, boolean isValidated) {
   /// Returns empty if no response arrives.
-  static Optional<AddressAnswer> query(UdpClient client, String name) throws IOException {
+  public static Optional<AddressAnswer> query(UdpClient client, String name) throws IOException {
     return send(client, name, Type.A).map(AddressAnswer::of);
   }
 

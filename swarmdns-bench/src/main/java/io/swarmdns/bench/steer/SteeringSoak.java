@@ -106,6 +106,7 @@ public final class SteeringSoak extends ClusterBenchCommand {
   @Override
   public Integer call() throws Exception {
     if (isScale) {
+      new DrainScale(this).run();
       if (!isSkipped(SteeringScale.missingPrerequisite())) {
         new SteeringScale(this).run();
       }

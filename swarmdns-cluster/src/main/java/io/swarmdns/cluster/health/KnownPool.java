@@ -43,7 +43,7 @@ public record KnownPool(String label, Pool pool, boolean isHidden) {
       for (var target : known.pool.targets()) {
         var ofMember =
             ids.computeIfAbsent(new Member(known.label, target.host()), _ -> new HashSet<>());
-        known.pool.check().ifPresent(check -> ofMember.add(check.id(target)));
+        known.pool.checkOf(target).ifPresent(check -> ofMember.add(check.id()));
       }
     }
     return ids;

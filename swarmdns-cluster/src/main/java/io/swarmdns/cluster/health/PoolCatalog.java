@@ -3,38 +3,41 @@ package io.swarmdns.cluster.health;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.SteeringSettings;
 import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.steer.HealthCheck;
+import io.swarmdns.zone.steer.PlanCodec;
 import io.swarmdns.zone.steer.Pool;
 import io.swarmdns.zone.steer.Target;
+import io.swarmdns.zone.steer.TargetCheck;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.PrivacyMark;
 import io.swarmdns.zone.store.RRsetData;
-import io.swarmdns.zone.store.SourceRecord;
-import io.swarmdns.zone.store.SteeredRRset;
 import io.swarmdns.zone.store.ZoneNotes;
 import io.swarmdns.zone.store.ZoneStore;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /// Collects the pools that this node knows: those in the settings, and the copies in the plans of
 /// the zones that it holds. LUA records and restored zones have only such copies. Thread-safe.
 final class PoolCatalog {
+  /// A drain or a failover changes many zones in a row, and each scan visits all of them.
+  private static final long SCAN_DELAY_MILLIS = 100;
+
   /// A zone is in two stores while it moves to another placement group.
   private record StoredZone(ZoneStore store, ZoneId zone) {}
 
   /// Identifies copies of a pool, which may have the targets of only one address family.
-  private record PoolMember(String pool, Optional<HealthCheck> check, Target target) {}
+  private record PoolMember(String pool, Optional<TargetCheck> check, Target target) {}
 
   private final Executor executor;
   private final Consumer<List<KnownPool>> listener;
@@ -43,9 +46,9 @@ final class PoolCatalog {
   private volatile Settings settings = Settings.EMPTY;
 
   /// The pools of each zone at the last scan.
-  private Map<StoredZone, ZoneScan> scans = Map.of();
+  private volatile Map<StoredZone, ZoneScan> scans = Map.of();
 
-  private record ZoneScan(ZoneNotes notes, List<KnownPool> pools) {}
+  private record ZoneScan(ZoneNotes notes, List<KnownPlan> plans, List<KnownPool> pools) {}
 
   /// @param executor runs the scans, which take too long for the thread that commits changes
   /// @param listener receives all pools after each scan
@@ -69,6 +72,10 @@ final class PoolCatalog {
     });
   }
 
+  List<KnownPlan> plans() {
+    return scans.values().stream().flatMap(zone -> zone.plans().stream()).toList();
+  }
+
   void setSettings(Settings changed) {
     settings = changed;
     scheduleScan();
@@ -76,7 +83,8 @@ final class PoolCatalog {
 
   private void scheduleScan() {
     if (isScheduled.compareAndSet(false, true)) {
-      executor.execute(this::scan);
+      CompletableFuture.delayedExecutor(SCAN_DELAY_MILLIS, TimeUnit.MILLISECONDS, executor)
+          .execute(this::scan);
     }
   }
 
@@ -103,7 +111,7 @@ final class PoolCatalog {
 
   private static List<PoolMember> members(Pool pool) {
     return pool.targets().stream()
-        .map(it -> new PoolMember(pool.name(), pool.check(), it))
+        .map(it -> new PoolMember(pool.name(), pool.checkOf(it), it))
         .toList();
   }
 
@@ -111,21 +119,19 @@ final class PoolCatalog {
   private static ZoneScan scanZone(ZoneId zone, ZoneNotes notes) {
     boolean isHidden =
         !zone.isInDefaultView() || notes.at(zone.origin()).containsKey(PrivacyMark.TYPE);
-    Set<RRsetData> plans = new HashSet<>();
-    var pools = new ArrayList<KnownPool>();
-    notes
-        .byOwner()
-        .forEach((owner, atOwner) -> {
-          for (int type : SourceRecord.DERIVED_TYPES) {
-            var plan = atOwner.get(NoteKind.PLAN.on(type));
-            if (plan != null && plans.add(plan)) {
-              for (var pool :
-                  Objects.requireNonNull(SteeredRRset.read(atOwner, type)).plan().pools()) {
-                pools.add(new KnownPool(pool.name() + " at " + owner, pool, isHidden));
-              }
-            }
-          }
-        });
-    return new ZoneScan(notes, pools);
+    var plans = new LinkedHashMap<RRsetData, KnownPlan>();
+    notes.forEach((owner, type, note) -> {
+      if (NoteKind.PLAN.has(type)) {
+        plans.computeIfAbsent(
+            note, _ -> new KnownPlan(zone, owner, PlanCodec.decode(note.records().getFirst())));
+      }
+    });
+    var pools =
+        plans.values().stream()
+            .flatMap(known ->
+                known.plan().pools().stream()
+                    .map(pool ->
+                        new KnownPool(pool.name() + " at " + known.owner(), pool, isHidden)));
+    return new ZoneScan(notes, List.copyOf(plans.values()), pools.toList());
   }
 }

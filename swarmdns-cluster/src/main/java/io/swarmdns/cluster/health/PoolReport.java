@@ -1,7 +1,6 @@
 package io.swarmdns.cluster.health;
 
 import io.swarmdns.authority.health.CheckStatus;
-import io.swarmdns.authority.health.CheckStatus.NodeResult;
 import io.swarmdns.authority.health.Verdict;
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSamples;
@@ -39,13 +38,7 @@ public final class PoolReport implements MetricSource {
     }
 
     String error() {
-      return status.results().stream()
-          .filter(result -> result.vote() != Verdict.UP)
-          .map(NodeResult::lastError)
-          .filter(error -> !error.isEmpty())
-          .findFirst()
-          .map(error -> " (" + error + ")")
-          .orElse("");
+      return status.error().isEmpty() ? "" : " (" + status.error() + ")";
     }
   }
 
@@ -67,7 +60,7 @@ public final class PoolReport implements MetricSource {
     for (var target : known.pool().targets()) {
       if (target.state() == Target.State.AUTO) {
         statuses
-            .apply(check.id(target))
+            .apply(known.pool().checkOf(target).orElseThrow().id())
             .map(status -> new CheckedTarget(known, target.host(), check, status))
             .ifPresent(targets::add);
       }
@@ -127,6 +120,13 @@ public final class PoolReport implements MetricSource {
     return targets.stream().filter(CheckedTarget::isStale);
   }
 
+  /// Describes each target whose check fails.
+  public Stream<String> downTargets() {
+    return targets.stream()
+        .filter(it -> it.status().verdict() == Verdict.DOWN)
+        .map(it -> it.describe() + " has been down " + it.status().sinceAndError());
+  }
+
   public List<NodeWarning> warnings() {
     var warnings = new ArrayList<NodeWarning>();
     if (!poolsDown.isEmpty()) {
@@ -135,7 +135,7 @@ public final class PoolReport implements MetricSource {
               "pools-down",
               "all targets are down in pool " + poolsDown.getFirst() + andMore(poolsDown.size()),
               "Answers use the next pool, or all targets if no pool is healthy."
-                  + " For the errors, run swarmctl pool show or swarmctl explain"));
+                  + " For the errors, run swarmctl explain with a steered name"));
     }
     var stale = staleTargets().toList();
     if (!stale.isEmpty()) {

@@ -16,6 +16,7 @@ import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Rcode;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.Placeholders;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.Zone;
@@ -343,6 +344,10 @@ public record DnsRequestHandler(
     try (var held = zone.exists() ? zones.lease(zone.id()).orElse(null) : null) {
       if (held == null || hasExpired(held.get())) {
         sink.send(request.response(held == null ? Rcode.NOTAUTH : Rcode.SERVFAIL));
+      } else if (Placeholders.isSuspended(held.get())) {
+        REFUSAL_LOG.warn(
+            TRANSFER_DENIED, zone.id(), requester, "the zone has no enabled SOA record");
+        sink.send(request.response(Rcode.NOTAUTH));
       } else {
         handleTransfer(request, held.get().served(), zone.resolver(), single, sink);
       }

@@ -363,6 +363,12 @@ public enum Metric {
       "1 if a target is up, or 0 if it is down; for at most 200 targets, those that are down first.",
       "pool",
       "target"),
+  POOL_DRAINS(
+      Kind.GAUGE,
+      "swarmdns_pool_drains",
+      "Drains of a pool or an address, by scope: cluster, zone or node.",
+      "target",
+      "scope"),
   POOLS_DOWN(
       Kind.GAUGE, "swarmdns_pools_down", "Pools in which health checks have removed all targets."),
   POOL_TARGETS_STALE(

@@ -30,7 +30,8 @@ class PoolReportTest {
   private Target target(String host, Verdict verdict) {
     var target = new Target(host);
     statuses.put(
-        CHECK.id(target), new CheckStatus(verdict, Instant.EPOCH, Duration.ZERO, List.of()));
+        CHECK.id(target),
+        new CheckStatus(verdict, Instant.EPOCH, Duration.ZERO, List.of(), List.of()));
     return target;
   }
 
@@ -78,7 +79,8 @@ class PoolReportTest {
         new NodeResult("n1", "eu", Verdict.PENDING, Instant.EPOCH, Duration.ZERO, "not allowed");
     statuses.put(
         CHECK.id(target),
-        new CheckStatus(Verdict.PENDING, Instant.EPOCH, Duration.ofSeconds(61), List.of(refusal)));
+        new CheckStatus(
+            Verdict.PENDING, Instant.EPOCH, Duration.ofSeconds(61), List.of(refusal), List.of()));
     pool("eu", target);
 
     assertEquals(

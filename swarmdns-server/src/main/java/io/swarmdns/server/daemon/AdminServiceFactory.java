@@ -6,6 +6,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.AdminContext.IssuerStore;
 import io.swarmdns.admin.rpc.GossipNodeState;
 import io.swarmdns.admin.rpc.LocalNodeInfo;
+import io.swarmdns.admin.rpc.SteeringState;
 import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.dnssec.ParentZones;
 import io.swarmdns.authority.health.HealthView;
@@ -41,6 +42,7 @@ record AdminServiceFactory(
     NotifyService secondaries,
     Supplier<List<JobScheduler.JobStatus>> jobs,
     HealthView health,
+    SteeringState steering,
     AddressGuard checkGuard,
     ServedZones served,
     DnskeyCheck nameServers,
@@ -93,6 +95,7 @@ record AdminServiceFactory(
             secondaries,
             jobs,
             health,
+            steering,
             checkGuard,
             served,
             context.workers(),

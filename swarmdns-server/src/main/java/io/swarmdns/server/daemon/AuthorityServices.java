@@ -28,6 +28,7 @@ import io.swarmdns.authority.notify.SecondaryState;
 import io.swarmdns.authority.ptr.ForwardZoneService;
 import io.swarmdns.authority.ptr.PtrJob;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.steer.DrainExpiryJob;
 import io.swarmdns.authority.steer.SteeringJob;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.xfrin.AutoPrimaries;
@@ -102,7 +103,7 @@ final class AuthorityServices {
   List<BindableService> services() {
     return List.of(
         new ForwardedRequestService(this::settings, this::handler),
-        new AliasTargetService(served, this::settings),
+        new AliasTargetService(served, this::settings, this::aliases),
         new ForwardZoneService(served, this::settings),
         new TransferProxyService(
             this::settings,
@@ -143,12 +144,15 @@ final class AuthorityServices {
     signer.start();
     signing = Optional.of(signer);
     var aliasJob =
-        new AliasJob(new AliasLookups(jobs, served, context.peers()::holderChannels, resolver));
+        new AliasJob(
+            new AliasLookups(jobs, served, context.peers()::holderChannels, resolver),
+            context.clock());
     aliasJob.start();
     aliases = Optional.of(aliasJob);
     new PtrJob(jobs, context.peers()::holderChannels).start();
     var steeredNames = new SteeringJob(jobs, health);
     steeredNames.start();
+    new DrainExpiryJob(jobs, context.clock()).start();
     steering = Optional.of(steeredNames);
     var network =
         new NotifyService.Network(
@@ -257,6 +261,11 @@ final class AuthorityServices {
   /// the node signs no zones.
   OptionalLong signaturesValidSeconds() {
     return signing.map(SigningScheduler::secondsValid).orElse(OptionalLong.empty());
+  }
+
+  /// Empty before [#start].
+  Optional<AliasJob> aliases() {
+    return aliases;
   }
 
   /// Describes the failing ALIAS records in the placement groups that this node leads.

@@ -5,6 +5,7 @@ import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.StubResolver;
 import io.swarmdns.authority.client.SystemSockets;
 import io.swarmdns.authority.client.TransferLimits;
+import io.swarmdns.cluster.health.PoolHealth;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.server.config.Configuration;
@@ -25,12 +26,9 @@ import java.util.function.Supplier;
 final class CheckRunners {
   private CheckRunners() {}
 
-  /// @param cluster supplies the cluster; empty on a standalone node
   /// @throws IOException if `health.ca-file` is unusable
   static CheckRunner create(
-      Configuration configuration,
-      Supplier<Optional<ClusterContext>> cluster,
-      Consumer<CheckRunner.Report> reports)
+      Configuration configuration, PoolHealth node, Consumer<CheckRunner.Report> reports)
       throws IOException {
     var caFile = configuration.health().caFile();
     if (caFile.isPresent()) {
@@ -41,9 +39,10 @@ final class CheckRunners {
       }
     }
     return new NettyCheckRunner(
-        guard(configuration, cluster),
+        guard(configuration, node::cluster),
         TrustStore.of(caFile),
-        host -> resolver(configuration).addresses(host),
+        node::resolve,
+        node::details,
         reports);
   }
 

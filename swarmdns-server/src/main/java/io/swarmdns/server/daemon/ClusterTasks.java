@@ -4,6 +4,8 @@ import io.grpc.BindableService;
 import io.swarmdns.admin.AdminService;
 import io.swarmdns.admin.http.ApiMetrics;
 import io.swarmdns.admin.rpc.LocalNodeInfo;
+import io.swarmdns.admin.rpc.SteeringState;
+import io.swarmdns.authority.alias.CheckedHosts;
 import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.submit.ZoneImport;
 import io.swarmdns.authority.submit.ZoneNameRegistry;
@@ -92,6 +94,7 @@ final class ClusterTasks {
     this.file = file;
     this.loadListener = loadListener;
     this.pools = pools;
+    pools.drains().follow(node.state());
     this.servers = servers;
   }
 
@@ -130,6 +133,7 @@ final class ClusterTasks {
           follower = follower(context);
           pools.join(context);
           var secondaries = servers.start(context);
+          pools.resolveBy(new CheckedHosts(servers.aliases().orElseThrow().lookups()));
           new DnssecKeyEscrow(context, context.settingsWriter()).start();
           var clocks = ClockSkewMonitor.of(context);
           clocks.schedule(context.timer());
@@ -140,6 +144,8 @@ final class ClusterTasks {
                       secondaries,
                       servers::jobs,
                       pools.view(),
+                      new SteeringState(
+                          pools.drains(), pools::plans, pools::report, servers::aliases),
                       CheckRunners.guard(configuration, () -> Optional.of(context)),
                       servers.served(),
                       servers.nameServerKeys(context),

@@ -8,7 +8,7 @@ import io.swarmdns.backup.vault.VaultPlace;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.gossip.identity.BootstrapSecret;
 import io.swarmdns.server.config.Configuration;
-import io.swarmdns.server.geo.MmdbFile;
+import io.swarmdns.server.geo.GeoCache;
 import io.swarmdns.system.pki.TrustStore;
 import io.swarmdns.transport.Frontends;
 import java.io.IOException;
@@ -70,7 +70,11 @@ public final class ConfigFileChecks {
     configuration
         .geo()
         .database()
-        .ifPresent(file -> check("geo.database", problems, () -> MmdbFile.read(file)));
+        .ifPresent(file ->
+            check(
+                "geo.database",
+                problems,
+                () -> GeoCache.in(configuration.node().dataDirectory()).check(file)));
     var queries = configuration.queryLog();
     if (queries.enabled()) {
       check("query-log.file", problems, () -> requireDirectory(queries.file().resolveSibling("")));

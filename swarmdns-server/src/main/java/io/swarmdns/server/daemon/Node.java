@@ -12,6 +12,8 @@ import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.cluster.status.RelayMetrics;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.server.config.Configuration;
+import io.swarmdns.server.config.GeoSection;
+import io.swarmdns.server.geo.GeoCache;
 import io.swarmdns.server.geo.GeoDatabase;
 import io.swarmdns.server.log.Logging;
 import io.swarmdns.server.observe.BackupMetrics;
@@ -129,7 +131,7 @@ public final class Node implements AutoCloseable {
             dataDirectory.path().resolve(VERDICT_FILE),
             served.steering().health(),
             timer,
-            (cluster, reports) -> CheckRunners.create(configuration, cluster, reports));
+            (node, reports) -> CheckRunners.create(configuration, node, reports));
     if (isStandalone) {
       pools.startStandalone(new NodeOptions(configuration).memberName());
     }
@@ -147,6 +149,7 @@ public final class Node implements AutoCloseable {
     var rules = served.steering().ruleTables();
     geo =
         new GeoDatabase(
+            GeoCache.in(dataDirectory.path()),
             rules::setLocations,
             // The first test spares most nodes the scan of all zones.
             () -> rules.mayNeedLocations() && served.needsLocations(),
@@ -163,6 +166,7 @@ public final class Node implements AutoCloseable {
     sources.add(apiCounts);
     sources.add(signatures);
     sources.add(samples -> pools.report().collect(samples));
+    sources.add(pools.drains());
     sources.add(geo);
     sources.add(new HealthMetrics(health::snapshot));
     sources.add(
@@ -269,7 +273,7 @@ public final class Node implements AutoCloseable {
           SocketAddressText.of(statusServer.address()));
     }
     // Resolvers would cache wrong answers if the node answered before it can locate clients.
-    geo.configure(startupConfig.geo().database());
+    configure(startupConfig.geo());
     var interval = GeoDatabase.POLL_INTERVAL;
     timer.repeatOn(Thread::startVirtualThread, interval, interval, geo::reloadIfChanged);
     mode.start();
@@ -318,7 +322,7 @@ public final class Node implements AutoCloseable {
     configuration = changed;
     queries.reload(changed);
     mode.reloadZoneFiles();
-    geo.configure(changed.geo().database());
+    configure(changed.geo());
   }
 
   /// Fails the readiness checks, and keeps working for `node.shutdown-delay`. Call this before
@@ -349,5 +353,10 @@ public final class Node implements AutoCloseable {
     timer.shutdown();
     cache.close();
     dataDirectory.close();
+  }
+
+  private void configure(GeoSection section) {
+    served.steering().setSubnetSources(section.clientSubnetFrom());
+    geo.configure(section.database());
   }
 }

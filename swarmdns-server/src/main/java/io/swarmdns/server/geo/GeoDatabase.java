@@ -29,6 +29,7 @@ public final class GeoDatabase implements MetricSource {
 
   private final Consumer<LocationTable> listener;
   private final BooleanSupplier isNeeded;
+  private final GeoCache cache;
   private final InstantSource clock;
   private final AtomicLong failures = new AtomicLong();
 
@@ -41,7 +42,11 @@ public final class GeoDatabase implements MetricSource {
   /// @param listener receives each new table
   /// @param isNeeded returns whether a zone on this node has geographic rules
   public GeoDatabase(
-      Consumer<LocationTable> listener, BooleanSupplier isNeeded, InstantSource clock) {
+      GeoCache cache,
+      Consumer<LocationTable> listener,
+      BooleanSupplier isNeeded,
+      InstantSource clock) {
+    this.cache = cache;
     this.listener = listener;
     this.isNeeded = isNeeded;
     this.clock = clock;
@@ -72,7 +77,7 @@ public final class GeoDatabase implements MetricSource {
     var source = SourceFile.look(file);
     attempted = source;
     try {
-      var contents = MmdbFile.read(file);
+      var contents = cache.load(file);
       if (source.changed()) {
         throw new IOException(file + " was modified while it was being read");
       }

@@ -5,6 +5,7 @@ import com.maxmind.db.MaxMindDbConstructor;
 import com.maxmind.db.MaxMindDbParameter;
 import com.maxmind.db.Reader;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.zone.steer.CountryCodes;
 import io.swarmdns.zone.steer.Location;
 import io.swarmdns.zone.steer.LocationTable;
 import io.swarmdns.zone.text.Prefix;
@@ -48,29 +49,34 @@ public record MmdbFile(LocationTable table, Instant built, String description) {
         @MaxMindDbParameter(name = "continent_code") @Nullable Object continentCode,
         @MaxMindDbParameter(name = "country") @Nullable Object country,
         @MaxMindDbParameter(name = "country_code") @Nullable Object countryCode,
-        @MaxMindDbParameter(name = "subdivisions") @Nullable Object subdivisions) {
+        @MaxMindDbParameter(name = "subdivisions") @Nullable Object subdivisions,
+        @MaxMindDbParameter(name = "region_code") @Nullable Object regionCode) {
       // The subdivisions are ordered from the largest to the smallest.
       var largest = subdivisions instanceof List<?> all && !all.isEmpty() ? all.getFirst() : null;
+      var ofCountry = code(country, "iso_code", countryCode);
+      var ofContinent = code(continent, "code", continentCode);
       location =
           new Location(
-              code(continent, "code", continentCode),
-              code(country, "iso_code", countryCode),
-              code(largest, "iso_code", null));
+              ofContinent.isEmpty() ? CountryCodes.continent(ofCountry) : ofContinent,
+              ofCountry,
+              code(largest, "iso_code", regionCode));
     }
 
     private static String code(@Nullable Object nested, String key, @Nullable Object flat) {
-      var value = nested instanceof Map<?, ?> fields ? fields.get(key) : flat;
+      // Without a separate field for the code, the plain field holds either the code or the name.
+      var value =
+          switch (nested) {
+            case Map<?, ?> fields -> fields.get(key);
+            case String text when flat == null && text.length() == 2 -> text;
+            case null, default -> flat;
+          };
       return value instanceof String code ? code.toUpperCase(Locale.ROOT) : "";
     }
   }
 
   /// @throws IOException with a message for the operator, which names the file
   public static MmdbFile read(Path file) throws IOException {
-    if (Files.exists(file) && !Files.isRegularFile(file)) {
-      throw new IOException(file + " is not a regular file");
-    }
-    String digest = digest(file);
-    var contents = decode(file, digest);
+    var contents = decode(file, digest(file).substring(0, 2 * DIGEST_BYTES_SHOWN));
     if (contents.table.locationCount() == 0) {
       throw new IOException(
           file + " contains no continent or country codes; use a country or city database");
@@ -101,8 +107,7 @@ public record MmdbFile(LocationTable table, Instant built, String description) {
       return new MmdbFile(table.build(), built, description);
     } catch (Exception | StackOverflowError | InternalError e) {
       // Damaged data causes all kinds of exceptions in the library. A loop of pointers overflows
-      // the
-      // stack, and a mapped file that is truncated meanwhile causes an InternalError.
+      // the stack, and a mapped file that is truncated meanwhile causes an InternalError.
       String reason = printable(ExceptionText.of(e));
       throw new IOException(file + " is not a usable MMDB file (" + reason + ")", e);
     }
@@ -112,11 +117,14 @@ public record MmdbFile(LocationTable table, Instant built, String description) {
     return text.replaceAll("[^ -~]", "?");
   }
 
-  private static String digest(Path file) throws IOException {
+  static String digest(Path file) throws IOException {
+    if (Files.exists(file) && !Files.isRegularFile(file)) {
+      throw new IOException(file + " is not a regular file");
+    }
     try (var in =
         new DigestInputStream(Files.newInputStream(file), MessageDigest.getInstance("SHA-256"))) {
       in.transferTo(OutputStream.nullOutputStream());
-      return HexFormat.of().formatHex(in.getMessageDigest().digest(), 0, DIGEST_BYTES_SHOWN);
+      return HexFormat.of().formatHex(in.getMessageDigest().digest());
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException(e); // every Java platform supports SHA-256
     }

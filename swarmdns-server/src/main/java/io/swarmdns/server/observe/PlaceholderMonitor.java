@@ -1,7 +1,9 @@
 package io.swarmdns.server.observe;
 
 import io.swarmdns.cluster.status.NodeWarning;
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.Placeholders;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
@@ -54,11 +56,23 @@ public final class PlaceholderMonitor {
         .map(zone ->
             new NodeWarning(
                 "placeholders",
-                "zone %s%s is served with a placeholder for its SOA or NS records"
-                    .formatted(zone, SignatureMonitor.andMore(zones.size() - 1)),
-                "Add the records that the API client has omitted or deleted, or set the primary"
+                "zone %s%s %s"
+                    .formatted(zone, SignatureMonitor.andMore(zones.size() - 1), describe(zone)),
+                "Add the records that the API client has omitted, deleted or disabled, or set the primary"
                     + " servers of a secondary zone; see swarmctl record list "
                     + zone));
+  }
+
+  private String describe(ZoneId id) {
+    try (var zone = served.lease(id).orElse(null)) {
+      if (zone != null && Placeholders.isSuspended(zone.get())) {
+        return "refuses queries, because it has only a placeholder for its SOA record";
+      }
+      return zone != null
+              && zone.get().notes().at(id.origin()).containsKey(NoteKind.DISABLED.on(RrType.SOA))
+          ? "is still served with a placeholder, because an earlier release disabled its SOA record; to suspend the zone, disable that record again"
+          : "is served with a placeholder for its SOA or NS records";
+    }
   }
 
   private boolean isServedWithPlaceholder(ZoneId id) {

@@ -219,7 +219,7 @@ public final class NodeWarnings {
             new NodeWarning(
                 "alias",
                 "cannot resolve the ALIAS record of " + first + andMore(failures.size()),
-                "The name keeps its last addresses, unless the target is private. Check the target and alias.resolvers"));
+                "The name keeps its last addresses, or answers SERVFAIL if it has none. Check the target and alias.resolvers"));
   }
 
   public static Optional<NodeWarning> ofJournal(JournalSummary journal) {

@@ -1,6 +1,7 @@
 package io.swarmdns.server.geo;
 
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -13,6 +14,7 @@ import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.daemon.ConfigFileChecks;
 import io.swarmdns.testkit.geo.MmdbWriter;
+import io.swarmdns.zone.steer.CountryCodes;
 import io.swarmdns.zone.steer.Location;
 import io.swarmdns.zone.steer.LocationTable;
 import io.swarmdns.zone.text.Prefix;
@@ -20,11 +22,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,15 +40,17 @@ final class GeoDatabaseTest {
   private final Path file;
   private LocationTable table = LocationTable.EMPTY;
   private boolean isNeeded;
-  private final GeoDatabase database =
-      new GeoDatabase(
-          loaded -> table = loaded,
-          () -> isNeeded,
-          InstantSource.fixed(MmdbWriter.BUILT.plusSeconds(60)));
+  private final GeoDatabase database;
 
   GeoDatabaseTest(@TempDir Path directory) {
     this.directory = directory;
     file = directory.resolve("geo.mmdb");
+    database =
+        new GeoDatabase(
+            GeoCache.in(directory),
+            loaded -> table = loaded,
+            () -> isNeeded,
+            InstantSource.fixed(MmdbWriter.BUILT.plusSeconds(60)));
   }
 
   @Test
@@ -154,6 +161,52 @@ final class GeoDatabaseTest {
     bavaria().write(file);
     assertTrue(
         ConfigFileChecks.problems(configuration).stream().noneMatch(it -> it.startsWith("geo.")));
+  }
+
+  @Test
+  void flatCodesAreReadAndACountryImpliesItsContinent() throws IOException {
+    new MmdbWriter()
+        .add("192.0.2.0/25", Map.of("country", "GB"))
+        .add(
+            "192.0.2.128/25",
+            Map.of(
+                "country",
+                "Germany",
+                "country_code",
+                "DE",
+                "continent",
+                "Europe",
+                "region_code",
+                "BY"))
+        .write(file);
+    database.configure(Optional.of(file));
+    assertEquals(new Location("EU", "GB", ""), locate("192.0.2.1"));
+    assertEquals(BAVARIA, locate("192.0.2.129"));
+    assertEquals(
+        List.of(),
+        Stream.of(Locale.getISOCountries())
+            .filter(code -> CountryCodes.continent(code).isEmpty())
+            .toList());
+  }
+
+  @Test
+  void anIntactCacheIsReadAndADamagedOneIsReplaced() throws IOException {
+    var cache = GeoCache.in(directory);
+    var converted = cache.load(bavaria().add("2001:db8::5/128", "OC", "", "").write(file));
+    byte[] intact =
+        Files.readAllBytes(Files.setLastModifiedTime(cache.file(), FileTime.fromMillis(0)));
+    database.configure(Optional.of(file));
+    assertEquals(FileTime.fromMillis(0), Files.getLastModifiedTime(cache.file()));
+    assertEquals(converted.description(), database.description());
+    assertEquals(
+        List.of(BAVARIA, new Location("OC", "", ""), Location.UNKNOWN),
+        Stream.of("192.0.2.1", "2001:db8::5", "2001:db8::6").map(this::locate).toList());
+    for (int length : new int[] {0, 9, intact.length - 1}) {
+      Files.write(cache.file(), Arrays.copyOf(intact, length));
+      table = cache.load(file).table();
+      assertEquals(BAVARIA, locate("192.0.2.1"));
+      assertArrayEquals(intact, Files.readAllBytes(cache.file()));
+    }
   }
 
   private static MmdbWriter bavaria() {

@@ -110,7 +110,11 @@ final class AliasIT {
     resolver.respond("lb.net. A", Rcode.NOERROR, "lb.net. 9 CNAME x.net.", "x.net. 9 A 192.0.2.11");
     resolver.respond("lb.net. AAAA", Rcode.NOERROR, "lb.net. 9 AAAA 2001:db8::1");
     set("a.test.", "ALIAS", "lb.net.");
-    awaitAnswer("a.test.", Type.A, "192.0.2.11");
+    assertTrue(node.answers("a.test.", "192.0.2.11"), "the change waits for the lookup");
+    set("a.test.", "AAAA", "2001:db8::2");
+    awaitAnswer("a.test.", Type.AAAA, "2001:db8:0:0:0:0:0:2");
+    assertTrue(node.answers("a.test.", "192.0.2.11"));
+    set("a.test.", "AAAA");
     awaitAnswer("a.test.", Type.AAAA, "2001:db8:0:0:0:0:0:1");
     assertTrue(shown("a.test.").contains("ALIAS lb.net."));
     for (var line : List.of("zones/a.test.", "zones/a.test./export", "search-data?q=a.test")) {
@@ -189,11 +193,11 @@ final class AliasIT {
     set("lb.c.test.", "A", "192.0.2.20");
     set("c.test.", "TYPE65401", generic("\2lb\1c\4test\0"));
     set("lua.c.test.", "TYPE65402", generic("\0\1\14'192.0.2.21'"));
-    set("bad.c.test.", "TYPE65402", generic("\0\1\7all({})"));
+    set("bad.c.test.", "TYPE65402", generic("\0\1\7any({})"));
     var run = node.ctl("zone", "release", "--convert-powerdns", "c.test");
     assertEquals(3, run.code(), run.text());
     assertTrue(run.text().contains("LUA record of bad.c.test. was not converted"), run.text());
-    assertTrue(run.text().contains("all() is not supported"), run.text());
+    assertTrue(run.text().contains("any() is not supported"), run.text());
     awaitAnswer("c.test.", Type.A, "192.0.2.20");
     awaitAnswer("lua.c.test.", Type.A, "192.0.2.21");
     set("bad.c.test.", "TYPE65402");
@@ -280,5 +284,46 @@ final class AliasIT {
         }
       }
     }
+  }
+
+  @Test
+  void aTargetWithoutAResultWarnsAndIsNotDenied() throws Exception {
+    resolver.respond("typo.net. A", Rcode.NXDOMAIN);
+    assertEquals(
+        3, node.ctl("record", "set", "a.test", "typo", "ALIAS", "typo.net.", "--strict").code());
+    var text =
+        node.ctl("record", "set", "a.test", "typo", "ALIAS", "typo.net.", "--wait", "live").text();
+    assertTrue(text.contains("cached NSEC records"), text);
+    assertEquals(Rcode.SERVFAIL, node.rcode("typo.a.test."));
+    assertTrue(node.ctl("explain", "typo.a.test").text().contains("NXDOMAIN"));
+    set("typo.a.test.", "ALIAS");
+  }
+
+  @Test
+  void aScriptFollowsTheRecordThatItIncludesAndADrain() throws Exception {
+    var script = rrset("uses.a.test.", "LUA", "A \";include('config') return all(web)\"");
+    assertEquals(422, patch(api, "a.test.", script).statusCode());
+    assertEquals(
+        204,
+        patch(api, "a.test.", script, rrset("config.a.test.", "LUA", "LUA \"web={'192.0.2.31'}\""))
+            .statusCode());
+    assertTrue(node.answers("uses.a.test.", "192.0.2.31"));
+    api.expect(200, "POST drain {'targets':['192.0.2.31'],'reason':'test'}");
+    set("config.a.test.", "LUA", "LUA \"web={'192.0.2.31','192.0.2.32'}\"");
+    awaitAnswer("uses.a.test.", Type.A, "192.0.2.32");
+  }
+
+  @Test
+  void aDisabledSoaRecordSuspendsTheZoneAndAnEmptySecondaryZoneDeniesNothing() throws Exception {
+    api.expect(201, ApiClient.create("d.test."));
+    var soa =
+        "PATCH zones/d.test. {'rrsets':[{'name':'d.test.','type':'SOA','ttl':60,'changetype':'REPLACE','records':[{'content':'ns.test. h.test. 1 7200 900 1209600 60','disabled':%s}]}]}";
+    api.expect(204, soa.formatted(true));
+    assertEquals(Rcode.REFUSED, node.rcode("www.d.test."));
+    api.expect(204, soa.formatted(false));
+    assertEquals(Rcode.NXDOMAIN, node.rcode("www.d.test."));
+    api.expect(204, "DELETE zones/d.test.");
+    api.expect(201, "POST zones {'name':'d.test.','kind':'Slave'}");
+    assertEquals(Rcode.REFUSED, node.rcode("www.d.test."));
   }
 }

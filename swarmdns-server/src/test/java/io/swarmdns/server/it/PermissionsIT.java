@@ -32,6 +32,7 @@ import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.ApplySteeringRequest;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.CreateAdminRequest;
+import io.swarmdns.proto.DrainTargetsRequest;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.EnrolmentGrpc;
 import io.swarmdns.proto.ImportHeader;
@@ -150,6 +151,8 @@ class PermissionsIT {
             "RefreshZone",
             "PutPool",
             "SetTargetState",
+            "DrainTargets",
+            "UndrainTargets",
             "DeletePool",
             "PutSteeringPolicy",
             "DeleteSteeringPolicy",
@@ -405,6 +408,8 @@ class PermissionsIT {
       case SteeringName _ -> SteeringName.newBuilder().setName("none").setZone(zone).build();
       case SetTargetStateRequest _ ->
           SetTargetStateRequest.newBuilder().setName("none").setZone(zone).build();
+      case DrainTargetsRequest _ ->
+          DrainTargetsRequest.newBuilder().addTargets("none").setZone(zone).build();
       case PutPoolRequest _ -> PutPoolRequest.newBuilder().setPool(emptyPool(zone)).build();
       case ApplySteeringRequest _ ->
           ApplySteeringRequest.newBuilder().addPools(emptyPool(zone)).build();

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -193,6 +194,9 @@ class SteeringIT {
     }
     awaitDefault(zone, "www." + zone, "192.0.2.9");
     assertContains(run("zone history health.example"), "health web");
+    assertContains(run("status"), "of pool web has been down since", "connection refused");
+    assertContains(run("explain www.health.example"), "connection refused");
+    assertContains(run("pool show web"), "BECAME");
     assertContains(run("pool show web -o json"), "\"node\":\"n1\",\"state\":\"down\"");
     assertContains(run("pool set web --no-check --timeout 60s"), "use --check-timeout");
   }
@@ -300,7 +304,8 @@ class SteeringIT {
   }
 
   @Test
-  void aScopedEditorHasOnlyPoolsOfItsZonesWithPublicChecks(@TempDir Path directory) {
+  void aScopedEditorHasOnlyPoolsOfItsZonesWithPublicChecks(@TempDir Path directory)
+      throws Exception {
     var identity = directory.resolve("bob.pem");
     run("zone create bob.example --ns ns.example.net --group 0");
     run("admin create bob --level editor --zone bob.example --out " + identity);
@@ -309,6 +314,20 @@ class SteeringIT {
     var create = "pool create bobs --zone bob.example --target " + node.address();
     assertRefused(as(bob, create + " --check tcp://:9"), "only public addresses");
     assertContains(as(bob, create + " -o json").mustSucceed(), "\"restricted\":true");
+    run("pool create shared --target 192.0.2.71,192.0.2.72");
+    run("zone create eve.example --ns ns.example.net --group 0");
+    run("record set bob.example www POOL shared");
+    run("record set eve.example www POOL shared");
+    assertRefused(as(bob, "pool drain 192.0.2.71 --reason x"), "add --zone");
+    as(bob, "pool drain 192.0.2.71 --reason x --zone bob.example --wait live").mustSucceed();
+    assertEquals(Set.of("192.0.2.72"), answer("www.bob.example.", Type.A));
+    assertEquals(2, answer("www.eve.example.", Type.A).size());
+    assertRefused(
+        as(
+            bob,
+            "pool create nat --zone bob.example --target 192.0.2.1 --check tcp://:9 --check-address 192.0.2.1="
+                + node.address()),
+        "only public addresses");
     assertRefused("pool set bobs --zone bob.example --check tcp://:9", "only public addresses");
   }
 
@@ -349,5 +368,159 @@ class SteeringIT {
     long serial = serial("applied.example.");
     assertContains(run("apply " + export), "pools and steering policies: no changes");
     assertEquals(serial, serial("applied.example."));
+  }
+
+  @Test
+  void drainsAndForcedStatesOutlastApplyAndARestart(@TempDir Path directory) throws Exception {
+    var zone = "drain.example.";
+    var www = "www." + zone;
+    run("zone create drain.example --ns ns.example.net --group 0");
+    run("pool create main --target 192.0.2.51,192.0.2.52");
+    run("pool create standby --target 192.0.2.53,192.0.2.54");
+    run("steering create sites --default main,standby");
+    run("record set drain.example www A 192.0.2.51 --ttl 17");
+    assertContains(
+        run("record set drain.example www STEER sites --replace").replaceAll(" +", " "),
+        " 17 IN STEER");
+    run("pool force main 192.0.2.51 down");
+    run("pool drain main --reason power --wait live");
+    run("pool drain 192.0.2.53 --reason disks --this-node");
+    assertEquals(Set.of("192.0.2.54"), answer(www, Type.A));
+    awaitDefault(zone, www, "192.0.2.53", "192.0.2.54");
+    run("zone export --zones drain.* --all " + directory);
+    assertFalse(Files.readString(directory.resolve("steering.yaml")).contains("state"));
+    assertContains(run("apply --yes " + directory), "pools and steering policies: no changes");
+    node.stop();
+    node.start();
+    cluster.await("the node is ready", node::isReady);
+    assertEquals(Set.of("192.0.2.54"), answer(www, Type.A));
+    assertContains(
+        run("status"),
+        "pool main was drained",
+        "(power)",
+        "192.0.2.51 of pool main is forced down");
+    assertContains(run("pool list"), "disks");
+    assertRefused("pool drain mian --reason typo", "no pool or target mian");
+    assertRefused("pool undrain 192.0.2.53", "--this-node");
+    run("pool undrain 192.0.2.53 --this-node");
+    run("pool drain main --reason power --for 1s");
+    awaitAnswer(www, "192.0.2.52");
+    run(
+        "apply --yes "
+            + Files.writeString(
+                directory.resolve("auto.yaml"),
+                "pools: [{name: main, targets: [{address: 192.0.2.51, state: auto}]}]"));
+    awaitAnswer(www, "192.0.2.51");
+  }
+
+  @Test
+  void manyNamesWithALargePolicyAreRolledBackEvenAfterItsDeletion(@TempDir Path directory)
+      throws Exception {
+    var networks =
+        IntStream.range(1, 1_000)
+            .mapToObj("2001:db8:%x::/48"::formatted)
+            .collect(Collectors.joining(","));
+    run("pool create mapped --target 192.0.2.61,2001:db8::61");
+    run("steering create map --default mapped --rule network=" + networks + " mapped");
+    run("zone create map.example --ns ns.example.net --group 0");
+    long serial = 0;
+    var apex = run("zone export map.example");
+    for (var data : List.of("STEER map", "A 192.0.2.62")) {
+      serial = serial("map.example.");
+      run(
+          "apply --yes "
+              + Files.writeString(
+                  directory.resolve("map.example.zone"),
+                  IntStream.range(0, 40)
+                      .mapToObj(i -> "n" + i + " 30 " + data + "\n")
+                      .collect(Collectors.joining("", apex, ""))));
+    }
+    run("steering delete map");
+    run("zone rollback map.example " + serial + " --yes --wait live");
+    assertEquals(Set.of("192.0.2.61"), answer("n39.map.example.", Type.A));
+    run("zone delete map.example --yes");
+  }
+
+  @Test
+  void settingsWithoutEffectCauseWarnings() {
+    assertContains(
+        node.ctl("pool create uneven --target 192.0.2.1=9,192.0.2.2".split(" ", -1)).text(),
+        "the weights have no effect");
+    assertContains(
+        node.ctl(
+                "steering create odd --rule country=UK+region=moon uneven --default uneven"
+                    .split(" ", -1))
+            .text(),
+        "the United Kingdom is GB",
+        "region=moon matches no query");
+  }
+
+  @Test
+  void aCheckProbesAnotherHostThatOnlyTheClusterKnows() throws Exception {
+    run("zone create nat.example --ns ns.example.net --group 0");
+    run("record set nat.example inner A " + node.address() + " --wait live");
+    try (var server = new ServerSocket(0, 1_000, InetAddress.getByName(node.address()))) {
+      run(
+          "pool create nat --target 192.0.2.81,192.0.2.82 --check-address 192.0.2.81=inner.nat.example,192.0.2.82=gone.nat.example --interval 1s --fall 1 --check tcp://:"
+              + server.getLocalPort());
+      run("record set nat.example www POOL nat");
+      awaitAnswer("www.nat.example.", "192.0.2.81");
+      cluster.await(
+          "the missing host is down",
+          () -> run("pool show nat").contains("the host name has no address"));
+      run("zone delete nat.example --yes");
+      run("pool delete nat");
+    }
+  }
+
+  @Test
+  void anOverlayFollowsThePoolOfItsBaseZone() throws Exception {
+    run("zone create base.example --ns ns.example.net --group 0");
+    run("pool create own --zone base.example --target 192.0.2.91");
+    run("view create office --from 10.0.0.0/8");
+    run("zone create base.example --view office --overlay");
+    run("record set base.example www POOL own --view office");
+    run("pool set own --zone base.example --target 192.0.2.92");
+    cluster.await(
+        "the overlay follows",
+        () -> run("explain www.base.example --view office").contains("192.0.2.92"));
+    assertRefused("pool delete own --zone base.example", "in use by");
+  }
+
+  @Test
+  void theRoutingPoliciesOfRoute53BecomePools(@TempDir Path directory) throws Exception {
+    var export =
+        """
+        [{'Name': 'r.test.', 'Type': 'SOA', 'TTL': 60, 'ResourceRecords': [{'Value': 'ns.test. h.test. 1 7200 900 1209600 60'}]},
+         {'Name': 'r.test.', 'Type': 'NS', 'TTL': 60, 'ResourceRecords': [{'Value': 'ns.test.'}]},
+         {'Name': 'lb.r.test.', 'Type': 'A', 'TTL': 60, 'ResourceRecords': [{'Value': '192.0.2.101'}]},
+         {'Name': 'r.test.', 'Type': 'A', 'SetIdentifier': 'a', 'Failover': 'PRIMARY', 'HealthCheckId': 'abc',
+          'AliasTarget': {'DNSName': 'lb.r.test.'}},
+         %s, %s, %s, %s, %s, %s]
+        """
+            .formatted(
+                routed("", "'Failover': 'SECONDARY'", 102),
+                routed("w.", "'Weight': 3", 103),
+                routed("w.", "'Weight': 1", 104),
+                routed("g.", "'GeoLocation': {'ContinentCode': 'EU'}", 105),
+                routed("g.", "'GeoLocation': {'CountryCode': 'DE'}", 106),
+                routed("g.", "'GeoLocation': {'CountryCode': '*'}", 107));
+    var file = Files.writeString(directory.resolve("export.json"), export.replace('\'', '"'));
+    assertContains(
+        node.ctl("zone", "import", "r.test", file.toString(), "--wait", "live").text(),
+        "apex-primary (health check abc)");
+    assertEquals(Set.of("192.0.2.101"), answer("r.test.", Type.A));
+    assertEquals(Set.of("192.0.2.107"), answer("g.r.test.", Type.A));
+    assertContains(run("explain w.r.test"), "75.0%");
+    assertContains(
+        run("steering show g --zone r.test -o json"),
+        "[\"g-country-de\",\"g-continent-eu\",\"g-default\"]");
+    run("pool drain apex-primary --zone r.test --reason test --wait live");
+    assertEquals(Set.of("192.0.2.102"), answer("r.test.", Type.A));
+  }
+
+  private static String routed(String label, String policy, int host) {
+    return "{'Name': '%sr.test.', 'Type': 'A', 'TTL': 30, %s, 'SetIdentifier': '%d', 'ResourceRecords': [{'Value': '192.0.2.%<d'}]}"
+        .formatted(label, policy, host);
   }
 }

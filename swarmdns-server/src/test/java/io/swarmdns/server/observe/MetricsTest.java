@@ -11,6 +11,7 @@ import io.swarmdns.authority.health.Verdict;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.leader.EditCounts;
 import io.swarmdns.cluster.health.KnownPool;
+import io.swarmdns.cluster.health.NodeDrains;
 import io.swarmdns.cluster.health.PoolReport;
 import io.swarmdns.cluster.request.RequestMetrics;
 import io.swarmdns.cluster.status.BackupSummary;
@@ -23,6 +24,7 @@ import io.swarmdns.cluster.status.RelayMetrics;
 import io.swarmdns.gossip.relay.PeerPheromone;
 import io.swarmdns.gossip.relay.RelayCounters;
 import io.swarmdns.gossip.relay.RelayServiceCounters;
+import io.swarmdns.server.geo.GeoCache;
 import io.swarmdns.server.geo.GeoDatabase;
 import io.swarmdns.testkit.geo.MmdbWriter;
 import io.swarmdns.transport.core.FrontendCounters;
@@ -31,6 +33,7 @@ import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.answer.QueryEvent;
 import io.swarmdns.zone.answer.ZoneClass;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.select.TargetHealth;
 import io.swarmdns.zone.steer.HealthCheck;
 import io.swarmdns.zone.steer.Pool;
 import io.swarmdns.zone.steer.Target;
@@ -54,11 +57,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class MetricsTest {
   private static final Path ALERTS = Path.of("..", "config", "alerts.yaml");
   private static final Path DASHBOARD = Path.of("..", "config", "grafana.json");
   private static final Path DOCUMENT = Path.of("..", "docs", "monitoring.md");
+
+  @TempDir static Path directory;
 
   private final EngineCounters counters = new EngineCounters();
   private final ApiMetrics requests = new ApiMetrics();
@@ -141,27 +147,41 @@ class MetricsTest {
                   () -> Optional.of(new SecondarySummary(1, 17, 2, 100, 3)),
                   () -> Optional.of(Map.of())),
               poolWithOneTarget(),
+              oneDrain(),
               loadedGeoDatabase(),
               new QueryLog()));
 
   private static GeoDatabase loadedGeoDatabase() {
-    var database = new GeoDatabase(_ -> {}, () -> false, InstantSource.system());
     try {
-      var file = Files.createTempFile("geo", ".mmdb");
+      var database =
+          new GeoDatabase(GeoCache.in(directory), _ -> {}, () -> false, InstantSource.system());
       database.configure(
-          Optional.of(new MmdbWriter().add("192.0.2.0/24", "EU", "", "").write(file)));
-      Files.delete(file);
+          Optional.of(
+              new MmdbWriter()
+                  .add("192.0.2.0/24", "EU", "", "")
+                  .write(directory.resolve("geo.mmdb"))));
+      return database;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return database;
+  }
+
+  private static NodeDrains oneDrain() {
+    try {
+      return new NodeDrains(
+          Files.writeString(directory.resolve("drains"), "drains {pool: 'eu' node: 'n1'}"),
+          new TargetHealth());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static PoolReport poolWithOneTarget() {
     var check = HealthCheck.of(HealthCheck.Protocol.TCP, 80);
     var pool =
         new Pool("eu", List.of(new Target("192.0.2.1")), Optional.of(check), 1, Pool.Mode.ALL);
-    var status = new CheckStatus(Verdict.UP, Instant.EPOCH, Duration.ofSeconds(2), List.of());
+    var status =
+        new CheckStatus(Verdict.UP, Instant.EPOCH, Duration.ofSeconds(2), List.of(), List.of());
     return PoolReport.of(List.of(new KnownPool("eu", pool)), _ -> Optional.of(status));
   }
 

@@ -18,6 +18,8 @@ import java.util.Map;
 /// has passed is remembered for some minutes, because verifying it costs more than the handshake.
 /// Not thread-safe.
 final class CertificateVerifier {
+  static final String WRONG_NAME = "the certificate is not valid for ";
+
   private static final Duration REMEMBERED = Duration.ofMinutes(10);
   private static final int CHAINS_MAX = 50_000;
   private static final int DNS_NAME = 2;
@@ -54,7 +56,7 @@ final class CertificateVerifier {
           : new ProbeResult.Failed("the certificate is invalid or not signed by a trusted CA");
     }
     if (!hasName(chain[0], host)) {
-      return new ProbeResult.Failed("the certificate is not valid for " + host);
+      return new ProbeResult.Failed(WRONG_NAME + host);
     }
     if (verified.size() == CHAINS_MAX) {
       verified.clear();

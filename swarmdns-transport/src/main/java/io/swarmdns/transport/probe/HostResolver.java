@@ -1,5 +1,6 @@
 package io.swarmdns.transport.probe;
 
+import io.swarmdns.zone.steer.TargetCheck;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;
@@ -11,5 +12,5 @@ public interface HostResolver {
   ///
   /// @return the addresses; empty if the name does not exist or has no address
   /// @throws IOException if the resolvers fail
-  List<InetAddress> resolve(String host) throws IOException;
+  List<InetAddress> resolve(TargetCheck check) throws IOException;
 }

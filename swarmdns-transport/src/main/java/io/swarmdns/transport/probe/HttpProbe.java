@@ -17,8 +17,8 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.swarmdns.zone.steer.HealthCheck;
 import java.util.concurrent.CompletableFuture;
 
-/// Sends one HTTP/1.1 GET request and examines the response. Redirects are not followed, and the
-/// body is read only as far as the expected text.
+/// Sends one HTTP/1.1 GET request and examines the response. The body is read only as far as the
+/// expected text.
 final class HttpProbe extends SimpleChannelInboundHandler<HttpObject> {
   /// The limit on the whole response, including headers and interim responses.
   static final int RESPONSE_BYTES_MAX = 64 << 10;
@@ -68,22 +68,28 @@ final class HttpProbe extends SimpleChannelInboundHandler<HttpObject> {
       return;
     }
     if (message instanceof HttpResponse response) {
-      examine(response.status().code());
+      examine(response);
     }
     if (message instanceof HttpContent content && !isInterim && !result.isDone()) {
       search(content);
     }
   }
 
-  private void examine(int status) {
+  private void examine(HttpResponse response) {
+    int status = response.status().code();
     isInterim = status / 100 == 1 && status != SWITCHING_PROTOCOLS && !check.accepts(status);
     if (isInterim) {
       return;
     }
     if (status < 100 || status > 599) {
       fail("the response is not valid HTTP");
+    } else if (!check.accepts(status) && status / 100 == 3) {
+      result.complete(
+          new ProbeResult.Failed(
+              "HTTP status " + status + "; redirects are not followed",
+              response.headers().get("Location", "")));
     } else if (!check.accepts(status)) {
-      fail("HTTP status " + status + (status / 100 == 3 ? "; redirects are not followed" : ""));
+      fail("HTTP status " + status);
     } else if (expected.isEmpty()) {
       result.complete(ProbeResult.PASSED);
     }
@@ -107,7 +113,12 @@ final class HttpProbe extends SimpleChannelInboundHandler<HttpObject> {
     private int remainingBytes = RESPONSE_BYTES_MAX;
 
     BoundedDecoder() {
-      super(new HttpDecoderConfig().setMaxHeaderSize(RESPONSE_BYTES_MAX));
+      // RFC 9112 §2.2 allows a bare LF, and request smuggling cannot affect a single exchange.
+      super(
+          new HttpDecoderConfig()
+              .setStrictLineParsing(false)
+              .setAllowDuplicateContentLengths(true)
+              .setMaxHeaderSize(RESPONSE_BYTES_MAX));
     }
 
     @Override

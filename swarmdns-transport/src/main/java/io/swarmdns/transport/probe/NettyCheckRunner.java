@@ -6,12 +6,14 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.swarmdns.system.pki.TrustStore;
 import io.swarmdns.zone.steer.AddressGuard;
 import io.swarmdns.zone.steer.CheckRunner;
+import io.swarmdns.zone.steer.TargetCheck;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Runs health checks on one event loop, separate from those that answer queries. The loop starts
@@ -27,15 +29,22 @@ public final class NettyCheckRunner implements CheckRunner {
   private final AddressGuard guard;
   private final TrustStore trust;
   private final HostResolver resolver;
+  private final Function<Assignment, TargetCheck> details;
   private final Consumer<Report> reports;
   private final Semaphore lookups = new Semaphore(LOOKUPS_MAX, true);
   private @Nullable Started started;
   private boolean closed;
 
   /// @param trust the CAs for TLS and HTTPS checks
+  /// @param details returns the whole definition of an assigned check
   /// @param reports called on the event loop after every probe; must not block
   public NettyCheckRunner(
-      AddressGuard guard, TrustStore trust, HostResolver resolver, Consumer<Report> reports) {
+      AddressGuard guard,
+      TrustStore trust,
+      HostResolver resolver,
+      Function<Assignment, TargetCheck> details,
+      Consumer<Report> reports) {
+    this.details = details;
     this.guard = guard;
     this.trust = trust;
     this.resolver = resolver;
@@ -61,7 +70,8 @@ public final class NettyCheckRunner implements CheckRunner {
             1, new DefaultThreadFactory(THREAD_NAME, true), SocketProber.ioHandlers());
     var loop = group.next();
     var prober = new SocketProber(loop, new CertificateVerifier(trust, InstantSource.system()));
-    var context = new RunningCheck.Context(loop, prober, guard, resolver, this::lookUp, reports);
+    var context =
+        new RunningCheck.Context(loop, prober, guard, resolver, details, this::lookUp, reports);
     return new Started(group, new CheckSet(context));
   }
 

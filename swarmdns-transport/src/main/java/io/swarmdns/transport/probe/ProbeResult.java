@@ -6,7 +6,12 @@ sealed interface ProbeResult {
 
   record Passed() implements ProbeResult {}
 
-  record Failed(String reason) implements ProbeResult {}
+  /// @param location the Location header of a redirect, or empty
+  record Failed(String reason, String location) implements ProbeResult {
+    Failed(String reason) {
+      this(reason, "");
+    }
+  }
 
   /// The address guard forbids the probe.
   record Refused(String reason) implements ProbeResult {}

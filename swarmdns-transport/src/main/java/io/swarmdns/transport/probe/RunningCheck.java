@@ -9,6 +9,7 @@ import io.swarmdns.zone.steer.AddressGuard;
 import io.swarmdns.zone.steer.CheckRunner.Assignment;
 import io.swarmdns.zone.steer.CheckRunner.Report;
 import io.swarmdns.zone.steer.HealthCheck;
+import io.swarmdns.zone.steer.TargetCheck;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Probes one target at a fixed rate until it is stopped. Used only on the event loop.
@@ -48,12 +50,14 @@ final class RunningCheck {
       Prober prober,
       AddressGuard guard,
       HostResolver resolver,
+      Function<Assignment, TargetCheck> details,
       Executor lookups,
       Consumer<Report> reports) {}
 
   private final Context context;
   private final Assignment assignment;
   private final HealthCheck check;
+  private final Prober prober;
   private final TargetState state;
   private final TargetAddresses addresses;
 
@@ -72,7 +76,12 @@ final class RunningCheck {
     this.assignment = assignment;
     check = assignment.check();
     state = new TargetState(assignment);
-    addresses = new TargetAddresses(assignment.target(), context.resolver(), context.lookups());
+    var details = context.details().apply(assignment);
+    prober =
+        details.followsRedirects()
+            ? new RedirectingProber(context.prober(), context.guard())
+            : context.prober();
+    addresses = new TargetAddresses(details, context.resolver(), context.lookups());
   }
 
   void start(long delayNanos) {
@@ -97,7 +106,9 @@ final class RunningCheck {
       return;
     }
     if (found == null) {
-      finish(new ProbeResult.Inconclusive("cannot resolve the host name; check alias.resolvers"));
+      finish(
+          new ProbeResult.Inconclusive(
+              "cannot resolve the host name; check alias.resolvers, and that the name is not private"));
     } else if (found.isEmpty()) {
       finish(new ProbeResult.Failed("the host name has no address"));
     } else {
@@ -123,9 +134,7 @@ final class RunningCheck {
     }
     var address = allowed.get(Math.floorMod(failures, allowed.size()));
     var started =
-        context
-            .prober()
-            .probe(check, assignment.target(), new InetSocketAddress(address, check.port()));
+        prober.probe(check, assignment.target(), new InetSocketAddress(address, check.port()));
     probe = started;
     stalled = false;
     awaitTimeout(started, TIMEOUT_STEPS);

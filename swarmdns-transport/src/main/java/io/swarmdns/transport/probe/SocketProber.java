@@ -13,11 +13,13 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.OpenSslContext;
 import io.netty.handler.ssl.OpenSslContextOption;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.steer.HealthCheck;
@@ -28,16 +30,21 @@ import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.PortUnreachableException;
 import java.security.GeneralSecurityException;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
-import org.jspecify.annotations.Nullable;
+import javax.net.ssl.SSLSocketFactory;
 
 /// Probes targets over the network, with a new socket for each probe. Used only on its event loop.
 ///
 /// The messages of exceptions are not reported, because they can quote the target's response.
 final class SocketProber implements Prober {
   private static final ProbeResult REFUSED = new ProbeResult.Failed("connection refused");
+  private static final ProbeResult NO_HANDSHAKE =
+      new ProbeResult.Failed("the TLS handshake failed");
   private static final ProbeResult CLOSED =
       new ProbeResult.Failed("connection closed before the response was complete");
 
@@ -46,7 +53,7 @@ final class SocketProber implements Prober {
 
   private final EventLoop loop;
   private final CertificateVerifier certificates;
-  private @Nullable SslContext tls;
+  private final Map<SslProvider, SslContext> contexts = new EnumMap<>(SslProvider.class);
 
   /// @param loop an event loop that uses [#ioHandlers]
   SocketProber(EventLoop loop, CertificateVerifier certificates) {
@@ -62,6 +69,21 @@ final class SocketProber implements Prober {
   public CompletableFuture<ProbeResult> probe(
       HealthCheck check, String target, InetSocketAddress address) {
     var host = ProbeHost.of(check, target);
+    // BoringSSL is faster, but accepts neither Ed25519 and P-521 certificates nor DHE cipher
+    // suites.
+    return Prober.continued(
+        attempt(check, host, address, SslContext::defaultClientProvider),
+        result ->
+            result.equals(NO_HANDSHAKE)
+                ? attempt(check, host, address, () -> SslProvider.JDK)
+                : CompletableFuture.completedFuture(result));
+  }
+
+  private CompletableFuture<ProbeResult> attempt(
+      HealthCheck check,
+      ProbeHost host,
+      InetSocketAddress address,
+      Supplier<SslProvider> provider) {
     var result = new CompletableFuture<ProbeResult>();
     Channel channel;
     try {
@@ -78,7 +100,11 @@ final class SocketProber implements Prober {
                     result.whenComplete((_, _) -> {
                       var _ = channel.close();
                     });
-                connect(channel, address, result, () -> exchange(check, host, channel, result));
+                connect(
+                    channel,
+                    address,
+                    result,
+                    () -> exchange(check, host, channel, provider, result));
               } else {
                 result.complete(localFailure(registered.cause()));
               }
@@ -136,7 +162,11 @@ final class SocketProber implements Prober {
   }
 
   private void exchange(
-      HealthCheck check, ProbeHost host, Channel channel, CompletableFuture<ProbeResult> result)
+      HealthCheck check,
+      ProbeHost host,
+      Channel channel,
+      Supplier<SslProvider> provider,
+      CompletableFuture<ProbeResult> result)
       throws SSLException {
     Runnable request =
         switch (check.protocol()) {
@@ -152,8 +182,8 @@ final class SocketProber implements Prober {
     // Without a peer host, there is no SNI, which must not be an IP address (RFC 6066 §3).
     var handler =
         TargetAddresses.literal(host.name()).isPresent()
-            ? tls().newHandler(channel.alloc())
-            : tls().newHandler(channel.alloc(), host.name(), check.port());
+            ? tls(provider.get()).newHandler(channel.alloc())
+            : tls(provider.get()).newHandler(channel.alloc(), host.name(), check.port());
     handler.setHandshakeTimeoutMillis(0);
     var _ =
         handler
@@ -162,7 +192,9 @@ final class SocketProber implements Prober {
               var outcome =
                   handshake.isSuccess()
                       ? verify(check, host, handler)
-                      : new ProbeResult.Failed("the TLS handshake failed");
+                      : handshake.cause() instanceof NotSslRecordException
+                          ? new ProbeResult.Failed("the port does not speak TLS")
+                          : NO_HANDSHAKE;
               if (outcome instanceof ProbeResult.Passed) {
                 request.run();
               } else {
@@ -185,10 +217,18 @@ final class SocketProber implements Prober {
   /// The handshake accepts any certificate, because [#verify] examines it before a request is sent.
   /// Sessions are not resumed, which would hide a changed certificate and save little: TLS 1.3
   /// repeats the key exchange anyway.
-  private SslContext tls() throws SSLException {
+  private SslContext tls(SslProvider provider) throws SSLException {
+    var tls = contexts.get(provider);
     if (tls == null) {
       tls =
           SslContextBuilder.forClient()
+              .sslProvider(provider)
+              .ciphers(
+                  provider == SslProvider.JDK
+                      ? List.of(
+                          ((SSLSocketFactory) SSLSocketFactory.getDefault())
+                              .getDefaultCipherSuites())
+                      : null)
               .trustManager(InsecureTrustManagerFactory.INSTANCE)
               .endpointIdentificationAlgorithm(null)
               .protocols("TLSv1.3", "TLSv1.2")
@@ -196,6 +236,7 @@ final class SocketProber implements Prober {
               .sessionCacheSize(1)
               .sessionTimeout(1)
               .build();
+      contexts.put(provider, tls);
       if (tls instanceof OpenSslContext openSsl) {
         openSsl.sessionContext().setSessionCacheEnabled(false);
       }

@@ -1,5 +1,6 @@
 package io.swarmdns.transport.probe;
 
+import io.swarmdns.zone.steer.TargetCheck;
 import io.swarmdns.zone.text.Prefix;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class TargetAddresses {
   private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
 
-  private final String target;
+  private final TargetCheck target;
   private final HostResolver resolver;
   private final Executor lookups;
   private final Optional<InetAddress> literal;
@@ -25,11 +26,11 @@ final class TargetAddresses {
   private CompletableFuture<List<InetAddress>> lookup =
       CompletableFuture.completedFuture(List.of());
 
-  TargetAddresses(String target, HostResolver resolver, Executor lookups) {
+  TargetAddresses(TargetCheck target, HostResolver resolver, Executor lookups) {
     this.target = target;
     this.resolver = resolver;
     this.lookups = lookups;
-    literal = literal(target);
+    literal = literal(target.host());
   }
 
   /// Returns the address that the text denotes, or empty for a host name.

@@ -12,6 +12,7 @@ import io.swarmdns.zone.steer.CheckRunner.Assignment;
 import io.swarmdns.zone.steer.CheckRunner.Report;
 import io.swarmdns.zone.steer.CheckRunner.State;
 import io.swarmdns.zone.steer.HealthCheck;
+import io.swarmdns.zone.steer.TargetCheck;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -51,6 +52,7 @@ class CheckSetTest {
               },
               new AddressGuard(List.of(), _ -> false),
               host -> resolver.resolve(host),
+              each -> new TargetCheck(each.check(), each.target(), false, ""),
               Runnable::run,
               reports::add));
 

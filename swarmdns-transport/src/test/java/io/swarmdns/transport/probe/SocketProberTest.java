@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.handler.ssl.OpenSsl;
 import io.swarmdns.system.pki.PemBlocks;
 import io.swarmdns.system.pki.TrustStore;
 import io.swarmdns.testkit.peer.ClosedPort;
@@ -20,6 +21,7 @@ import io.swarmdns.zone.steer.CheckRunner;
 import io.swarmdns.zone.steer.HealthCheck;
 import io.swarmdns.zone.steer.HealthCheck.Certificate;
 import io.swarmdns.zone.steer.HealthCheck.Protocol;
+import io.swarmdns.zone.steer.TargetCheck;
 import io.swarmdns.zone.text.Prefix;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -46,6 +48,7 @@ import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -121,7 +124,7 @@ class SocketProberTest {
   }
 
   private static String text(ProbeResult result) {
-    return result instanceof ProbeResult.Failed(var reason) ? reason : result.toString();
+    return result instanceof ProbeResult.Failed(var reason, _) ? reason : result.toString();
   }
 
   private static void assertPassed(String result) {
@@ -259,7 +262,7 @@ class SocketProberTest {
       var result = start(check(Protocol.TLS, HOST), server.getLocalPort());
       try (var socket = server.accept()) {
         socket.getOutputStream().write("SSH-2.0-secret\r\n".getBytes(UTF_8));
-        assertEquals("the TLS handshake failed", result.join());
+        assertEquals("the port does not speak TLS", result.join());
       }
     }
   }
@@ -327,7 +330,13 @@ class SocketProberTest {
     var guard = new AddressGuard(List.of(Prefix.around(LOOPBACK, 32)), _ -> false);
     var hour = Duration.ofHours(1);
     try (var server = plain();
-        var runner = new NettyCheckRunner(guard, trust, _ -> List.of(LOOPBACK), report::complete)) {
+        var runner =
+            new NettyCheckRunner(
+                guard,
+                trust,
+                _ -> List.of(LOOPBACK),
+                each -> new TargetCheck(each.check(), each.target(), false, ""),
+                report::complete)) {
       var check =
           HealthCheck.of(Protocol.TCP, server.getLocalPort())
               .withTiming(new HealthCheck.Timing(hour, hour, 1, 1));
@@ -335,6 +344,29 @@ class SocketProberTest {
           List.of(new CheckRunner.Assignment(7, check, "a.test.", CheckRunner.State.UNKNOWN)));
       Poll.until(report::isDone);
       assertEquals(new CheckRunner.Report(7, CheckRunner.State.UP, ""), report.get());
+    }
+  }
+
+  @Test
+  void linesMayEndWithABareLineFeed() throws IOException {
+    assertPassed(http("ok", "HTTP/1.1 200 OK\nContent-Length: 2\n\nok"));
+  }
+
+  @Test
+  void aHandshakeThatBoringSslCannotMakeIsRepeated() throws Exception {
+    try (var server = (SSLServerSocket) secured(key)) {
+      var parameters = server.getSSLParameters();
+      parameters.setProtocols(new String[] {"TLSv1.3"});
+      parameters.setNamedGroups(new String[] {"x448"});
+      var result = start(check(Protocol.TLS, HOST), server.getLocalPort());
+      server.setSoTimeout((int) Poll.TIMEOUT.toMillis());
+      for (int attempt = OpenSsl.isAvailable() ? 0 : 1; attempt < 2; attempt++) {
+        try (var socket = (SSLSocket) server.accept()) {
+          socket.setSSLParameters(parameters);
+          var _ = socket.getSession();
+        }
+      }
+      assertPassed(result.join());
     }
   }
 }

@@ -6,6 +6,7 @@ import io.swarmdns.zone.name.ParsedName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.RRset;
+import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -52,11 +53,41 @@ final class AdditionalSection {
       boolean glue = RRset.type(rrset) == RrType.NS;
       if (node != 0
           && (glue || !OwnerNode.has(node, OwnerNode.OCCLUDED))
-          && !addresses(zone, node, nameAt, dnssec)) {
+          && !(services(zone, node, owner, RRset.type(rrset), nameAt, dnssec)
+              && (isSteered(zone, node) || addresses(zone, node, nameAt, dnssec)))) {
         return;
       }
       target += RRset.TARGET_BYTES;
     }
+  }
+
+  /// Adds the target's own SVCB or HTTPS records to an answer in AliasMode (RFC 9460 §4.1).
+  private boolean services(
+      ZoneVersion zone, long node, long owner, int type, int nameAt, boolean dnssec) {
+    if ((type != RrType.SVCB && type != RrType.HTTPS) || node == owner) {
+      return true;
+    }
+    int ownerAt = out.skipLabels(nameAt, 0);
+    boolean isAliasMode =
+        Memory.getShort(RRset.records(OwnerNode.rrset(owner, type)) + RRsetData.HEADER_BYTES) == 0;
+    if (!isAliasMode || seenCount > 0 || ownerAt > MessageWriter.POINTER_MAX) {
+      return true;
+    }
+    int prepared = OwnerNode.nameLength(node) + zone.originLength();
+    out.owner(ownerAt, prepared);
+    return add(OwnerNode.rrset(node, type), prepared, dnssec);
+  }
+
+  /// The default RRset of a steered name could contradict the answer that this client gets for the
+  /// name.
+  private boolean isSteered(ZoneVersion zone, long node) {
+    var index = zone.steered();
+    if (index == null) {
+      return false;
+    }
+    name.set(nameBytes.address(), zone.copyName(node, nameBytes.address()));
+    return index.get(name.hash(0), RrType.A) != null
+        || index.get(name.hash(0), RrType.AAAA) != null;
   }
 
   /// Adds the glue records of a referral. Returns false if the glue for name servers at or below

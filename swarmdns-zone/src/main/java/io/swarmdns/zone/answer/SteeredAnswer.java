@@ -60,7 +60,12 @@ final class SteeredAnswer {
   boolean write(Variants variants, boolean dnssec) {
     int variant =
         subnet.hasNetwork()
-            ? selector.select(variants, subnet.high(), subnet.low())
+            ? selector.select(
+                variants,
+                subnet.high(),
+                subnet.low(),
+                batch.clientHigh(slot),
+                batch.clientLow(slot))
             : selector.select(variants, batch.clientHigh(slot), batch.clientLow(slot));
     scopeBits = Math.max(scopeBits, selector.scopeBits());
     isWritten = true;

@@ -9,6 +9,7 @@ import io.swarmdns.zone.name.Rcode;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.RRset;
+import io.swarmdns.zone.store.WithheldAnswers;
 import io.swarmdns.zone.store.ZoneFinder;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.lang.foreign.Arena;
@@ -157,6 +158,10 @@ final class ZoneAnswer {
       if (hops == 0) {
         firstLabel = outcome == Outcome.FOUND ? 0 : lookup.label();
       }
+      var withheld = zone.withheld();
+      if (withheld != null && isWithheld(withheld, outcome)) {
+        return fail(withheld.isSuspended() ? Rcode.REFUSED : Rcode.SERVFAIL);
+      }
       switch (outcome) {
         case FOUND -> {
           if (!isAlias(lookup.node())) {
@@ -198,6 +203,42 @@ final class ZoneAnswer {
         return endOfChain();
       }
     }
+  }
+
+  private boolean isWithheld(WithheldAnswers withheld, Outcome outcome) {
+    var name = chain[hops];
+    return withheld.isSuspended()
+        || switch (outcome) {
+          // In a signed zone, NODATA would contradict the type bitmap of the apex.
+          case FOUND ->
+              withheld.isUnresolved(name.hash(0), type)
+                  || (zone.isSigned() && isPlaceholder(lookup.node(), type));
+          case WILDCARD ->
+              withheld.isUnresolved(name.hash(lookup.label() - 1), WithheldAnswers.NAME)
+                  || withheld.isUnresolved(lookup.ownerHash(name), type);
+          case NO_SUCH_NAME ->
+              withheld.isUnresolved(name.hash(lookup.label() - 1), WithheldAnswers.NAME)
+                  || withheld.isUnresolved(name.hash(lookup.label()), WithheldAnswers.WILDCARD);
+          case REFERRAL, REDIRECTED -> false;
+        };
+  }
+
+  /// A resolver would prefer the placeholder to the parent's NS records (RFC 2181 §5.4.1), and lose
+  /// the zone.
+  private boolean isPlaceholder(long node, int recordType) {
+    var withheld = recordType == RrType.NS ? zone.withheld() : null;
+    return withheld != null && withheld.lacksNameServers() && node == zone.apex();
+  }
+
+  /// After an alias, the response ends without an error, and the resolver queries the target
+  /// itself.
+  private boolean fail(int error) {
+    if (hops == 0) {
+      kind = AnswerKind.ERROR;
+      rcode = error;
+      authoritative = false;
+    }
+    return endOfChain();
   }
 
   /// Returns whether the DNAME points below its own owner, and would therefore produce ever longer
@@ -245,12 +286,18 @@ final class ZoneAnswer {
     int apex = next.labelCount() - zone.originLabels();
     if (apex >= 0
         && zone.isOrigin(next, apex)
-        && !others.findsInternalZoneBelow(next, type, apex)) {
+        && !others.findsInternalZoneBelow(next, type, apex)
+        && !mayEnterChild(next, apex)) {
       apexLabel = apex;
     } else if (!enterOtherZone(next)) {
       return false;
     }
     return !isInChain(next);
+  }
+
+  private boolean mayEnterChild(ParsedName name, int apex) {
+    var other = mayLeaveZone ? others.find(name, type) : null;
+    return other != null && others.apexLabel() < apex && others.isAvailable(other);
   }
 
   /// Continues the lookup in the client's closest enclosing zone of the name. Returns false if
@@ -367,7 +414,7 @@ final class ZoneAnswer {
       case RrType.RRSIG -> signaturesOf(node);
       default -> {
         long rrset = OwnerNode.rrset(node, type);
-        yield rrset == 0 || rrset(node, rrset);
+        yield rrset == 0 || isPlaceholder(node, type) || rrset(node, rrset);
       }
     };
   }
@@ -376,9 +423,11 @@ final class ZoneAnswer {
   /// Over TCP and TLS, where the source address cannot be spoofed, all RRsets are returned.
   private boolean any(long node) {
     long rrset = OwnerNode.firstRRset(node);
-    int count = stream ? OwnerNode.rrsetCount(node) : Math.min(1, OwnerNode.rrsetCount(node));
-    for (; count > 0; count--) {
-      if (!rrset(node, rrset)) {
+    int before = out.recordCount();
+    for (int left = OwnerNode.rrsetCount(node);
+        left > 0 && (stream || out.recordCount() == before);
+        left--) {
+      if (!isPlaceholder(node, RRset.type(rrset)) && !rrset(node, rrset)) {
         return false;
       }
       rrset += RRset.size(rrset);

@@ -3,6 +3,7 @@ package io.swarmdns.zone.canonical;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.SharedPlans;
 import io.swarmdns.zone.store.SteeredRRset;
 import io.swarmdns.zone.store.ZoneNotes;
 import io.swarmdns.zone.text.RecordTable;
@@ -13,6 +14,19 @@ import java.util.ArrayList;
 record NotesReader(StreamSource source, DomainName origin) {
 
   ZoneNotes read() throws IOException {
+    try {
+      var notes = readAll();
+      notes.byOwner().values().forEach(SteeredRRset::in);
+      require(
+          SharedPlans.completed(notes, origin).at(origin).equals(notes.at(origin)),
+          "a part of a steering plan is missing");
+      return notes;
+    } catch (IllegalArgumentException e) {
+      throw new BadZoneStream(source.offset(), "invalid steering data: " + e.getMessage());
+    }
+  }
+
+  private ZoneNotes readAll() throws IOException {
     var notes = ZoneNotes.NONE;
     for (int length = source.unsignedByte();
         length != StreamLayout.END;
@@ -25,11 +39,7 @@ record NotesReader(StreamSource source, DomainName origin) {
       notes = notes.with(owner, type, data(type));
       require(notes.bytes() <= ZoneNotes.BYTES_MAX, "the zone's RRset notes exceed the size limit");
     }
-    try {
-      notes.byOwner().values().forEach(SteeredRRset::in);
-    } catch (IllegalArgumentException e) {
-      throw new BadZoneStream(source.offset(), "invalid steering data: " + e.getMessage());
-    }
+
     return notes;
   }
 

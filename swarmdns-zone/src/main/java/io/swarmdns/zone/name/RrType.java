@@ -1,6 +1,9 @@
 package io.swarmdns.zone.name;
 
+import io.swarmdns.system.Internal;
+
 /// The numbers of common record types. `RecordTable` lists all supported types.
+
 public final class RrType {
   public static final int A = 1;
   public static final int NS = 2;
@@ -67,6 +70,9 @@ public final class RrType {
   public static final int STEER = 0x4_00f1;
   public static final int ALIAS = 0x4_00f2;
   public static final int LUA = 0x4_00f3;
+
+  /// PowerDNS' number for LUA. Inside a LUA record, it marks a script that others include.
+  @Internal public static final int POWERDNS_LUA = 65_402;
 
   private RrType() {}
 

@@ -1,8 +1,8 @@
 package io.swarmdns.zone.select;
 
+import io.swarmdns.zone.steer.CommittedHealth;
 import io.swarmdns.zone.steer.RuleTable;
 import io.swarmdns.zone.steer.SteeringPlan;
-import io.swarmdns.zone.steer.Target;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.Set;
 /// A steering plan as arrays that a query can read without allocation. Immutable.
 final class CompiledPlan {
   /// @param plan a plan with targets of one record type
-  /// @param healthy the IDs of the checks that the leader has committed as healthy
+  /// @param healthy see [CommittedHealth]
   record Source(SteeringPlan plan, int ttlSeconds, Set<Long> healthy) {}
 
   final Source source;
@@ -31,7 +31,9 @@ final class CompiledPlan {
     this.table = table;
     var pools = new HashMap<String, CompiledPool>();
     for (var pool : source.plan.pools()) {
-      pools.put(pool.name(), new CompiledPool(pool, source.healthy, this::addVariant));
+      pools.put(
+          pool.name(),
+          new CompiledPool(pool, new CommittedHealth(source.healthy), this::addVariant));
     }
     rules =
         source.plan.rules().stream()
@@ -44,8 +46,8 @@ final class CompiledPlan {
             .toArray(byte[][]::new);
   }
 
-  private int addVariant(List<Target> targets) {
-    rdata.add(targets.stream().map(Target::rdata).toList());
+  private int addVariant(List<byte[]> variant) {
+    rdata.add(variant);
     return rdata.size() - 1;
   }
 }

@@ -1,12 +1,17 @@
 package io.swarmdns.zone.select;
 
-import io.swarmdns.zone.name.RrType;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.swarmdns.zone.select.TargetHealth.Snapshot;
+import io.swarmdns.zone.steer.CommittedHealth;
+import io.swarmdns.zone.steer.CommittedHealth.State;
+import io.swarmdns.zone.steer.PlanCodec;
 import io.swarmdns.zone.steer.Pool;
+import io.swarmdns.zone.steer.PoolDetails;
 import io.swarmdns.zone.steer.Target;
+import io.swarmdns.zone.steer.TargetCheck;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.function.ToIntFunction;
 
 /// A pool as arrays with one element per target. A set of targets is an array of weights, in which
@@ -19,41 +24,50 @@ final class CompiledPool {
   /// All targets.
   final int[] weights;
 
-  /// The targets that are served if every target is down.
-  final int[] lastResort;
+  /// The hash of each target's host; empty unless the pool uses rendezvous hashing.
+  final long[] hostHashes;
 
-  /// The targets that were up when the leader last committed the zone.
-  private final int[] committed;
+  /// The states and the drains when the leader last committed the zone.
+  private final State[] committed;
+
+  private final boolean[] wasDrained;
 
   /// Whether a health check decides the target's state, and the ID of that check.
   private final boolean[] isChecked;
 
   private final long[] checkIds;
   private final int[] variantOfTarget;
-  private final int variantOfLastResort;
-  private final int variantOfCommitted;
+  private final int[][] signedSets;
+  private final int[] variantOfSet;
 
-  /// @param healthy the IDs of the checks that the leader has committed as healthy
-  /// @param variants returns the variant number for a list of targets
-  CompiledPool(Pool pool, Set<Long> healthy, ToIntFunction<List<Target>> variants) {
+  /// @param variants returns the variant number for a list of RDATA
+  CompiledPool(Pool pool, CommittedHealth health, ToIntFunction<List<byte[]>> variants) {
     this.pool = pool;
     var targets = pool.targets();
-    var serving = pool.serving(healthy::contains);
     weights = weightsOf(targets);
-    lastResort = weightsOf(pool.lastResort());
-    committed = weightsOf(serving);
+    hostHashes =
+        pool.details().options().contains(PoolDetails.Option.RENDEZVOUS_HASHING)
+            ? targets.stream()
+                .mapToLong(target -> PlanCodec.hash(target.host().getBytes(UTF_8)))
+                .toArray()
+            : new long[0];
+    committed =
+        targets.stream().map(target -> health.undrainedState(pool, target)).toArray(State[]::new);
+    wasDrained = new boolean[targets.size()];
     isChecked = new boolean[targets.size()];
     checkIds = new long[targets.size()];
     variantOfTarget = new int[targets.size()];
     for (int i = 0; i < targets.size(); i++) {
       var target = targets.get(i);
+      wasDrained[i] = health.hasMark(State.DRAINED, pool, target);
       isChecked[i] = target.state() == Target.State.AUTO && pool.check().isPresent();
-      checkIds[i] = pool.check().map(check -> check.id(target)).orElse(0L);
-      variantOfTarget[i] = weights[i] > 0 ? variants.applyAsInt(List.of(target)) : NO_VARIANT;
+      checkIds[i] = pool.checkOf(target).map(TargetCheck::id).orElse(0L);
+      variantOfTarget[i] =
+          weights[i] > 0 ? variants.applyAsInt(pool.rdata(List.of(target))) : NO_VARIANT;
     }
-    boolean hasSets = pool.mode() == Pool.Mode.ALL && !pool.types().contains(RrType.CNAME);
-    variantOfLastResort = hasSets ? variants.applyAsInt(pool.lastResort()) : NO_VARIANT;
-    variantOfCommitted = hasSets && !serving.isEmpty() ? variants.applyAsInt(serving) : NO_VARIANT;
+    var sets = health.signedSets(pool);
+    signedSets = sets.stream().map(this::weightsOf).toArray(int[][]::new);
+    variantOfSet = sets.stream().map(pool::rdata).mapToInt(variants).toArray();
   }
 
   private int[] weightsOf(List<Target> subset) {
@@ -65,16 +79,28 @@ final class CompiledPool {
     return isChecked[target] ? health.get(checkIds[target]) : Snapshot.NONE;
   }
 
-  /// Writes the set of the targets that are up into `into`, and returns the size of the set.
-  int serving(Snapshot health, int[] into) {
+  /// Returns a target's live state, or the committed state where this node knows no better.
+  State state(int target, Snapshot health, Variants name) {
+    var drains = health.drains;
+    if (drains == null
+        ? wasDrained[target]
+        : health.hasDrains && drains.covers(pool, pool.targets().get(target), name.zones)) {
+      return State.DRAINED;
+    }
+    return switch (verdict(target, health)) {
+      case Snapshot.UP -> State.UP;
+      case Snapshot.DOWN -> State.DOWN;
+      default -> committed[target];
+    };
+  }
+
+  /// Writes the set of the targets whose state is `worst` or better into `into`, and returns the
+  /// size of the set.
+  int collect(State worst, Snapshot health, Variants name, int[] into) {
     int count = 0;
     for (int i = 0; i < weights.length; i++) {
-      into[i] =
-          switch (verdict(i, health)) {
-            case Snapshot.UP -> weights[i];
-            case Snapshot.DOWN -> 0;
-            default -> committed[i];
-          };
+      var state = state(i, health, name);
+      into[i] = state == State.UP || state.compareTo(worst) <= 0 ? weights[i] : 0;
       count += into[i] > 0 ? 1 : 0;
     }
     return count;
@@ -88,13 +114,11 @@ final class CompiledPool {
   /// Returns the variant that contains the whole set, or [#NO_VARIANT] if the pool answers with
   /// single targets or the leader has not signed this set.
   int variantOf(int[] set) {
-    if (variantOfLastResort == NO_VARIANT || isSame(set, lastResort)) {
-      return variantOfLastResort;
+    for (int i = 0; i < signedSets.length; i++) {
+      if (Arrays.equals(set, 0, weights.length, signedSets[i], 0, weights.length)) {
+        return variantOfSet[i];
+      }
     }
-    return isSame(set, committed) ? variantOfCommitted : NO_VARIANT;
-  }
-
-  private static boolean isSame(int[] set, int[] stored) {
-    return Arrays.equals(set, 0, stored.length, stored, 0, stored.length);
+    return NO_VARIANT;
   }
 }

@@ -1,11 +1,12 @@
 package io.swarmdns.zone.select;
 
 import io.swarmdns.zone.name.DomainName;
-import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.select.Explanation.PoolResult;
 import io.swarmdns.zone.select.Explanation.TargetResult;
 import io.swarmdns.zone.select.TargetHealth.Snapshot;
+import io.swarmdns.zone.steer.CommittedHealth.State;
 import io.swarmdns.zone.steer.Pool;
+import io.swarmdns.zone.steer.Target;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -16,9 +17,11 @@ public final class Explainer {
   private final Selector selector;
   private final CompiledPool[] pools;
   private final int variant;
+  private final Variants name;
 
   private Explainer(Selector selector, Variants variants, long high, long low) {
     this.selector = selector;
+    name = variants;
     variant = selector.select(variants, high, low);
     pools = variants.plan.rules[selector.rule()];
   }
@@ -36,7 +39,7 @@ public final class Explainer {
   private PoolResult pool(int index) {
     var compiled = pools[index];
     int[] serving = new int[compiled.weights.length];
-    int count = compiled.serving(selector.health(), serving);
+    int count = compiled.collect(State.UP, selector.health(), name, serving);
     boolean chosen = index == selector.poolIndex();
     var targets =
         IntStream.range(0, serving.length)
@@ -48,23 +51,31 @@ public final class Explainer {
   private String poolReason(int index, int count) {
     var pool = pools[index].pool;
     long weighted = Arrays.stream(pools[index].weights).filter(weight -> weight > 0).count();
-    String state = count + " of " + weighted + " targets healthy";
+    int counted = count(index, State.PENDING);
+    String state =
+        count
+            + " of "
+            + weighted
+            + " targets healthy"
+            + (counted > count ? " and " + (counted - count) + " without a result" : "");
     String shortfall = state + ", below the minimum of " + pool.minimum();
     if (index != selector.poolIndex()) {
-      return count < pool.minimum() ? shortfall : state + ", but an earlier pool answers";
+      return counted < pool.minimum() ? shortfall : state + ", but an earlier pool answers";
     }
-    if (count == 0) {
-      return "no pool of the rule has a healthy target, so this pool's targets count as up";
+    if (counted == 0) {
+      return count(index, State.DOWN) == 0
+          ? "all targets of the rule are drained or forced down, so this pool answers anyway"
+          : "no pool of the rule has a healthy target, so this pool's targets count as up";
     }
-    if (count < pool.minimum()) {
+    if (counted < pool.minimum()) {
       return shortfall + ", but no other pool of the rule reaches its minimum";
     }
-    boolean lacksSet =
-        pool.mode() == Pool.Mode.ALL
-            && !pool.types().contains(RrType.CNAME)
-            && count > 1
-            && !isWholeSet();
+    boolean lacksSet = pool.answersWithSets() && count > 1 && !isWholeSet();
     return lacksSet ? state + "; one target per answer until the leader commits this set" : state;
+  }
+
+  private int count(int index, State worst) {
+    return pools[index].collect(worst, selector.health(), name, new int[Pool.TARGETS_MAX]);
   }
 
   private boolean isWholeSet() {
@@ -97,6 +108,13 @@ public final class Explainer {
     var target = compiled.pool.targets().get(index);
     if (target.weight() == 0) {
       return "weight 0";
+    }
+    var state = compiled.state(index, selector.health(), name);
+    if (state == State.DRAINED && target.state() != Target.State.DOWN) {
+      return "drained";
+    }
+    if (state == State.PENDING) {
+      return "no check result yet, so served only if too few others are up";
     }
     return switch (target.state()) {
       case UP -> "forced up";

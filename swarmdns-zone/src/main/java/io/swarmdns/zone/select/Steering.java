@@ -1,7 +1,10 @@
 package io.swarmdns.zone.select;
 
+import io.swarmdns.system.Internal;
+import io.swarmdns.zone.steer.NetworkMap;
 import io.swarmdns.zone.steer.RuleTables;
 import io.swarmdns.zone.steer.SteeringPlan;
+import io.swarmdns.zone.text.Prefix;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +12,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// The inputs of traffic steering that belong to the node instead of a zone: the node's region, the
 /// health of targets and the geolocation tables. All placement groups share one instance.
@@ -17,6 +21,9 @@ public final class Steering {
   private final String region;
   private final RuleTables ruleTables;
   private final TargetHealth health = new TargetHealth();
+
+  /// The resolvers whose client subnets are used; null for all.
+  volatile @Nullable NetworkMap<Boolean> subnetSources;
 
   /// An entry stays while some zone version uses the compiled plan, which refers to its key.
   private final Map<CompiledPlan.Source, WeakReference<CompiledPlan>> plans = new WeakHashMap<>();
@@ -32,6 +39,13 @@ public final class Steering {
     this.region = region;
     ruleTables = new RuleTables(background);
     ruleTables.setRegion(region);
+  }
+
+  /// Limits the resolvers whose EDNS Client Subnet option is used.
+  @Internal
+  public void setSubnetSources(List<Prefix> networks) {
+    var sources = NetworkMap.of(networks, List::of, around -> !around.isEmpty());
+    subnetSources = sources.values().contains(false) ? sources : null;
   }
 
   public String region() {
@@ -58,7 +72,19 @@ public final class Steering {
       int ttlSeconds,
       Set<Long> healthy,
       Function<List<byte[]>, List<byte[]>> signatures) {
-    return new Variants(shared(new CompiledPlan.Source(plan, ttlSeconds, healthy)), signatures);
+    return compile(plan, ttlSeconds, healthy, List.of(), signatures);
+  }
+
+  /// @param zones the zones whose drains apply to the RRset
+  @Internal
+  public Variants compile(
+      SteeringPlan plan,
+      int ttlSeconds,
+      Set<Long> healthy,
+      List<String> zones,
+      Function<List<byte[]>, List<byte[]>> signatures) {
+    return new Variants(
+        shared(new CompiledPlan.Source(plan, ttlSeconds, healthy)), zones, signatures);
   }
 
   private synchronized CompiledPlan shared(CompiledPlan.Source source) {

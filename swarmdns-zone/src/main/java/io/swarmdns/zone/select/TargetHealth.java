@@ -1,21 +1,33 @@
 package io.swarmdns.zone.select;
 
+import io.swarmdns.system.Internal;
+import io.swarmdns.zone.steer.Drains;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// This node's verdicts on the health of targets, by `HealthCheck.id`. The verdicts are not part of
 /// any zone, so one change takes effect for all steered names at once, even without a leader.
 ///
 /// Thread-safe. A batch of queries reads one immutable snapshot.
 public final class TargetHealth {
-  private volatile Snapshot current = new Snapshot(Map.of());
+  private Map<Long, Boolean> latest = Map.of();
+  private volatile Snapshot current = new Snapshot(Map.of(), null);
 
   /// Replaces all verdicts atomically. Takes time in proportion to the number of verdicts.
   ///
   /// @param upById whether each target is up; a target without a verdict is omitted, and keeps the
   ///   state that the leader last committed to the zone
-  public void replace(Map<Long, Boolean> upById) {
-    current = new Snapshot(upById);
+  public synchronized void replace(Map<Long, Boolean> upById) {
+    latest = Map.copyOf(upById);
+    current = new Snapshot(latest, current.drains);
+  }
+
+  /// Replaces all drains atomically. Until the first call, the drains that the zones have stored
+  /// apply.
+  @Internal
+  public synchronized void setDrains(Drains drains) {
+    current = new Snapshot(latest, drains);
   }
 
   /// Returns whether the target is up, or empty if this node has no verdict.
@@ -40,7 +52,12 @@ public final class TargetHealth {
     private final long[] ids;
     private final byte[] verdicts;
 
-    private Snapshot(Map<Long, Boolean> upById) {
+    final @Nullable Drains drains;
+    final boolean hasDrains;
+
+    private Snapshot(Map<Long, Boolean> upById, @Nullable Drains drains) {
+      this.drains = drains;
+      hasDrains = drains != null && !drains.isEmpty();
       int capacity = Integer.highestOneBit(upById.size() + 1) * 4; // at most half full
       ids = new long[capacity];
       verdicts = new byte[capacity];

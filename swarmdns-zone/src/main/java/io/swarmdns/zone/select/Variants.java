@@ -14,11 +14,17 @@ public final class Variants {
   private static final short CLASS_IN = 1;
 
   final CompiledPlan plan;
+
+  /// The zones whose drains apply.
+  final List<String> zones;
+
   private final byte[][] signatures;
   private final boolean isSigned;
 
-  Variants(CompiledPlan plan, Function<List<byte[]>, List<byte[]>> signaturesOf) {
+  Variants(
+      CompiledPlan plan, List<String> zones, Function<List<byte[]>, List<byte[]>> signaturesOf) {
     this.plan = plan;
+    this.zones = zones;
     signatures =
         plan.rdata.stream()
             .map(it -> encode(RrType.RRSIG, plan.source.ttlSeconds(), signaturesOf.apply(it)))

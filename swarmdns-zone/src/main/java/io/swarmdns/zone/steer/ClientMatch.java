@@ -2,10 +2,12 @@ package io.swarmdns.zone.steer;
 
 import static java.util.stream.Collectors.joining;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.text.Prefix;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The condition of a [SteeringRule]. A condition with a list of values matches if any of the
 /// values matches. The constructors throw `IllegalArgumentException` for an empty list or an
@@ -117,6 +119,17 @@ public sealed interface ClientMatch {
     public String toString() {
       return "not " + operand;
     }
+  }
+
+  /// Returns the conditions that have no operands.
+  @Internal
+  default Stream<ClientMatch> leaves() {
+    return switch (this) {
+      case And and -> and.operands().stream().flatMap(ClientMatch::leaves);
+      case Or or -> or.operands().stream().flatMap(ClientMatch::leaves);
+      case Not not -> not.operand().leaves();
+      default -> Stream.of(this);
+    };
   }
 
   private static <T> List<T> nonEmpty(List<T> values) {

@@ -167,6 +167,6 @@ public record HealthCheck(
   /// Returns the ID of this check of one target. The ID is the same on every node, in every pool
   /// and in every release, and does not depend on the target's weight or state.
   public long id(Target target) {
-    return PlanCodec.id(this, target);
+    return new TargetCheck(this, target.host(), false, "").id();
   }
 }

@@ -1,9 +1,11 @@
 package io.swarmdns.zone.steer;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.text.Prefix;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /// Maps IPv4 and IPv6 addresses to locations. Neighbouring networks with the same location are
@@ -32,6 +34,28 @@ public final class LocationTable {
 
   public long sizeBytes() {
     return numbers.sizeBytes();
+  }
+
+  /// Returns all distinct locations, starting with [Location#UNKNOWN].
+  @Internal
+  public List<Location> locations() {
+    return List.of(locations);
+  }
+
+  /// Writes the address ranges, which take at most [#sizeBytes].
+  @Internal
+  public void writeRanges(ByteBuffer out) {
+    numbers.ipv4().writeTo(out);
+    numbers.ipv6().writeTo(out);
+  }
+
+  /// The inverse of [#writeRanges] and [#locations], for data whose checksum the caller has
+  /// verified.
+  @Internal
+  public static LocationTable read(ByteBuffer ranges, List<Location> locations) {
+    return new LocationTable(
+        new AddressMap(RangeMap.read(ranges), RangeMap.read(ranges)),
+        locations.toArray(Location[]::new));
   }
 
   /// Returns the map from addresses to the arguments of [#location].

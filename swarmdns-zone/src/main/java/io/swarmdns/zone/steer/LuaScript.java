@@ -1,5 +1,6 @@
 package io.swarmdns.zone.steer;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.steer.LuaExpression.Call;
 import io.swarmdns.zone.steer.Pool.Mode;
@@ -11,10 +12,17 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// Translates the script of a PowerDNS LUA record into a [SteeringPlan]. The script is never
 /// executed, so only the grammar of [LuaParser] and a fixed set of functions are supported.
 public final class LuaScript {
+
+  /// The script cannot be checked without its zone.
+  private static final class NeedsZone extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
+
   private final int type;
   private final List<SteeringRule> rules = new ArrayList<>();
   private final Map<PoolContent, Pool> pools = new LinkedHashMap<>();
@@ -31,13 +39,42 @@ public final class LuaScript {
   /// @param type the type of the records that the script returns
   /// @throws IllegalArgumentException naming the function, option or syntax that is not supported
   public static SteeringPlan translate(int type, String script) {
+    return translate(
+        type,
+        script,
+        _ -> {
+          throw new IllegalArgumentException("include() works only in a zone");
+        });
+  }
+
+  /// Checks a script up to its first `include()`.
+  @Internal
+  public static void check(int type, String script) {
+    UnaryOperator<String> includes =
+        _ -> {
+          throw new NeedsZone();
+        };
+    try {
+      if (type == RrType.POWERDNS_LUA) {
+        LuaParser.parseConstants(script, includes);
+      } else {
+        var _ = translate(type, script, includes);
+      }
+    } catch (NeedsZone _) {
+      // The leader checks the rest when it derives the plan.
+    }
+  }
+
+  /// @param includes returns the script for an argument of `include()`
+  @Internal
+  public static SteeringPlan translate(int type, String script, UnaryOperator<String> includes) {
     if (type != RrType.A && type != RrType.AAAA && type != RrType.CNAME) {
       throw new IllegalArgumentException(
           "LUA records of type %s are not supported, only A, AAAA and CNAME"
               .formatted(RecordTypes.name(type)));
     }
     try {
-      return new LuaScript(type).plan(LuaParser.parse(script));
+      return new LuaScript(type).plan(LuaParser.parse(script, includes));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("cannot translate the Lua script: " + e.getMessage(), e);
     }
@@ -130,12 +167,16 @@ public final class LuaScript {
   private List<String> pools(Call call) {
     return switch (call.function()) {
       case "pickrandom" -> List.of(pool(targets(call.argument()), Optional.empty(), Mode.WEIGHTED));
+      case "all" -> fixed(call.argument());
+      case "pickhashed" -> List.of(pool(targets(call.argument()), Optional.empty(), Mode.HASHED));
       case "pickwrandom" -> List.of(pool(weighted(call), Optional.empty(), Mode.WEIGHTED));
       case "pickwhashed" -> List.of(pool(weighted(call), Optional.empty(), Mode.HASHED));
       case "ifportup", "ifurlup" -> checkedPools(call);
       default ->
           throw unsupported(
-              call, "result", "ifportup, ifurlup, pickrandom, pickwrandom, pickwhashed or view");
+              call,
+              "result",
+              "all, ifportup, ifurlup, pickhashed, pickrandom, pickwrandom, pickwhashed or view");
     };
   }
 
@@ -152,8 +193,7 @@ public final class LuaScript {
       names.add(pool(targets(group), Optional.of(check.check()), check.mode()));
     }
     // If all addresses are down, PowerDNS applies backupSelector to the first group. A plan uses
-    // its
-    // first pool in that case, so only a different selector needs a pool without a check.
+    // its first pool in that case, so only a different selector needs a pool without a check.
     var first = targets(groups.getFirst());
     if (check.backupMode() != check.mode() && first.size() > 1) {
       names.add(pool(first, Optional.empty(), check.backupMode()));

@@ -78,4 +78,9 @@ public final class NetworkMap<T> {
   public List<T> values() {
     return values;
   }
+
+  /// Returns the map from addresses to the indexes of the [#values].
+  AddressMap numbers() {
+    return numbers;
+  }
 }

@@ -2,6 +2,7 @@ package io.swarmdns.zone.steer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.text.Prefix;
 import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
@@ -11,6 +12,9 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -21,6 +25,12 @@ public final class PlanCodec {
   static final int BYTES_MAX = 60_000;
 
   private static final int VERSION = 1;
+  private static final int VERSION_WITH_DETAILS = 2;
+  private static final int VERSION_REFERENCE = 3;
+
+  /// A smaller plan costs less than the notes that would share it.
+  private static final int INLINE_BYTES_MAX = 512;
+
   private static final int DEPTH_MAX = 100;
 
   private PlanCodec() {}
@@ -30,12 +40,55 @@ public final class PlanCodec {
   }
 
   static byte[] encode(String name, List<SteeringRule> rules, List<Pool> pools) {
+    boolean hasDetails = pools.stream().anyMatch(pool -> !pool.details().equals(PoolDetails.NONE));
     var out = new Writer();
-    out.number(VERSION);
+    out.number(hasDetails ? VERSION_WITH_DETAILS : VERSION);
     out.text(name);
-    out.list(rules, out::rule);
-    out.list(pools, out::pool);
+    out.bytes.writeBytes(RuleList.of(rules).encoded);
+    out.list(pools, hasDetails ? out::detailedPool : out::pool);
     return out.bytes.toByteArray();
+  }
+
+  /// Like [#encode], but a large plan only refers to its [PlanParts].
+  ///
+  /// @param parts receives the parts, and must hold them while the result is in use
+  @Internal
+  public static byte[] encodeShared(SteeringPlan plan, Consumer<byte[]> parts) {
+    var rules = RuleList.of(plan.rules());
+    var pools = new Writer();
+    pools.list(plan.pools(), pools::detailedPool);
+    if (rules.encoded.length + pools.bytes.size() <= INLINE_BYTES_MAX) {
+      return encode(plan);
+    }
+    var out = new Writer();
+    out.number(VERSION_REFERENCE);
+    for (byte[] part : List.of(rules.part(), PlanParts.of(pools.bytes.toByteArray()))) {
+      parts.accept(part);
+      out.bytes.write(part, 0, PlanParts.ID_BYTES);
+    }
+    out.text(plan.name());
+    return out.bytes.toByteArray();
+  }
+
+  /// Returns the IDs of the parts that a stored plan refers to.
+  @Internal
+  public static List<ByteBuffer> references(byte[] plan) {
+    return plan.length > 2 * PlanParts.ID_BYTES && plan[0] == VERSION_REFERENCE
+        ? List.of(
+            ByteBuffer.wrap(plan).slice(1, PlanParts.ID_BYTES),
+            ByteBuffer.wrap(plan).slice(1 + PlanParts.ID_BYTES, PlanParts.ID_BYTES))
+        : List.of();
+  }
+
+  static byte[] encodeRules(List<SteeringRule> rules) {
+    var out = new Writer();
+    out.list(rules, out::rule);
+    return out.bytes.toByteArray();
+  }
+
+  static RuleList decodeRules(byte[] bytes) {
+    var in = new Reader(ByteBuffer.wrap(bytes));
+    return RuleList.of(in.list(in::rule));
   }
 
   /// @throws IllegalArgumentException if the bytes are not a valid plan
@@ -47,17 +100,25 @@ public final class PlanCodec {
     }
   }
 
-  static long id(HealthCheck check, Target target) {
+  static long id(TargetCheck check) {
     var out = new Writer();
-    out.check(check);
-    out.text(target.host());
+    out.check(check.check());
+    out.text(check.host());
+    if (check.followsRedirects() || !check.zone().isEmpty()) {
+      out.number(check.followsRedirects() ? 1 : 0);
+      out.text(check.zone());
+    }
     return hash(out.bytes.toByteArray());
   }
 
   /// Returns the first 64 bits of the SHA-256 hash of the bytes.
   public static long hash(byte[] bytes) {
+    return ByteBuffer.wrap(sha256(bytes)).getLong();
+  }
+
+  static byte[] sha256(byte[] bytes) {
     try {
-      return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(bytes)).getLong();
+      return MessageDigest.getInstance("SHA-256").digest(bytes);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("the Java runtime does not provide SHA-256", e);
     }
@@ -128,6 +189,24 @@ public final class PlanCodec {
       constant(pool.mode());
     }
 
+    void detailedPool(Pool pool) {
+      pool(pool);
+      var details = pool.details();
+      text(details.zone());
+      list(details.options().stream().sorted().toList(), this::constant);
+      map(details.checkedHosts(), this::text);
+      map(details.addresses(), addresses -> list(addresses, this::text));
+    }
+
+    private <T> void map(Map<String, T> values, Consumer<T> value) {
+      number(values.size());
+      new TreeMap<>(values)
+          .forEach((key, each) -> {
+            text(key);
+            value.accept(each);
+          });
+    }
+
     void target(Target target) {
       text(target.host());
       number(target.weight());
@@ -162,14 +241,32 @@ public final class PlanCodec {
 
   private record Reader(ByteBuffer in) {
     SteeringPlan plan() {
-      if (number() != VERSION) {
-        throw new IllegalArgumentException("the stored steering plan has an unknown version");
-      }
-      var plan = new SteeringPlan(text(), list(this::rule), list(this::pool));
+      var plan =
+          switch (number()) {
+            case VERSION -> new SteeringPlan(text(), list(this::rule), list(this::pool));
+            case VERSION_WITH_DETAILS ->
+                new SteeringPlan(text(), list(this::rule), list(this::detailedPool));
+            case VERSION_REFERENCE -> referencedPlan();
+            default ->
+                throw new IllegalArgumentException(
+                    "the stored steering plan has an unknown version");
+          };
       if (in.hasRemaining()) {
         throw new IllegalArgumentException("the stored steering plan is followed by other data");
       }
       return plan;
+    }
+
+    SteeringPlan referencedPlan() {
+      var rules = PlanParts.rules(partId());
+      var pools = new Reader(ByteBuffer.wrap(PlanParts.content(PlanParts.get(partId()))));
+      return new SteeringPlan(text(), rules, pools.list(pools::detailedPool));
+    }
+
+    ByteBuffer partId() {
+      byte[] id = new byte[PlanParts.ID_BYTES];
+      in.get(id);
+      return ByteBuffer.wrap(id);
     }
 
     int number() {
@@ -231,6 +328,24 @@ public final class PlanCodec {
           list(this::check).stream().findFirst(),
           number(),
           constant(Pool.Mode.values()));
+    }
+
+    Pool detailedPool() {
+      return pool()
+          .with(
+              new PoolDetails(
+                  text(),
+                  Set.copyOf(list(() -> constant(PoolDetails.Option.values()))),
+                  map(this::text),
+                  map(() -> list(this::text))));
+    }
+
+    <T> Map<String, T> map(Supplier<T> value) {
+      var values = new TreeMap<String, T>();
+      for (int left = number(); left > 0; left--) {
+        values.put(text(), value.get());
+      }
+      return values;
     }
 
     HealthCheck check() {

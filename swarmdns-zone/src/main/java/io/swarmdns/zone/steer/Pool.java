@@ -1,10 +1,13 @@
 package io.swarmdns.zone.steer;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.RrType;
+import java.util.AbstractList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// A group of interchangeable targets: either IP addresses or host names.
@@ -26,10 +29,32 @@ public record Pool(
     HASHED
   }
 
+  /// Carries the [PoolDetails], because a further record component would break the record patterns
+  /// of released callers.
+  private static final class DetailedTargets extends AbstractList<Target> {
+    private final List<Target> targets;
+    private final PoolDetails details;
+
+    DetailedTargets(List<Target> targets, PoolDetails details) {
+      this.targets = List.copyOf(targets);
+      this.details = details;
+    }
+
+    @Override
+    public Target get(int index) {
+      return targets.get(index);
+    }
+
+    @Override
+    public int size() {
+      return targets.size();
+    }
+  }
+
   /// @throws IllegalArgumentException if the pool is invalid
   public Pool {
     requireName(name);
-    targets = List.copyOf(targets);
+    targets = targets instanceof DetailedTargets ? targets : List.copyOf(targets);
     if (targets.isEmpty() || targets.size() > TARGETS_MAX) {
       throw invalid(name, "must have between 1 and " + TARGETS_MAX + " targets");
     }
@@ -71,7 +96,11 @@ public record Pool(
 
   /// Returns the record types of the targets, in ascending order.
   public List<Integer> types() {
-    return types(targets);
+    var addresses = details().addresses();
+    return types(
+        addresses.isEmpty()
+            ? targets
+            : addresses.values().stream().flatMap(List::stream).map(Target::new).toList());
   }
 
   private static List<Integer> types(List<Target> targets) {
@@ -89,7 +118,7 @@ public record Pool(
     return switch (target.state()) {
       case UP -> true;
       case DOWN -> false;
-      case AUTO -> check.isEmpty() || healthy.test(check.get().id(target));
+      case AUTO -> check.isEmpty() || healthy.test(checkOf(target).orElseThrow().id());
     };
   }
 
@@ -107,11 +136,89 @@ public record Pool(
 
   /// Returns a copy with only the targets of one record type, which must be one of [#types].
   Pool only(int type) {
-    var kept = targets.stream().filter(target -> target.type() == type).toList();
-    return new Pool(name, kept, check, Math.min(minimum, weighted(kept).size()), mode);
+    return retaining(target -> target.type() == type);
+  }
+
+  /// @throws IllegalArgumentException if no target with a weight remains
+  @Internal
+  public Pool retaining(Predicate<Target> isKept) {
+    var kept = targets.stream().filter(isKept).toList();
+    return new Pool(name, kept, check, Math.min(minimum, weighted(kept).size()), mode)
+        .with(details());
   }
 
   public Pool withReach(HealthCheck.Reach reach) {
     return new Pool(name, targets, check.map(each -> each.withReach(reach)), minimum, mode);
+  }
+
+  @Internal
+  public PoolDetails details() {
+    return targets instanceof DetailedTargets detailed ? detailed.details : PoolDetails.NONE;
+  }
+
+  @Internal
+  public Pool with(PoolDetails other) {
+    if (!other.addresses().isEmpty()
+        && targets.stream()
+            .anyMatch(
+                target -> other.addresses().getOrDefault(target.host(), List.of()).isEmpty())) {
+      throw invalid(name, "has a host name without addresses");
+    }
+    return other.equals(details())
+        ? this
+        : new Pool(name, new DetailedTargets(targets, other), check, minimum, mode);
+  }
+
+  /// Returns the pool as feature level 11 stores it: with its owner, and with rendezvous hashing.
+  @Internal
+  public Pool ownedBy(String zone) {
+    var owned =
+        new PoolDetails(zone, details().options(), details().checkedHosts(), details().addresses());
+    return with(mode == Mode.HASHED ? owned.with(PoolDetails.Option.RENDEZVOUS_HASHING) : owned);
+  }
+
+  @Internal
+  public Optional<TargetCheck> checkOf(Target target) {
+    var host = details().checkedHosts().getOrDefault(target.host(), target.host());
+    return check.map(it ->
+        new TargetCheck(
+            it,
+            host,
+            details().options().contains(PoolDetails.Option.FOLLOW_REDIRECTS),
+            host.endsWith(".") ? details().zone() : ""));
+  }
+
+  /// Returns the RDATA of the records that serve some of the targets.
+  @Internal
+  public List<byte[]> rdata(List<Target> served) {
+    var addresses = details().addresses();
+    var records =
+        addresses.isEmpty()
+            ? served.stream()
+            : served.stream()
+                .flatMap(target -> addresses.getOrDefault(target.host(), List.of()).stream())
+                .distinct()
+                .map(Target::new);
+    return records.map(Target::rdata).toList();
+  }
+
+  /// Returns whether an answer contains several targets.
+  @Internal
+  public boolean answersWithSets() {
+    return mode == Mode.ALL && targets.getFirst().type() != RrType.CNAME;
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Pool pool && properties().equals(pool.properties());
+  }
+
+  @Override
+  public int hashCode() {
+    return properties().hashCode();
+  }
+
+  private List<Object> properties() {
+    return List.of(name, targets, check, minimum, mode, details());
   }
 }

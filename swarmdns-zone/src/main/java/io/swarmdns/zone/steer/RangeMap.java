@@ -1,5 +1,6 @@
 package io.swarmdns.zone.steer;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.IntBinaryOperator;
 
@@ -128,6 +129,27 @@ final class RangeMap {
 
   private boolean endsAfter(int range, long high, long low) {
     return range + 1 == highs.length || compareStart(range + 1, high, low) > 0;
+  }
+
+  void writeTo(ByteBuffer out) {
+    out.putInt(highs.length).putInt(lows.length);
+    out.asLongBuffer().put(highs).put(lows);
+    out.position(out.position() + Long.BYTES * (highs.length + lows.length))
+        .asCharBuffer()
+        .put(values);
+    out.position(out.position() + Character.BYTES * values.length);
+  }
+
+  static RangeMap read(ByteBuffer in) {
+    long[] highs = new long[in.getInt()];
+    long[] lows = new long[in.getInt()];
+    char[] values = new char[highs.length];
+    in.asLongBuffer().get(highs).get(lows);
+    in.position(in.position() + Long.BYTES * (highs.length + lows.length))
+        .asCharBuffer()
+        .get(values);
+    in.position(in.position() + Character.BYTES * values.length);
+    return new RangeMap(highs, lows, values);
   }
 
   long sizeBytes() {

@@ -21,6 +21,10 @@ final class RuleMatcher {
 
   private final Condition[] conditions;
   private final AddressMap segments;
+
+  /// See [PrivateBlocks#without].
+  final AddressMap unnamedPrivate;
+
   private final boolean needsNetworks;
   private final boolean needsLocations;
   private final boolean needsRegion;
@@ -32,7 +36,7 @@ final class RuleMatcher {
 
   /// @param matches the conditions of the rules; the last one matches everyone
   RuleMatcher(List<ClientMatch> matches) {
-    var leaves = matches.stream().flatMap(RuleMatcher::leaves).toList();
+    var leaves = matches.stream().flatMap(ClientMatch::leaves).toList();
     needsNetworks = leaves.stream().anyMatch(ClientMatch.Networks.class::isInstance);
     needsRegion = leaves.stream().anyMatch(ClientMatch.NodeRegions.class::isInstance);
     needsLocations =
@@ -41,7 +45,15 @@ final class RuleMatcher {
                 leaf instanceof ClientMatch.Continents
                     || leaf instanceof ClientMatch.Countries
                     || leaf instanceof ClientMatch.Subdivisions);
-    var boundaries = boundaries(leaves);
+    var networks =
+        leaves.stream()
+            .flatMap(leaf ->
+                leaf instanceof ClientMatch.Networks match
+                    ? match.networks().stream()
+                    : Stream.empty())
+            .toList();
+    unnamedPrivate = networks.isEmpty() ? PrivateBlocks.ALL : PrivateBlocks.without(networks);
+    var boundaries = boundaries(networks);
     segments = segments(boundaries);
     conditions = compile(matches, boundaries);
   }
@@ -79,23 +91,8 @@ final class RuleMatcher {
     return index;
   }
 
-  private static Stream<ClientMatch> leaves(ClientMatch match) {
-    return switch (match) {
-      case ClientMatch.And and -> and.operands().stream().flatMap(RuleMatcher::leaves);
-      case ClientMatch.Or or -> or.operands().stream().flatMap(RuleMatcher::leaves);
-      case ClientMatch.Not not -> leaves(not.operand());
-      default -> Stream.of(match);
-    };
-  }
-
-  private static BigInteger[] boundaries(List<ClientMatch> leaves) {
-    var ofNetworks =
-        leaves.stream()
-            .flatMap(leaf ->
-                leaf instanceof ClientMatch.Networks match
-                    ? match.networks().stream()
-                    : Stream.empty())
-            .flatMap(network -> Stream.of(start(network), end(network)));
+  private static BigInteger[] boundaries(List<Prefix> networks) {
+    var ofNetworks = networks.stream().flatMap(network -> Stream.of(start(network), end(network)));
     return Stream.concat(Stream.of(BigInteger.ZERO, IPV6_START, IPV6_END), ofNetworks)
         .distinct()
         .sorted()

@@ -1,5 +1,6 @@
 package io.swarmdns.zone.steer;
 
+import io.swarmdns.system.Internal;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,18 @@ public final class RuleTable {
     return RangeMap.pack(
         matcher.firstMatch(RangeMap.value(segment), location, region),
         Math.max(scopeMin, Math.max(scope(segment), scope(place))));
+  }
+
+  /// Returns, packed like a [#lookup], the value 1 for a private address that neither a rule nor
+  /// the geolocation database names, and otherwise 0.
+  @Internal
+  public int lookupPrivate(long high, long low) {
+    int found = matcher.unnamedPrivate.lookup(high, low);
+    if (rule(found) == 0) {
+      return found;
+    }
+    int place = state.locations().numbers().lookup(high, low);
+    return RangeMap.pack(RangeMap.value(place) == 0 ? 1 : 0, Math.max(scope(found), scope(place)));
   }
 
   /// Prefetches the memory that [#lookup] will read for a client, and returns a meaningless value.

@@ -1,12 +1,11 @@
 package io.swarmdns.zone.steer;
 
-import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.text.RecordTypes;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 
 /// A steering policy together with copies of its pools. A zone stores a plan for each steered
 /// RRset, so answering needs nothing outside the zone.
@@ -25,7 +24,7 @@ public record SteeringPlan(String name, List<SteeringRule> rules, List<Pool> poo
 
   /// @throws IllegalArgumentException if the plan is invalid or too large
   public SteeringPlan {
-    rules = List.copyOf(rules);
+    rules = RuleList.of(rules);
     pools = List.copyOf(pools);
     if (rules.isEmpty() || !rules.getLast().match().equals(ClientMatch.EVERYONE)) {
       throw invalid(name, "needs a last rule that matches every client");
@@ -103,7 +102,8 @@ public record SteeringPlan(String name, List<SteeringRule> rules, List<Pool> poo
     var checks = new LinkedHashMap<Long, CheckedTarget>();
     for (var pool : pools) {
       for (var target : pool.targets()) {
-        pool.check().ifPresent(it -> checks.put(it.id(target), new CheckedTarget(it, target)));
+        pool.checkOf(target)
+            .ifPresent(it -> checks.put(it.id(), new CheckedTarget(it.check(), target)));
       }
     }
     return checks;
@@ -114,23 +114,9 @@ public record SteeringPlan(String name, List<SteeringRule> rules, List<Pool> poo
   ///
   /// @param healthy tests a [HealthCheck#id]
   public List<Target> defaultTargets(LongPredicate healthy) {
-    var targets = serving(rules.getLast().pools().stream().map(this::pool).toList(), healthy);
-    return targets.getFirst().type() == RrType.CNAME
-        ? List.of(targets.stream().max(Comparator.comparingInt(Target::weight)).orElseThrow())
-        : targets;
-  }
-
-  private static List<Target> serving(List<Pool> candidates, LongPredicate healthy) {
-    List<Target> belowMinimum = List.of();
-    for (var pool : candidates) {
-      var serving = pool.serving(healthy);
-      if (serving.size() >= pool.minimum()) {
-        return serving;
-      }
-      if (belowMinimum.isEmpty()) {
-        belowMinimum = serving;
-      }
-    }
-    return belowMinimum.isEmpty() ? candidates.getFirst().lastResort() : belowMinimum;
+    var health =
+        new CommittedHealth(
+            checks().keySet().stream().filter(healthy::test).collect(Collectors.toSet()));
+    return health.defaultTargets(health.answering(this, rules.getLast()));
   }
 }

@@ -1,9 +1,13 @@
 package io.swarmdns.zone.store;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
+import io.swarmdns.zone.steer.PlanCodec;
+import io.swarmdns.zone.steer.PlanParts;
 import io.swarmdns.zone.steer.SteeringPlan;
+import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 
 /// The complete derived data of one name: the addresses of an ALIAS, or the plans, health and
 /// default RRsets of a steered name. The store adds the signatures.
@@ -24,7 +29,9 @@ public record Derivation(SourceRecord source, Map<Integer, RRsetData> rrsets) {
   /// @throws IllegalArgumentException if the source record does not cover one of the RRsets
   public Derivation {
     rrsets = Map.copyOf(rrsets);
-    if (!types(source).containsAll(rrsets.keySet())) {
+    if (!rrsets.keySet().stream()
+        .allMatch(
+            type -> NoteKind.PLAN_PARTS.has(type) || types(source, Map.of()).contains(type))) {
       throw new IllegalArgumentException(
           source.owner() + ": the derived data has a type that its source record does not cover");
     }
@@ -38,9 +45,20 @@ public record Derivation(SourceRecord source, Map<Integer, RRsetData> rrsets) {
     var rrsets = new HashMap<Integer, RRsetData>();
     for (var plan : plans) {
       for (int type : plan.types()) {
-        SteeredRRset.of(type, ttlSeconds, plan, healthy).writeTo(rrsets);
+        var steered = SteeredRRset.of(type, ttlSeconds, plan, healthy);
+        steered.writeTo(rrsets, PlanCodec.encode(steered.plan()));
       }
     }
+    return new Derivation(source, rrsets);
+  }
+
+  /// Like [#steered], in the format of feature level 11, in which names share large plans.
+  @Internal
+  public static Derivation shared(SourceRecord source, List<SteeredRRset> steered) {
+    var rrsets = new HashMap<Integer, RRsetData>();
+    steered.forEach(each ->
+        each.writeTo(
+            rrsets, PlanCodec.encodeShared(each.plan(), part -> SharedPlans.add(rrsets, part))));
     return new Derivation(source, rrsets);
   }
 
@@ -60,11 +78,16 @@ public record Derivation(SourceRecord source, Map<Integer, RRsetData> rrsets) {
   }
 
   /// Returns the types of all RRsets and notes that a derivation sets or removes.
-  static List<Integer> types(SourceRecord source) {
+  static List<Integer> types(SourceRecord source, Map<Integer, RRsetData> notes) {
     var types = new ArrayList<Integer>();
     for (int type : SourceRecord.DERIVED_TYPES) {
-      if (source.covers(type)) {
-        types.addAll(List.of(type, NoteKind.PLAN.on(type), NoteKind.HEALTHY.on(type)));
+      if (source.covers(type, notes)) {
+        types.addAll(
+            List.of(
+                type,
+                NoteKind.PLAN.on(type),
+                NoteKind.HEALTHY.on(type),
+                NoteKind.NO_ADDRESSES.on(type)));
       }
     }
     return types;
@@ -73,8 +96,18 @@ public record Derivation(SourceRecord source, Map<Integer, RRsetData> rrsets) {
   /// Returns whether the zone already has exactly this data.
   public boolean isApplied(ZoneVersion zone, OwnerLookup lookup) {
     var present = DerivedData.rrsets(zone, source.owner(), lookup);
-    return types(source).stream()
+    return types(source, present).stream()
         .allMatch(type -> Objects.equals(present.get(type), rrsets.get(type)));
+  }
+
+  void writeTo(ZoneDraft draft) {
+    try {
+      types(source, draft.after(source.owner()))
+          .forEach(type -> draft.put(source.owner(), type, rrsets.get(type)));
+    } finally {
+      // Until now, only this object may have held the parts of its plans.
+      Reference.reachabilityFence(this);
+    }
   }
 
   /// Returns the reason why the zone would reject this data, if there is one.
@@ -110,10 +143,28 @@ public record Derivation(SourceRecord source, Map<Integer, RRsetData> rrsets) {
     return changes;
   }
 
-  /// The inverse of [#encode], for any number of names.
+  /// The inverse of [#encode], for any number of names. Each part of a plan needs to be listed only
+  /// once.
   ///
   /// @throws IllegalArgumentException if the data is malformed
   public static List<Derivation> decode(List<RRsetChange> encoded) {
+
+    var parts =
+        encoded.stream()
+            .filter(change -> NoteKind.PLAN_PARTS.has(change.type()))
+            .flatMap(change -> Stream.ofNullable(change.after()))
+            .flatMap(note -> note.records().stream())
+            .map(PlanParts::intern)
+            .toList();
+    try {
+      return decodeNames(
+          encoded.stream().filter(each -> !NoteKind.PLAN_PARTS.has(each.type())).toList());
+    } finally {
+      Reference.reachabilityFence(parts);
+    }
+  }
+
+  private static List<Derivation> decodeNames(List<RRsetChange> encoded) {
     var byOwner = new LinkedHashMap<DomainName, Map<Integer, RRsetData>>();
     for (var change : encoded) {
       var rrsets = byOwner.computeIfAbsent(change.owner(), _ -> new HashMap<>());
@@ -126,6 +177,10 @@ public record Derivation(SourceRecord source, Map<Integer, RRsetData> rrsets) {
               .orElseThrow(() -> new IllegalArgumentException(owner + " has no source record"));
       rrsets.remove(source.type());
       rrsets.remove(NoteKind.RESTRICTED.on(source.type()));
+      Map.copyOf(rrsets)
+          .forEach((type, note) ->
+              SharedPlans.references(type, note)
+                  .forEach(id -> SharedPlans.add(rrsets, PlanParts.get(id))));
       var _ = SteeredRRset.in(rrsets); // Every node will decode the plans, so they must be valid.
       derivations.add(new Derivation(source, rrsets));
     });

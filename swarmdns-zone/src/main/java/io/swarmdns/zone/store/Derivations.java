@@ -19,9 +19,7 @@ public final class Derivations {
     var draft = new ZoneDraft(zone, lookup, new NodeRRsets(zone.origin()));
     for (var derivation : derivations) {
       if (derivation.conflict(zone, lookup).isEmpty()) {
-        for (int type : Derivation.types(derivation.source())) {
-          draft.put(derivation.source().owner(), type, derivation.rrsets().get(type));
-        }
+        derivation.writeTo(draft);
       }
     }
     return applyDraft(zone, draft, hasher);

@@ -41,13 +41,13 @@ public final class DerivedData {
   /// record that becomes derived counts as removed, and a record that stops being derived counts as
   /// added. [SteeringEdit] ensures that the changes include everything needed to determine this.
   public static List<RRsetChange> authored(List<RRsetChange> changes) {
-    var before = new HashMap<DomainName, SourceRecord>();
-    var after = new HashMap<DomainName, SourceRecord>();
+    var before = new HashMap<DomainName, Map<Integer, RRsetData>>();
+    var after = new HashMap<DomainName, Map<Integer, RRsetData>>();
     var unmarked = new HashSet<DomainName>();
     for (var change : changes) {
       if (change.type() == AutomaticPtrs.MARK) {
         unmarked.add(change.owner());
-      } else if (RrType.isPseudo(change.type())) {
+      } else if (RrType.isPseudo(change.type()) || change.type() == AliasFamilies.FIXED) {
         addSource(before, change, change.before());
         addSource(after, change, change.after());
       }
@@ -65,15 +65,19 @@ public final class DerivedData {
   }
 
   private static void addSource(
-      Map<DomainName, SourceRecord> sources, RRsetChange change, @Nullable RRsetData data) {
+      Map<DomainName, Map<Integer, RRsetData>> sources,
+      RRsetChange change,
+      @Nullable RRsetData data) {
     if (data != null) {
-      sources.put(change.owner(), new SourceRecord(change.owner(), change.type(), data, Reach.ANY));
+      sources.computeIfAbsent(change.owner(), _ -> new HashMap<>()).put(change.type(), data);
     }
   }
 
-  private static boolean isCovered(Map<DomainName, SourceRecord> sources, RRsetChange change) {
-    var source = sources.get(change.owner());
-    return source != null && source.covers(change.type());
+  private static boolean isCovered(
+      Map<DomainName, Map<Integer, RRsetData>> sources, RRsetChange change) {
+    return Ownership.of(
+            change.owner(), sources.getOrDefault(change.owner(), Map.of()), change.type())
+        .isDerived();
   }
 
   /// Prepares a zone file's content to replace a zone. Each name with a source record keeps the
@@ -116,7 +120,7 @@ public final class DerivedData {
         draft.put(owner, NoteKind.RESTRICTED.on(source.type()), SourceRecord.RESTRICTED);
       }
       boolean allowsCname = SourceChecks.allowsCname(draft.types(owner));
-      for (int type : Derivation.types(source)) {
+      for (int type : Derivation.types(source, draft.after(owner))) {
         if (old.containsKey(type) && (allowsCname || NoteKind.recordType(type) != RrType.CNAME)) {
           draft.put(owner, type, old.get(type));
         }

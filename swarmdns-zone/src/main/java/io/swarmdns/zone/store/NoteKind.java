@@ -34,11 +34,23 @@ public enum NoteKind {
   /// The mark of an RRset that an overlay zone adds, replaces or hides.
   OVERRIDE(11),
   /// The mark of a PTR RRset that the cluster maintains.
-  AUTOMATIC_PTR(12);
+  AUTOMATIC_PTR(12),
+
+  /// Parts of large plans, at the apex ([SharedPlans]).
+  PLAN_PARTS(13),
+
+  /// The reason why an ALIAS record yields no addresses of one family ([AliasFamilies]).
+  NO_ADDRESSES(14),
+
+  /// The mark of an ALIAS record that leaves one address family to the name's own records
+  /// ([AliasFamilies]).
+  FIXED_FAMILY(15);
 
   private static final int TYPE_BITS = 16;
 
-  /// The highest type number that a note can have.
+  private static final int NUMBER_MAX = 15;
+
+  /// The highest type number of a note at feature level 10. Use [#isNote] to test a type.
   public static final int TYPE_MAX = (13 << TYPE_BITS) - 1;
 
   private final int number;
@@ -63,12 +75,12 @@ public enum NoteKind {
   }
 
   public static boolean isNote(int type) {
-    return type >= 1 << TYPE_BITS && type <= TYPE_MAX;
+    return type >= 1 << TYPE_BITS && type >>> TYPE_BITS <= NUMBER_MAX;
   }
 
   /// Returns whether the type is a source record, or a note that depends on one.
   public static boolean isSteering(int type) {
-    return type >= SOURCE.on(0) && type < PRIVATE.on(0);
+    return SOURCE.has(type) || RESTRICTED.has(type) || FIXED_FAMILY.has(type) || isDerived(type);
   }
 
   /// Returns whether the type is a note that affects answers, and so counts in the zone's digest.
@@ -78,12 +90,16 @@ public enum NoteKind {
 
   /// Returns whether the type is a note that the cluster derives from a source record.
   public static boolean isDerived(int type) {
-    return type >= PLAN.on(0) && type < PRIVATE.on(0);
+    return (type >= PLAN.on(0) && type < PRIVATE.on(0))
+        || PLAN_PARTS.has(type)
+        || NO_ADDRESSES.has(type);
   }
 
   /// Returns the size limit for one note, counted like [RRsetData#BYTES_MAX].
   public static int bytesMax(int type) {
-    return VARIANT_SIGNATURES.has(type) ? 8 * RRsetData.BYTES_MAX : RRsetData.BYTES_MAX;
+    return VARIANT_SIGNATURES.has(type) || PLAN_PARTS.has(type)
+        ? 8 * RRsetData.BYTES_MAX
+        : RRsetData.BYTES_MAX;
   }
 
   /// Given the type number of a note, returns the type of the RRset that the note is attached to.

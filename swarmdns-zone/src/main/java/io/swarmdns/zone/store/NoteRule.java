@@ -31,8 +31,10 @@ public enum NoteRule {
       // A rename sets a source record like any other record.
       case SOURCE -> EnumSet.of(IN_ZONE_FILE, ROLLED_BACK, RESTORED, INHERITED);
       case RESTRICTED -> EnumSet.of(IN_ZONE_FILE, RENAMED, ROLLED_BACK, RESTORED, INHERITED);
-      case PLAN, HEALTHY -> EnumSet.of(INHERITED);
-      case VARIANT_SIGNATURES -> Set.of();
+      // Every edit and every zone file sets this mark anew.
+      case FIXED_FAMILY -> EnumSet.of(RESTORED, INHERITED);
+      case PLAN, HEALTHY, NO_ADDRESSES -> EnumSet.of(INHERITED);
+      case VARIANT_SIGNATURES, PLAN_PARTS -> Set.of();
       case PRIVATE -> EnumSet.of(KEPT_BY_IMPORT, KEPT_BY_TRANSFER, RESTORED);
       case OVERLAY, OVERRIDE -> EnumSet.of(KEPT_BY_IMPORT, ROLLED_BACK, RESTORED);
       case AUTOMATIC_PTR ->

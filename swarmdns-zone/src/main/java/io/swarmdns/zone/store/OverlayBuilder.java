@@ -71,7 +71,9 @@ public final class OverlayBuilder {
       var wanted = DerivedData.authored(overlay, owner, lookup);
       var types = new TreeSet<>(offered.keySet());
       types.addAll(wanted.keySet());
-      marks.at(owner).keySet().stream().forEach(note -> types.add(NoteKind.recordType(note)));
+      marks.at(owner).keySet().stream()
+          .filter(note -> !NoteKind.PLAN_PARTS.has(note))
+          .forEach(note -> types.add(NoteKind.recordType(note)));
       for (int type : types) {
         boolean isOwn =
             rules.isInheritable(owner, type)
@@ -79,8 +81,19 @@ public final class OverlayBuilder {
                     new RRsetChange(owner, type, offered.get(type), wanted.get(type)));
         marks = marks.with(owner, NoteKind.OVERRIDE.on(type), isOwn ? OverlayRules.MARK : null);
       }
+      keepAliasWithFixedFamily(owner);
     });
     return this;
+  }
+
+  /// An overlay's own ALIAS record would keep the addresses beside it from being inherited.
+  private void keepAliasWithFixedFamily(DomainName owner) {
+    for (int type : AliasFamilies.TYPES) {
+      if (AliasFamilies.isFixed(overlay.notes().at(owner), type)
+          && marks.at(owner).containsKey(NoteKind.OVERRIDE.on(RrType.ALIAS))) {
+        consider(owner, type);
+      }
+    }
   }
 
   private OverlayRules rules() {
@@ -117,7 +130,8 @@ public final class OverlayBuilder {
       var version = builder.build();
       var apex = (overlay.isPrivate() ? overlay : base).notes().at(base.origin());
       version.rememberNotes(
-          notes.with(base.origin(), PrivacyMark.TYPE, apex.get(PrivacyMark.TYPE)));
+          SharedPlans.completed(notes, base.origin())
+              .with(base.origin(), PrivacyMark.TYPE, apex.get(PrivacyMark.TYPE)));
       version.rememberUpdated(overlay.updated());
       mark(version);
       return version;

@@ -29,6 +29,9 @@ final class OverlayEdit {
   /// The RRsets whose override marks the operations have decided.
   private final Set<UpdatedRRsets.Key> marked = new HashSet<>();
 
+  /// The source records that the operations have changed.
+  private final Set<UpdatedRRsets.Key> sources = new HashSet<>();
+
   private OverlayRules rules;
 
   OverlayEdit(ZoneVersion base, ZoneVersion overlay, ZoneDraft draft, OwnerLookup lookup) {
@@ -69,6 +72,9 @@ final class OverlayEdit {
               overlay.id()
                   + " is an overlay, which cannot follow a primary server; delete it first");
     }
+    sources.stream()
+        .filter(key -> hasOwn(draft.after(key.owner()), key.type()))
+        .forEach(key -> dropInheritedAnswers(key.owner(), key.type()));
     rules = new OverlayRules(base, overlay.notes().after(draft.changes()), draft::after, lookup);
     List.copyOf(affected).forEach(this::addRelatives);
     affected.forEach(owner -> retain(owner, rules.at(owner).rrsets().keySet()));
@@ -121,8 +127,8 @@ final class OverlayEdit {
         marked.add(new UpdatedRRsets.Key(owner, written));
       }
     }
-    if (RrType.isPseudo(type) && draft.get(owner, type) != null) {
-      dropInheritedAnswers(owner, type);
+    if (RrType.isPseudo(type)) {
+      sources.add(new UpdatedRRsets.Key(owner, type));
     }
   }
 
@@ -167,7 +173,10 @@ final class OverlayEdit {
     types.addAll(draft.after(owner).keySet());
     return types.stream()
         .filter(type -> NoteKind.recordType(type) == recordType)
-        .filter(type -> rules.isInheritable(owner, type) && !NoteKind.isDerived(type))
+        .filter(type ->
+            rules.isInheritable(owner, type)
+                && !NoteKind.isDerived(type)
+                && type != AliasFamilies.FIXED)
         .anyMatch(type -> !OverlayRules.isSame(type, offered.get(type), draft.get(owner, type)));
   }
 

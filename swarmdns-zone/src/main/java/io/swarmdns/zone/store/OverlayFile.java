@@ -102,6 +102,12 @@ public final class OverlayFile {
     if (!OverlayRules.isSame(type, rrset.before(), rrset.after())) {
       return true;
     }
+    var fixed = text.notes().at(owner).get(AliasFamilies.FIXED);
+    if (type == RrType.ALIAS
+        && fixed != null
+        && !fixed.equals(base.notes().at(owner).get(AliasFamilies.FIXED))) {
+      return true; // The addresses beside the record prevent its inheritance.
+    }
     if (!current.isOverlay()) {
       return text.updated().contains(owner, type)
           || (!notes(text, rrset).isEmpty() && !notes(text, rrset).equals(notes(base, rrset)));

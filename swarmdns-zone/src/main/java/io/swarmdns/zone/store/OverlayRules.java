@@ -80,10 +80,10 @@ public final class OverlayRules {
   }
 
   /// Returns the type of the RRset that an RRset or note follows.
-  static int principal(int type, Optional<SourceRecord> source) {
+  static int principal(int type, Optional<SourceRecord> source, Map<Integer, RRsetData> notes) {
     int recordType = NoteKind.recordType(type);
     boolean mayBeDerived = !NoteKind.isNote(type) || NoteKind.isDerived(type);
-    return mayBeDerived && source.isPresent() && source.get().covers(recordType)
+    return mayBeDerived && source.isPresent() && source.get().covers(recordType, notes)
         ? source.get().type()
         : recordType;
   }
@@ -99,7 +99,7 @@ public final class OverlayRules {
     var offered = inBase(owner);
     var source = SourceRecord.of(owner, offered);
     offered.forEach((type, data) -> {
-      int principal = principal(type, source);
+      int principal = principal(type, source, offered);
       if (isInheritable(owner, type) && !isOverridden(owner, principal)) {
         var conflict = conflict(owner, principal, own, offered);
         if (conflict == null) {
@@ -142,7 +142,9 @@ public final class OverlayRules {
     own.keySet().removeIf(type -> RrType.isPseudo(type) && !isOverridden(owner, type));
     var source = SourceRecord.of(owner, own);
     own.keySet()
-        .removeIf(it -> !isInheritable(owner, it) || !isOverridden(owner, principal(it, source)));
+        .removeIf(it ->
+            !isInheritable(owner, it)
+                || !isOverridden(owner, principal(it, source, overlay.apply(owner))));
     return own;
   }
 
@@ -191,7 +193,7 @@ public final class OverlayRules {
     }
     return ownSource.isEmpty()
         && SourceRecord.DERIVED_TYPES.stream()
-            .noneMatch(it -> source.get().covers(it) && isOverridden(owner, it));
+            .noneMatch(it -> source.get().covers(it, offered) && isOverridden(owner, it));
   }
 
   /// Returns a conflict if a delegation or DNAME record of the base zone would occlude an override.

@@ -34,7 +34,7 @@ public enum Ownership {
   /// Distinguishes only derived from authored data, for a name whose zone is still being edited.
   static Ownership of(DomainName name, Map<Integer, RRsetData> notes, int type) {
     if (SourceRecord.DERIVED_TYPES.contains(type)
-        && SourceRecord.of(name, notes).filter(source -> source.covers(type)).isPresent()) {
+        && SourceRecord.of(name, notes).filter(source -> source.covers(type, notes)).isPresent()) {
       return SOURCE_RECORD;
     }
     return type == RrType.PTR && notes.containsKey(AutomaticPtrs.MARK) ? FORWARD_ZONES : AUTHOR;

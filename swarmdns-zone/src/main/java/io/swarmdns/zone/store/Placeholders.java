@@ -1,6 +1,7 @@
 package io.swarmdns.zone.store;
 
 import io.swarmdns.system.Internal;
+import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.text.RdataText;
@@ -24,29 +25,57 @@ public final class Placeholders {
 
   private static final byte[] WIRE = DomainName.parse(NAME).wire();
 
+  /// The MNAME of the placeholder SOA record of a zone that answers nothing; written from feature
+  /// level 11 on.
+  @Internal public static final String SUSPENDED = "suspended.swarmdns.invalid.";
+
+  private static final byte[] SUSPENDED_WIRE = DomainName.parse(SUSPENDED).wire();
+
   private Placeholders() {}
 
   /// Returns whether a record in presentation format is a placeholder.
   public static boolean matches(String type, String rdata) {
     return type.equals("NS") && rdata.equals(NAME)
-        || type.equals("SOA") && rdata.startsWith(NAME + " ");
+        || type.equals("SOA")
+            && (rdata.startsWith(NAME + " ") || rdata.startsWith(SUSPENDED + " "));
   }
 
-  private static boolean matches(byte[] rdata, int length) {
-    return length >= WIRE.length && Arrays.equals(rdata, 0, WIRE.length, WIRE, 0, WIRE.length);
+  /// Returns whether every record of an RRset at the apex starts with a name.
+  private static boolean startsWith(ZoneVersion zone, int type, byte[] name) {
+    long rrset = OwnerNode.rrset(zone.apex(), type);
+    // Every published version is tested, so the first letter spares most zones the decompression.
+    if (rrset == 0
+        || Memory.getShort(RRset.records(rrset) + RRsetData.HEADER_BYTES)
+            != NetworkOrder.getShort(name, 0)) {
+      return false;
+    }
+    boolean[] all = {true};
+    new NodeReader(zone.origin())
+        .read(
+            zone.apex(),
+            rrset,
+            (_, _, data, length) ->
+                all[0] &=
+                    length >= name.length
+                        && Arrays.equals(data, 0, name.length, name, 0, name.length));
+    return all[0];
+  }
+
+  /// Returns whether the zone's SOA record is disabled, or the zone is a secondary zone without
+  /// data. Earlier releases gave the latter the ordinary placeholder, with serial 0.
+  @Internal
+  public static boolean isSuspended(ZoneVersion zone) {
+    return startsWith(zone, RrType.SOA, SUSPENDED_WIRE)
+        || (zone.serial() == 0 && startsWith(zone, RrType.SOA, WIRE));
+  }
+
+  static boolean lacksNameServers(ZoneVersion zone) {
+    return startsWith(zone, RrType.NS, WIRE);
   }
 
   /// Returns whether the zone has a placeholder record. The caller must keep the version alive.
   public static boolean existIn(ZoneVersion zone) {
-    var reader = new NodeReader(zone.origin());
-    boolean[] found = {false};
-    for (int type : new int[] {RrType.NS, RrType.SOA}) {
-      long rrset = OwnerNode.rrset(zone.apex(), type);
-      if (rrset != 0) {
-        reader.read(zone.apex(), rrset, (_, _, data, length) -> found[0] |= matches(data, length));
-      }
-    }
-    return found[0];
+    return lacksNameServers(zone) || startsWith(zone, RrType.SOA, WIRE) || isSuspended(zone);
   }
 
   /// Returns whether an RRset consists only of the placeholder NS record.

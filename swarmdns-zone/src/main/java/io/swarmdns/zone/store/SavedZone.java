@@ -103,6 +103,7 @@ public record SavedZone(ZoneVersion zone, ZoneId as) {
                 .filter(type ->
                     NoteRule.RESTORED.includes(type)
                         && !RrType.isPseudo(type)
+                        && type != AliasFamilies.FIXED
                         && type != PrivacyMark.TYPE)
                 .map(type ->
                     new RRsetChange(

@@ -31,7 +31,7 @@ public final class SourceChecks {
         if (source.scripts().size() < records) {
           return Optional.of("a name can have only one LUA record for each record type");
         }
-        source.scripts().forEach(LuaScript::translate);
+        source.scripts().forEach(LuaScript::check);
       } else if (source.type() != RrType.ALIAS) {
         Pool.requireName(source.name());
       }
@@ -50,9 +50,10 @@ public final class SourceChecks {
       Function<DomainName, Map<Integer, RRsetData>> rrsetsAt) {
     var record = "the " + RecordTypes.name(source.type()) + " record";
     var types = rrsetsAt.apply(source.owner()).keySet();
+    boolean leavesFamily = source.type() == RrType.ALIAS && !types.containsAll(AliasFamilies.TYPES);
     for (int type : types) {
       boolean isOtherSource = RrType.isPseudo(type) && type != source.type();
-      if (isOtherSource || type == RrType.CNAME || source.covers(type)) {
+      if (isOtherSource || type == RrType.CNAME || (source.covers(type) && !leavesFamily)) {
         return Optional.of(
             "%s cannot coexist with %s records at the same name; remove one of the two"
                 .formatted(record, RecordTypes.name(type)));

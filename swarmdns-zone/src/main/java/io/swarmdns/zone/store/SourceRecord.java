@@ -2,15 +2,20 @@ package io.swarmdns.zone.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
+import io.swarmdns.zone.steer.LuaScript;
+import io.swarmdns.zone.steer.SteeringPlan;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /// The POOL, STEER, ALIAS or LUA RRset of a name. A source record is stored as a note and is never
 /// served. The name's A, AAAA and CNAME records are derived from it ([Derivation]).
@@ -86,6 +91,12 @@ public record SourceRecord(DomainName owner, int type, RRsetData data, Reach rea
         : DERIVED_TYPES.contains(recordType);
   }
 
+  /// Like [#covers(int)], but an ALIAS record spares the address family of the name's own records.
+  boolean covers(int recordType, Map<Integer, RRsetData> notes) {
+    return covers(recordType)
+        && !(type == RrType.ALIAS && AliasFamilies.isFixed(notes, recordType));
+  }
+
   public int ttlSeconds() {
     return data.ttlSeconds();
   }
@@ -106,6 +117,40 @@ public record SourceRecord(DomainName owner, int type, RRsetData data, Reach rea
     var scripts = new TreeMap<Integer, String>();
     data.records().forEach(rdata -> scripts.put(RRsetData.covered(rdata), strings(rdata, 2)));
     return scripts;
+  }
+
+  /// Translates the scripts of a LUA record. Other records have none.
+  ///
+  /// @param notesAt returns the notes in which `include()` finds other LUA records
+  /// @throws IllegalArgumentException if a script cannot be translated
+  @Internal
+  public List<SteeringPlan> luaPlans(
+      DomainName origin, Function<DomainName, Map<Integer, RRsetData>> notesAt) {
+    // As in PowerDNS, an included name is relative to the zone.
+    UnaryOperator<String> includes =
+        name -> included(DomainName.parse(name + "." + origin), notesAt);
+    return type != RrType.LUA
+        ? List.of()
+        : scripts().entrySet().stream()
+            .filter(script -> script.getKey() != RrType.POWERDNS_LUA)
+            .map(script ->
+                LuaScript.translate(script.getKey(), script.getValue(), includes).withReach(reach))
+            .toList();
+  }
+
+  private String included(DomainName name, Function<DomainName, Map<Integer, RRsetData>> notesAt) {
+    var other = of(name, notesAt.apply(name)).filter(source -> source.type == RrType.LUA);
+    if (reach == Reach.ANY && other.filter(source -> source.reach != Reach.ANY).isPresent()) {
+      throw new IllegalArgumentException(
+          "a restricted credential wrote the included record at "
+              + name
+              + "; review that record, and set it again");
+    }
+    return other
+        .map(source -> source.scripts().get(RrType.POWERDNS_LUA))
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "include() needs a LUA record of type LUA at " + name + "; add that record first"));
   }
 
   private static String strings(byte[] rdata, int from) {

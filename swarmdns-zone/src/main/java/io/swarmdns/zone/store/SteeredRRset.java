@@ -1,7 +1,8 @@
 package io.swarmdns.zone.store;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
-import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.steer.CommittedHealth;
 import io.swarmdns.zone.steer.PlanCodec;
 import io.swarmdns.zone.steer.Pool;
 import io.swarmdns.zone.steer.SteeringPlan;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 /// computed from this state, so only their signatures are stored in addition.
 ///
 /// @param plan a plan with only targets of this record type
-/// @param healthy the IDs of the health checks that passed when the leader committed the RRset
+/// @param healthy the IDs of the health checks that passed when the leader committed the RRset, and
+///   marks for pending and drained targets
 public record SteeredRRset(int type, int ttlSeconds, SteeringPlan plan, Set<Long> healthy) {
   /// One possible answer.
   ///
@@ -40,13 +42,15 @@ public record SteeredRRset(int type, int ttlSeconds, SteeringPlan plan, Set<Long
   }
 
   /// Captures the health of those targets whose health affects the answers.
-  static SteeredRRset of(int type, int ttlSeconds, SteeringPlan plan, LongPredicate healthy) {
+  @Internal
+  public static SteeredRRset of(
+      int type, int ttlSeconds, SteeringPlan plan, LongPredicate healthy) {
     var own = plan.only(type);
     var ids = new HashSet<Long>();
     for (var pool : own.pools()) {
       for (var target : pool.serving(healthy)) {
         if (target.state() == Target.State.AUTO) {
-          pool.check().ifPresent(check -> ids.add(check.id(target)));
+          pool.checkOf(target).ifPresent(check -> ids.add(check.id()));
         }
       }
     }
@@ -60,8 +64,9 @@ public record SteeredRRset(int type, int ttlSeconds, SteeringPlan plan, Set<Long
     stored.forEach(rrset -> ids.addAll(rrset.healthy()));
     for (var pool : plans.stream().flatMap(plan -> plan.pools().stream()).toList()) {
       for (var rrset : stored) {
-        pool.check()
-            .ifPresent(check -> rrset.upUnderOtherCheck(pool).map(check::id).forEach(ids::add));
+        rrset
+            .upUnderOtherCheck(pool)
+            .forEach(target -> pool.checkOf(target).ifPresent(check -> ids.add(check.id())));
       }
     }
     return ids;
@@ -69,8 +74,10 @@ public record SteeredRRset(int type, int ttlSeconds, SteeringPlan plan, Set<Long
 
   private Stream<Target> upUnderOtherCheck(Pool edited) {
     return plan.pools().stream()
-        .filter(pool -> pool.name().equals(edited.name()) && !pool.check().equals(edited.check()))
-        .flatMap(pool -> pool.serving(healthy::contains).stream());
+        .filter(pool -> pool.name().equals(edited.name()))
+        .flatMap(pool ->
+            pool.serving(healthy::contains).stream()
+                .filter(target -> !pool.checkOf(target).equals(edited.checkOf(target))));
   }
 
   /// Decodes the RRset from the notes of its name. Returns null if the type is not steered.
@@ -105,9 +112,11 @@ public record SteeredRRset(int type, int ttlSeconds, SteeringPlan plan, Set<Long
   }
 
   /// Adds the default RRset and the notes that store this state.
-  void writeTo(Map<Integer, RRsetData> rrsets) {
-    rrsets.put(type, rrset(plan.defaultTargets(healthy::contains)));
-    rrsets.put(NoteKind.PLAN.on(type), new RRsetData(ttlSeconds, List.of(PlanCodec.encode(plan))));
+  void writeTo(Map<Integer, RRsetData> rrsets, byte[] encodedPlan) {
+    var health = new CommittedHealth(healthy);
+    var pool = health.answering(plan, plan.rules().getLast());
+    rrsets.put(type, rrset(pool, health.defaultTargets(pool)));
+    rrsets.put(NoteKind.PLAN.on(type), new RRsetData(ttlSeconds, List.of(encodedPlan)));
     if (!healthy.isEmpty()) {
       int note = NoteKind.HEALTHY.on(type);
       var ids = healthy.stream().map(id -> withId(id, new byte[0])).toList();
@@ -115,8 +124,8 @@ public record SteeredRRset(int type, int ttlSeconds, SteeringPlan plan, Set<Long
     }
   }
 
-  private RRsetData rrset(List<Target> targets) {
-    return RRsetData.of(type, ttlSeconds, targets.stream().map(Target::rdata).toList());
+  private RRsetData rrset(Pool pool, List<Target> targets) {
+    return RRsetData.of(type, ttlSeconds, pool.rdata(targets));
   }
 
   /// Returns the distinct variants: each target alone, and the full set and the healthy set of each
@@ -126,14 +135,8 @@ public record SteeredRRset(int type, int ttlSeconds, SteeringPlan plan, Set<Long
     for (var pool : plan.pools()) {
       pool.targets().stream()
           .filter(target -> target.weight() > 0)
-          .forEach(target -> variants.add(rrset(List.of(target))));
-      if (pool.mode() == Pool.Mode.ALL && type != RrType.CNAME) {
-        variants.add(rrset(pool.lastResort()));
-        var serving = pool.serving(healthy::contains);
-        if (!serving.isEmpty()) {
-          variants.add(rrset(serving));
-        }
-      }
+          .forEach(target -> variants.add(rrset(pool, List.of(target))));
+      new CommittedHealth(healthy).signedSets(pool).forEach(set -> variants.add(rrset(pool, set)));
     }
     return List.copyOf(variants);
   }

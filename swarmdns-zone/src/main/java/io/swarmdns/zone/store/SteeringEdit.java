@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 /// whether they were derived or not, so that the name is not empty until its next [Derivation].
 record SteeringEdit(ZoneVersion base, ZoneDraft draft, ZoneChange edit) {
   private static final List<NoteKind> DERIVED_NOTES =
-      List.of(NoteKind.PLAN, NoteKind.HEALTHY, NoteKind.VARIANT_SIGNATURES);
+      List.of(NoteKind.PLAN, NoteKind.HEALTHY, NoteKind.NO_ADDRESSES, NoteKind.VARIANT_SIGNATURES);
 
   /// Applies the edit to the draft.
   ///
@@ -29,6 +29,7 @@ record SteeringEdit(ZoneVersion base, ZoneDraft draft, ZoneChange edit) {
     var owners = owners();
     owners.forEach(this::hideDerived);
     resolve.accept(draft);
+    owners.forEach(this::markFixedFamily);
     owners.forEach(this::check);
     owners.stream().filter(this::hasSteeringData).forEach(this::restoreDerived);
     for (var operation : operations()) {
@@ -92,13 +93,14 @@ record SteeringEdit(ZoneVersion base, ZoneDraft draft, ZoneChange edit) {
 
   private void checkUpdate(EditOperation operation) {
     var source = formerSource(operation.owner()).orElse(null);
+    var notes = draft.before(operation.owner());
     boolean changesDerived =
         source != null
             && switch (operation) {
-              case EditOperation.SetRRset set -> source.covers(set.type());
-              case EditOperation.AddRecords add -> source.covers(add.type());
-              case EditOperation.RemoveRecords remove -> source.covers(remove.type());
-              case EditOperation.DeleteRRset delete -> source.covers(delete.type());
+              case EditOperation.SetRRset set -> source.covers(set.type(), notes);
+              case EditOperation.AddRecords add -> source.covers(add.type(), notes);
+              case EditOperation.RemoveRecords remove -> source.covers(remove.type(), notes);
+              case EditOperation.DeleteRRset delete -> source.covers(delete.type(), notes);
               case EditOperation.DeleteName _, EditOperation.Derive _ -> true;
             };
     if (source != null && changesDerived) {
@@ -110,8 +112,20 @@ record SteeringEdit(ZoneVersion base, ZoneDraft draft, ZoneChange edit) {
 
   private void hideDerived(DomainName owner) {
     formerSource(owner).stream()
-        .flatMap(source -> SourceRecord.DERIVED_TYPES.stream().filter(source::covers))
+        .flatMap(source ->
+            SourceRecord.DERIVED_TYPES.stream()
+                .filter(type -> source.covers(type, draft.before(owner))))
         .forEach(type -> draft.replace(owner, type, null));
+  }
+
+  /// An overlay inherits the mark together with the ALIAS record.
+  private void markFixedFamily(DomainName owner) {
+    var types = draft.after(owner).keySet();
+    if (!base.isOverlay()
+        || !types.contains(RrType.ALIAS)
+        || types.contains(NoteKind.OVERRIDE.on(RrType.ALIAS))) {
+      draft.replace(owner, AliasFamilies.FIXED, AliasFamilies.markFor(types));
+    }
   }
 
   private void check(DomainName owner) {
@@ -160,7 +174,7 @@ record SteeringEdit(ZoneVersion base, ZoneDraft draft, ZoneChange edit) {
     // If the source record is unchanged, the zone checks reject new records beside its CNAME.
     boolean keepsCname = source.equals(former) || SourceChecks.allowsCname(draft.types(owner));
     for (int type : SourceRecord.DERIVED_TYPES) {
-      boolean isDerived = source.filter(it -> it.covers(type)).isPresent();
+      boolean isDerived = source.filter(it -> it.covers(type, draft.after(owner))).isPresent();
       boolean keeps = isDerived && (type != RrType.CNAME || keepsCname);
       if (keeps) {
         draft.replace(owner, type, before.get(type));
@@ -168,12 +182,14 @@ record SteeringEdit(ZoneVersion base, ZoneDraft draft, ZoneChange edit) {
       for (var kind : DERIVED_NOTES) {
         draft.replace(owner, kind.on(type), keeps ? before.get(kind.on(type)) : null);
       }
-      if (isDerived != former.filter(it -> it.covers(type)).isPresent()) {
+      if (isDerived != former.filter(it -> it.covers(type, before)).isPresent()) {
+        draft.report(owner, RrType.ALIAS);
         draft.report(owner, type);
       }
       if (!source.equals(former)) {
         // The history keeps the former plan, even if a job replaces the plan only later.
         draft.report(owner, NoteKind.PLAN.on(type));
+        draft.report(owner, AliasFamilies.FIXED);
       }
     }
     for (int type : SourceRecord.TYPES) {
@@ -199,15 +215,15 @@ record SteeringEdit(ZoneVersion base, ZoneDraft draft, ZoneChange edit) {
     if (conflict.isPresent()) {
       throw new EditRefused(conflict.get());
     }
-    for (int type : Derivation.types(source)) {
+    for (int type : Derivation.types(source, Map.of())) {
       var data = derivation.rrsets().get(type);
       var error =
           data == null ? null : EditChecks.data(owner, type, data.ttlSeconds(), data.records());
       if (error != null) {
         throw new EditRefused(error);
       }
-      draft.put(owner, type, data);
     }
+    derivation.writeTo(draft);
     if (!operations().stream().allMatch(EditOperation.Derive.class::isInstance)) {
       // In a person's edit, only the source record reveals which of the changes are derived.
       draft.report(owner, source.type());

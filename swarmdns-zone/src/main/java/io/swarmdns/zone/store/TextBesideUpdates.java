@@ -35,7 +35,9 @@ public record TextBesideUpdates(ZoneVersion version, List<RRsetChange> left) {
     var kept = UpdatedRRsets.NONE;
     for (var key : before.updated().all()) {
       var data = there.get(key.owner(), key.type());
-      if (data != null && !Ownership.of(text, key.owner(), key.type()).isDerived()) {
+      if (data != null
+          && Ownership.of(before, key.owner(), key.type()) == Ownership.UPDATE_CLIENT
+          && !Ownership.of(text, key.owner(), key.type()).isDerived()) {
         kept = kept.with(key.owner(), key.type());
         draft.put(key.owner(), key.type(), data);
       }
@@ -59,7 +61,7 @@ public record TextBesideUpdates(ZoneVersion version, List<RRsetChange> left) {
     var notes = current.filter(NoteRule.KEPT_BY_IMPORT::includes);
     for (var name : text.byOwner().entrySet()) {
       for (var note : name.getValue().entrySet()) {
-        if (NoteRule.IN_ZONE_FILE.includes(note.getKey())) {
+        if (NoteRule.IN_ZONE_FILE.includes(note.getKey()) || note.getKey() == AliasFamilies.FIXED) {
           notes = notes.with(name.getKey(), note.getKey(), note.getValue());
         }
       }

@@ -267,6 +267,9 @@ public final class ZoneBuilder implements RecordSink, AutoCloseable {
     }
     var version = ZoneVersion.of(image);
     version.rememberNotes(sources);
+    if (!sources.isEmpty()) {
+      AliasFamilies.markAll(version, workbench.hasher());
+    }
     return version;
   }
 

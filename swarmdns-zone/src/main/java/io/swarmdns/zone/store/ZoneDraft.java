@@ -2,8 +2,11 @@ package io.swarmdns.zone.store;
 
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.steer.PlanParts;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The working copy of an edit. For each name that the edit touches, the draft holds the RRsets
@@ -25,6 +29,9 @@ final class ZoneDraft {
   private final OwnerLookup lookup;
   private final NodeRRsets rrsets;
   private final Map<DomainName, Name> names = new LinkedHashMap<>();
+
+  /// The parts of replaced plans, which other names may still use.
+  private final Set<ByteBuffer> releasedParts = new HashSet<>();
 
   /// The RRsets of one name before and after the edit, keyed by type.
   ///
@@ -65,13 +72,36 @@ final class ZoneDraft {
 
   /// Like [#put], but leaves the signatures unchanged.
   void replace(DomainName owner, int type, @Nullable RRsetData data) {
+    if (NoteKind.PLAN.has(type)) {
+      releasedParts.addAll(SharedPlans.references(type, get(owner, type)));
+      SharedPlans.references(type, data)
+          .forEach(id -> SharedPlans.add(at(origin()).after, PlanParts.get(id)));
+    }
     set(at(owner).after, type, data);
+  }
+
+  /// Reads the notes of other names only until every released part has turned out to be in use.
+  private void removeUnusedParts() {
+    var all =
+        Stream.<Map<Integer, RRsetData>>concat(
+            names.values().stream().map(Name::after),
+            base.notes().byOwner().keySet().stream()
+                .filter(owner -> !names.containsKey(owner))
+                .map(base.notes()::at));
+    all.takeWhile(_ -> !releasedParts.isEmpty())
+        .forEach(notes ->
+            notes.forEach(
+                (type, note) -> SharedPlans.references(type, note).forEach(releasedParts::remove)));
+    releasedParts.forEach(id -> SharedPlans.remove(at(origin()).after, id));
+    releasedParts.clear();
   }
 
   /// Lists an RRset among the changes even if its content stays the same, provided that something
   /// else changes at the name.
   void report(DomainName owner, int type) {
     at(owner).reported.add(type);
+    SharedPlans.references(type, at(owner).before.get(type))
+        .forEach(id -> report(origin(), SharedPlans.noteType(id)));
   }
 
   /// Returns the RRset's current content in this draft, or null if the RRset does not exist.
@@ -92,7 +122,7 @@ final class ZoneDraft {
     if (present == null ? data == null : data != null && present.isSame(type, data)) {
       return;
     }
-    set(after, type, data);
+    replace(owner, type, data);
     if (type != RrType.RRSIG) {
       dropSignatures(after, type);
     }
@@ -170,6 +200,9 @@ final class ZoneDraft {
   /// Returns all differences from the base version, grouped by name in the order in which the names
   /// were first touched.
   List<RRsetChange> changes() {
+    if (!releasedParts.isEmpty()) {
+      removeUnusedParts();
+    }
     var changes = new ArrayList<RRsetChange>();
     names.forEach((owner, name) -> {
       settleStrayTtl(name.after);

@@ -68,7 +68,8 @@ public record ZoneNotes(TreePMap<DomainName, TreePMap<Integer, RRsetData>> byOwn
   /// @param data the note's new content, or null to delete the note
   public ZoneNotes with(DomainName owner, int type, @Nullable RRsetData data) {
     var before = at(owner);
-    var after = data == null ? before.minus(type) : before.plus(type, data);
+    var after =
+        data == null ? before.minus(type) : before.plus(type, SharedPlans.interned(type, data));
     return new ZoneNotes(
         after.isEmpty() ? byOwner.minus(owner) : byOwner.plus(owner, after),
         bytes + size(data) - size(before.get(type)));

@@ -9,6 +9,8 @@ import io.swarmdns.zone.name.ParsedName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.select.VariantIndex;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The content of a zone at one SOA serial. Immutable; any number of threads can read it without
@@ -42,6 +44,7 @@ public final class ZoneVersion extends Counted {
   private volatile ZoneNotes notes = ZoneNotes.NONE;
   private volatile boolean isPrivate; // derived from the notes
   private volatile @Nullable VariantIndex steered;
+  private volatile @Nullable WithheldAnswers withheld;
   private @Nullable ZoneVersion substitute; // set before this version is published
 
   private ZoneVersion(ZoneImage image, @Nullable Edits edits) {
@@ -145,6 +148,18 @@ public final class ZoneVersion extends Counted {
   /// Returns whether the name's suffix that starts at `label` is this zone's origin.
   public boolean isOrigin(ParsedName name, int label) {
     return name.suffixEquals(label, originWire);
+  }
+
+  /// Writes the absolute name of a node to an address, and returns its length. May write up to
+  /// seven further bytes.
+  @Internal
+  public int copyName(long node, long to) {
+    int length = OwnerNode.nameLength(node);
+    Memory.copyWords(OwnerNode.name(node), to, length);
+    for (byte each : originWire) {
+      Memory.putByte(to + length++, each);
+    }
+    return length;
   }
 
   /// Returns the number of labels in the origin.
@@ -254,6 +269,23 @@ public final class ZoneVersion extends Counted {
     return steered != null;
   }
 
+  /// Returns null if this published version answers every question.
+  @Internal
+  public @Nullable WithheldAnswers withheld() {
+    return withheld;
+  }
+
+  void rememberWithheld(@Nullable WithheldAnswers known) {
+    withheld = known;
+  }
+
+  /// Returns the IDs of the zones whose pools and drains apply: this zone, and the base zone of an
+  /// overlay.
+  @Internal
+  public List<String> steeringScopes() {
+    return Stream.of(id(), keyOwner()).distinct().map(ZoneId::toString).toList();
+  }
+
   void rememberSteered(@Nullable VariantIndex known) {
     steered = known;
     if (substitute != null) {
@@ -272,6 +304,7 @@ public final class ZoneVersion extends Counted {
   void serveAs(ZoneVersion version) {
     if (substitute == null) {
       version.steered = steered;
+      version.withheld = withheld;
       substitute = version;
     } else {
       version.release(); // This version has been published before.
@@ -285,6 +318,7 @@ public final class ZoneVersion extends Counted {
     notes = other.notes;
     isPrivate = other.isPrivate;
     steered = other.steered;
+    withheld = other.withheld;
   }
 
   /// Returns an upper bound on the number of labels that a name has below the apex.

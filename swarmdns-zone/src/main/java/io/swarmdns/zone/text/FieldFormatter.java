@@ -1,6 +1,7 @@
 package io.swarmdns.zone.text;
 
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 
@@ -105,6 +106,13 @@ final class FieldFormatter {
 
   void u32() {
     number(4);
+  }
+
+  void scriptType() {
+    int type = (int) takeNumber(2);
+    if (!broken) {
+      field().append(type == RrType.POWERDNS_LUA ? "LUA" : RecordTypes.portableName(type));
+    }
   }
 
   /// Formats an RR type as its mnemonic, or as `TYPEnnn` if no mnemonic is widely supported.

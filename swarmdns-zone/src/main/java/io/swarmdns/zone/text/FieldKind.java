@@ -18,6 +18,8 @@ enum FieldKind {
   TIME(4),
   /// An RR type, written as a mnemonic or as `TYPEnnn`.
   TYPE(2),
+  /// The type that a LUA record produces, which is LUA for a script that others include.
+  SCRIPT_TYPE(2),
   /// A DNSSEC algorithm, written as a number or a mnemonic.
   ALGORITHM(1),
   IPV4(4),
@@ -117,6 +119,7 @@ enum FieldKind {
       case SECONDS -> in.putDuration(what, out);
       case TIME -> DnssecRdata.putTime(in, what, out);
       case TYPE -> in.putType(what, out);
+      case SCRIPT_TYPE -> in.putScriptType(what, out);
       case ALGORITHM -> DnssecRdata.putAlgorithm(in, what, out);
       case IPV4 -> AddressParser.putIpv4(in, what, out);
       case IPV6 -> AddressParser.putIpv6(in, what, out);
@@ -155,6 +158,7 @@ enum FieldKind {
       case U32, SECONDS -> in.u32();
       case TIME -> in.time();
       case TYPE -> in.type();
+      case SCRIPT_TYPE -> in.scriptType();
       case IPV4 -> in.ipv4();
       case IPV6 -> in.ipv6();
       case NAME -> in.name();

@@ -129,6 +129,13 @@ final class FieldParser {
     out.putShort(type(next(what), what));
   }
 
+  void putScriptType(String what, RdataBuffer out) throws SyntaxException {
+    int token = next(what);
+    boolean isLua =
+        RecordTypes.parse(tokens.bytes(), tokens.start(token), tokens.end(token)) == RrType.LUA;
+    out.putShort(isLua ? RrType.POWERDNS_LUA : type(token, what));
+  }
+
   /// Returns the RR type named by the given token.
   int type(int token, String what) throws SyntaxException {
     int type = RecordTypes.parse(tokens.bytes(), tokens.start(token), tokens.end(token));

@@ -254,7 +254,7 @@ public final class RecordTable {
     type(RrType.POOL, "POOL", FieldKind.WORD.of("pool name")),
     type(RrType.STEER, "STEER", FieldKind.WORD.of("steering policy name")),
     type(RrType.ALIAS, "ALIAS", NAME.of("target", FOLDED)),
-    type(RrType.LUA, "LUA", TYPE.of("record type"), FieldKind.SCRIPT.of("script")),
+    type(RrType.LUA, "LUA", FieldKind.SCRIPT_TYPE.of("record type"), FieldKind.SCRIPT.of("script")),
   };
 
   private static final RdataForm NONE = type(-1, "");

@@ -158,6 +158,11 @@ final class SvcParam {
   private byte[] addresses(int key) throws SyntaxException {
     scratch.clear();
     for (byte[] item : items()) {
+      if (new String(item, StandardCharsets.ISO_8859_1).equalsIgnoreCase("auto")) {
+        throw in.invalid(
+            token,
+            "the addresses themselves or no hint (PowerDNS' automatic hints are not supported)");
+      }
       boolean good =
           key == IPV4HINT
               ? AddressParser.putIpv4(item, 0, item.length, scratch)

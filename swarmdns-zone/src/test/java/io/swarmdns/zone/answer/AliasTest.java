@@ -121,4 +121,27 @@ final class AliasTest {
       assertEquals(List.of("www.a. CNAME"), answer(found));
     }
   }
+
+  @Test
+  void aServiceAliasAddsTheRecordsOfItsTarget() {
+    var fixture =
+        new AnswerFixture("t.", APEX + "@ HTTPS 0 www\nwww A 192.0.2.2\nwww HTTPS 1 . alpn=h2\n");
+    assertEquals(
+        "NOERROR aa | t. HTTPS 0 www.t.; | | www.t. HTTPS 1 . alpn=h2; www.t. A 192.0.2.2;",
+        fixture.query("t.", Type.HTTPS));
+  }
+
+  @Test
+  void aCnameIsFollowedIntoAChildZoneIfEnabled() {
+    try (var fixture = twoZones(true)) {
+      fixture.store.commit(
+          List.of(
+              new ZoneChange.Replace(
+                  AnswerFixture.build("a.", APEX + "lab NS ns\nwww CNAME ns.lab\n")),
+              new ZoneChange.Replace(AnswerFixture.build("lab.a.", APEX))));
+      assertEquals(
+          List.of("www.a. CNAME", "ns.lab.a. A"),
+          answer(fixture.send(ResponderFixture.query("www.a.", Type.A)).orElseThrow()));
+    }
+  }
 }

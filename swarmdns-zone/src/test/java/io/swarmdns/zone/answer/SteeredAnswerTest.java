@@ -16,6 +16,7 @@ import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.select.Explanation;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.steer.ClientMatch;
+import io.swarmdns.zone.steer.Drains;
 import io.swarmdns.zone.steer.Pool;
 import io.swarmdns.zone.steer.SteeringPlan;
 import io.swarmdns.zone.steer.Target;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -247,5 +249,60 @@ final class SteeredAnswerTest {
       DNSSEC.verify(rrset, rrset.sigs().getFirst(), key);
     }
     return answer(response);
+  }
+
+  @Test
+  void aDrainedTargetIsTheVeryLastResort() {
+    zone.steer("www", failover(pool("main", A), pool("standby", B)));
+    zone.steering
+        .health()
+        .setDrains(new Drains(Map.of("main", Set.of("")), Map.of(B, Set.of("other.test."))));
+    zone.verdicts(Map.of(A, true, B, false));
+    assertEquals(Set.of(B), answers("www", Type.A));
+    zone.steering
+        .health()
+        .setDrains(new Drains(Map.of("main", Set.of("")), Map.of(B, Set.of(ORIGIN.toString()))));
+    assertEquals(Set.of(A), answers("www", Type.A));
+  }
+
+  @Test
+  void theDrainOfAPoolSparesAZonesPoolOfTheSameName() {
+    zone.steer("www", failover(pool("main", A).ownedBy(ORIGIN.toString()), pool("standby", B)));
+    zone.steering.health().setDrains(new Drains(Map.of("main", Set.of("")), Map.of()));
+    assertEquals(Set.of(A), answers("www", Type.A));
+  }
+
+  private List<String> hashed(String... targets) {
+    zone.steer("www", failover(pool("p", Pool.Mode.HASHED, 1, targets).ownedBy("")));
+    return IntStream.range(0, 2_000)
+        .mapToObj(i -> answer(zone.send("www", Type.A, "11." + i / 256 + "." + i % 256 + ".0/24")))
+        .toList();
+  }
+
+  @Test
+  void rendezvousHashingMovesClientsOnlyToANewTarget() {
+    var before = hashed(A + "=6", B + "=2", C);
+    assertEquals(before, hashed(C, B + "=2", A + "=6"));
+    var after = hashed(D, A + "=6", B + "=2", C);
+    assertEquals(1_200, Collections.frequency(after, A), 70);
+    assertEquals(200, Collections.frequency(after, D), 40);
+    assertTrue(
+        IntStream.range(0, after.size())
+            .allMatch(i -> after.get(i).equals(before.get(i)) || after.get(i).equals(D)));
+  }
+
+  @Test
+  void theAdditionalSectionOmitsSteeredNames() {
+    zone.steer("www", failover(pool("p", A)));
+    assertEquals(
+        List.of(0, 1),
+        Stream.of(Type.MX, Type.NS)
+            .map(type ->
+                zone.responder
+                    .send(ResponderFixture.query(ORIGIN.toString(), type))
+                    .orElseThrow()
+                    .getSection(Section.ADDITIONAL)
+                    .size())
+            .toList());
   }
 }

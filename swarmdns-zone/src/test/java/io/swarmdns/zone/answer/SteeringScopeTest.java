@@ -63,7 +63,7 @@ final class SteeringScopeTest {
     zone.steer("www", PLAN);
     assertEquals(NEAR + "/23", send("www", Type.A, "203.0.113.0/24"));
     assertEquals(FAR + "/23", send("www", Type.A, "203.0.114.0/24"));
-    assertEquals(FAR + "/1", send("www", Type.A, "11.0.0.0/24"));
+    assertEquals(FAR + "/8", send("www", Type.A, "11.0.0.0/24"));
     assertEquals(NEAR + "/23", send("www", Type.A, "203.0.112.0/20"));
     assertEquals(NEAR + "/32", send("www", Type.A, "2001:db8:1::/56"));
     assertEquals(NEAR + " www.example.test./23", send("alias", Type.A, "203.0.113.0/24"));
@@ -186,5 +186,28 @@ final class SteeringScopeTest {
         assertEquals("10.0.0." + ruleByNetwork[other], answer(response), "client " + client);
       }
     }
+  }
+
+  @Test
+  void aPrivateSubnetThatNoRuleNamesCountsAsTheResolver() {
+    var rules =
+        List.of(
+            new SteeringRule(networks("192.0.2.0/24"), List.of("near")),
+            new SteeringRule(networks("10.1.0.0/16", "0.0.0.0/0"), List.of("far")),
+            new SteeringRule(ClientMatch.EVERYONE, List.of("far")));
+    zone.steer("www", new SteeringPlan("p", rules, PLAN.pools()));
+    assertEquals(NEAR + "/16", send("www", Type.A, "192.168.1.0/24"));
+    assertEquals(NEAR + "/7", send("www", Type.A, "fd00::/56"));
+    assertEquals(NEAR + "/15", send("www", Type.A, "10.2.0.0/24"));
+    assertEquals(FAR + "/16", send("www", Type.A, "10.1.0.0/24"));
+  }
+
+  @Test
+  void theSubnetOfAnUnlistedResolverIsIgnored() {
+    zone.steer("www", PLAN);
+    zone.steering.setSubnetSources(List.of());
+    assertEquals(NEAR + "/0", send("www", Type.A, "203.0.114.0/24"));
+    zone.steering.setSubnetSources(List.of(Prefix.parse("192.0.2.0/24")));
+    assertEquals(FAR + "/23", send("www", Type.A, "203.0.114.0/24"));
   }
 }

@@ -13,6 +13,7 @@ import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.SourceRecord;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
@@ -82,8 +83,8 @@ final class LuaScriptTest {
           pickclosest({'::1'})                                | pickclosest() is not supported
           ;if asnum(1) then return '::1' end return '::2'     | asnum() is not supported
           pickrandom(pickwrandom({{1, '::1'}}))               | not a call of pickwrandom()
-          ;include('config') return '::1'                     | 'include' is not supported
-          ;local a = '::1' return a                           | 'local' is not supported
+          ;include('config') return '::1'                     | include() works only in a zone
+          ;local a = '::1' return b                           | 'b' is not supported
           ;if not country('de') then return '::1' end         | 'not' is not supported
           ;if countryCode() == 'de' then return '::1' end     | '==' is not supported
           ;if country('de') then if region('by') then         | 'if' is not supported
@@ -181,5 +182,36 @@ final class LuaScriptTest {
     for (var open : List.of("(", "{", "f(", "{a=")) {
       assertRejected(RrType.A, open.repeat(20_000), "nested");
     }
+  }
+
+  @Test
+  void constantsAndIncludesEqualTheirValues() {
+    assertEquals(
+        LuaScript.translate(RrType.A, "pickwhashed({{1, '192.0.2.1'}, {1, '192.0.2.2'}})"),
+        LuaScript.translate(
+            RrType.A,
+            ";include('config') local web = {first, '192.0.2.2'}; return pickhashed(web)",
+            _ -> "first = '192.0.2.1'"));
+    assertEquals(
+        LuaScript.translate(RrType.A, "{'192.0.2.1', '192.0.2.2'}"),
+        LuaScript.translate(RrType.A, "all({'192.0.2.1', '192.0.2.2'})"));
+  }
+
+  @Test
+  void theExpansionOfAScriptIsBounded() {
+    Map.of(
+            "include('self')",
+            "loop",
+            "a = {} " + "a = {a, a} ".repeat(40),
+            "too long",
+            "a = pickrandom({'192.0.2.1'})",
+            "must be a constant")
+        .forEach((included, problem) -> {
+          var error =
+              assertThrows(
+                  IllegalArgumentException.class,
+                  () -> LuaScript.translate(RrType.A, ";include('other') return a", _ -> included));
+          assertTrue(error.toString().contains(problem), error::toString);
+        });
   }
 }

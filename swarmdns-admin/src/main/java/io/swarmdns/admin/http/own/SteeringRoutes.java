@@ -11,6 +11,7 @@ import io.swarmdns.admin.http.ApiNames;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
 import io.swarmdns.proto.Done;
+import io.swarmdns.proto.DrainTargetsRequest;
 import io.swarmdns.proto.ExplainRequest;
 import io.swarmdns.proto.ListPoolsReply;
 import io.swarmdns.proto.ListSteeringPoliciesReply;
@@ -22,6 +23,7 @@ import io.swarmdns.proto.SetTargetStateRequest;
 import io.swarmdns.proto.SteeringExplanation;
 import io.swarmdns.proto.SteeringName;
 import io.swarmdns.proto.SteeringPolicySpec;
+import io.swarmdns.proto.TargetDrains;
 import io.swarmdns.proto.TargetStatus;
 import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
@@ -43,7 +45,7 @@ public final class SteeringRoutes {
     return List.of(
         route(
                 "GET pools?zone",
-                "Lists pools with the health of their targets",
+                "Lists pools with the health of their targets, and all drains",
                 SteeringRoutes::pools)
             .withReplyType(ListPoolsReply.getDescriptor()),
         route("GET pools/{name}?zone", "Returns a pool", call -> call.admin().getPool(name(call)))
@@ -57,6 +59,18 @@ public final class SteeringRoutes {
                 SteeringRoutes::setTargetState)
             .withRequestType(SetTargetStateRequest.getDescriptor())
             .withReplyType(PoolInfo.getDescriptor()),
+        route(
+                "POST drain?zone",
+                "Takes pools or addresses out of service",
+                call -> call.admin().drainTargets(drainRequest(call)))
+            .withRequestType(DrainTargetsRequest.getDescriptor())
+            .withReplyType(TargetDrains.getDescriptor()),
+        route(
+                "POST undrain?zone",
+                "Returns drained pools or addresses to service",
+                call -> call.admin().undrainTargets(drainRequest(call)))
+            .withRequestType(DrainTargetsRequest.getDescriptor())
+            .withReplyType(TargetDrains.getDescriptor()),
         route(
                 "DELETE pools/{name}?zone",
                 "Deletes a pool that is not in use",
@@ -116,14 +130,23 @@ public final class SteeringRoutes {
         .flatMap(target -> target.getResultsBuilderList().stream())
         .forEach(TargetStatus.Result.Builder::clearAgeMillis);
     return Json.object(
-        "pools", pools.build().getPoolsList(), "policies", policies(call).getPoliciesList());
+        "pools",
+        pools.build().getPoolsList(),
+        "drains",
+        pools.getDrainsList(),
+        "policies",
+        policies(call).getPoliciesList());
   }
 
   private static ListPoolsReply pools(ApiCall call) {
+    var all = call.admin().listPools(listRequest(call));
     var visible =
-        call.admin().listPools(listRequest(call)).getPoolsList().stream()
-            .filter(info -> isVisible(call, info.getPool().getZone()));
-    return ListPoolsReply.newBuilder().addAllPools(visible.toList()).build();
+        all.getPoolsList().stream().filter(info -> isVisible(call, info.getPool().getZone()));
+    return ListPoolsReply.newBuilder()
+        .addAllPools(visible.toList())
+        .addAllDrains(
+            all.getDrainsList().stream().filter(drain -> isVisible(call, drain.getZone())).toList())
+        .build();
   }
 
   private static ListSteeringPoliciesReply policies(ApiCall call) {
@@ -170,6 +193,15 @@ public final class SteeringRoutes {
     var name = sameName(call, request.getName(), request.getZone());
     return call.admin()
         .setTargetState(request.setName(name.getName()).setZone(name.getZone()).build());
+  }
+
+  private static DrainTargetsRequest drainRequest(ApiCall call)
+      throws IOException, InterruptedException {
+    var request = read(call, DrainTargetsRequest.newBuilder());
+    if (!request.getZone().isEmpty()) {
+      throw ApiException.invalid("name the zone in the URL's parameter 'zone', not in the body");
+    }
+    return request.setZone(owner(call)).build();
   }
 
   private static SteeringExplanation explain(ApiCall call) {

@@ -85,7 +85,7 @@ record CreateZoneAction(ApiCall call, ZoneId zone, JsonFields fields) {
     importNew(
         call,
         header(call.zone()).setPrivate(zone.getPrivate()),
-        NewZoneText.PLACEHOLDER_SOA + NewZoneText.PLACEHOLDER_NS);
+        NewZoneText.placeholderSoa(call) + NewZoneText.PLACEHOLDER_NS);
   }
 
   private static ImportHeader.Builder header(ZoneId zone) {

@@ -20,6 +20,7 @@ import io.swarmdns.proto.SigningPolicySetting;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.store.Nsec3Parameters;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +33,9 @@ import java.util.regex.Pattern;
 /// Reads and applies the fields `dnssec`, `nsec3param` and `presigned` of a PowerDNS zone. A field
 /// that the client sends back unchanged has no effect and requires no permission.
 record DnssecFields(Settings settings, ZoneInfo zone) {
+  private static final Duration SIGNING_POLL = Duration.ofMillis(25);
+  private static final int SIGNING_POLLS = 120;
+
   private static final Pattern NSEC3PARAM =
       Pattern.compile("(\\d{1,3}) ([01]) (\\d{1,5}) (-|(?:[0-9a-f]{2})++)");
 
@@ -223,6 +227,15 @@ record DnssecFields(Settings settings, ZoneInfo zone) {
       request.setNsec3(chain.hashing());
     }
     call.admin().signZone(request.build());
+    awaitSignatures(call);
+  }
+
+  /// PowerDNS signs on the fly, so its clients expect signatures at once. A large zone continues in
+  /// the background.
+  private static void awaitSignatures(ApiCall call) throws InterruptedException {
+    for (int polls = 0; polls < SIGNING_POLLS && !GetZoneAction.info(call).getIsSigned(); polls++) {
+      Thread.sleep(SIGNING_POLL);
+    }
   }
 
   /// Rejects a feature whose fields an older node would ignore if the request were routed to it.

@@ -4,6 +4,7 @@ import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
 import io.swarmdns.admin.http.JsonFields;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
@@ -28,18 +29,23 @@ import java.util.Map;
 /// Missing SOA and NS records come from the zone defaults, or else are [Placeholders].
 record NewZoneText(ApiCall call, ZoneId zone, JsonFields fields, List<RRsetJson> rrsets) {
 
-  /// The SOA of a secondary zone without data. Any transferred serial supersedes 0, and the short
-  /// MINIMUM limits negative caching until then.
-  static final String PLACEHOLDER_SOA =
-      "@ 3600 SOA %s hostmaster 0 10800 3600 604800 %d\n"
-          .formatted(Placeholders.NAME, Placeholders.TTL_SECONDS);
-
   static final String PLACEHOLDER_NS =
       "@ %d NS %s\n".formatted(Placeholders.TTL_SECONDS, Placeholders.NAME);
 
   /// The MNAME that PowerDNS uses by default. Such an SOA record is not a placeholder, because
   /// clients expect to read an SOA record from a new zone.
   private static final String UNKNOWN_SERVER = "a.misconfigured.dns.server.invalid.";
+
+  /// Returns the SOA of a secondary zone without data. Any transferred serial supersedes 0, and the
+  /// short MINIMUM limits negative caching at older nodes.
+  static String placeholderSoa(ApiCall call) {
+    return "@ 3600 SOA %s hostmaster 0 10800 3600 604800 %d\n"
+        .formatted(
+            call.settings().featureLevel() < FeatureLevel.DRAINS
+                ? Placeholders.NAME
+                : Placeholders.SUSPENDED,
+            Placeholders.TTL_SECONDS);
+  }
 
   boolean hasData() {
     return !rrsets.isEmpty() || !fields.text("zone", "").isEmpty();
@@ -70,7 +76,7 @@ record NewZoneText(ApiCall call, ZoneId zone, JsonFields fields, List<RRsetJson>
     if (!apex.containsKey(RrType.SOA)) {
       var first =
           servers.isEmpty() ? apex.getOrDefault(RrType.NS, UNKNOWN_SERVER) : servers.getFirst();
-      text.append(isSecondary ? PLACEHOLDER_SOA : soa(first));
+      text.append(isSecondary ? placeholderSoa(call) : soa(first));
     }
     return text.toString();
   }

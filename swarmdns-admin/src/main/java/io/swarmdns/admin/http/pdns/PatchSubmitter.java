@@ -3,6 +3,7 @@ package io.swarmdns.admin.http.pdns;
 import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiEditSubmitter;
 import io.swarmdns.admin.http.ApiException;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Committed;
 import io.swarmdns.proto.NotedRRset;
@@ -109,7 +110,16 @@ final class PatchSubmitter {
       apex.before(RrType.SOA)
           .filter(soa -> !apex.has(RrType.SOA) && soa.getRecordsCount() > 0)
           .ifPresent(soa -> {
-            var rdata = Placeholders.NAME + " " + soa.getRecords(0).split(" ", 2)[1];
+            boolean suspends =
+                call.settings().featureLevel() >= FeatureLevel.DRAINS
+                    && changes(zone.origin(), RrType.SOA).stream()
+                        .anyMatch(patch ->
+                            patch.getRecords() != Records.PRUNE
+                                && patch.getRrset().getDisabledCount() > 0);
+            var rdata =
+                (suspends ? Placeholders.SUSPENDED : Placeholders.NAME)
+                    + " "
+                    + soa.getRecords(0).split(" ", 2)[1];
             all.add(placeholder(soa, rdata, soa.getTtlSeconds()).build());
           });
       int next = SerialArithmetic.raised(GetZoneAction.info(call).getSerial(), serialStep);

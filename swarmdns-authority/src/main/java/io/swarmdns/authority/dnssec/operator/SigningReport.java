@@ -13,6 +13,7 @@ import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
+import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.ZoneKeyInfo;
 import io.swarmdns.proto.ZoneSigning;
@@ -101,7 +102,10 @@ public record SigningReport(Settings cluster) {
         .ifPresent(problem -> report.addWarnings("the zone's metadata has no effect: " + problem));
     for (var key : signed.getKeysList()) {
       var info = info(id.origin(), key);
-      report.addKeys(info);
+      report.addKeys(
+          isSpareKsk(new KnownDs(id, signed), key)
+              ? info.toBuilder().setEntry(Stage.WANTED).build()
+              : info);
       if (ZoneKeys.needsDs(key) && !signed.getEnding()) {
         report.addDelegation(info.getDs());
       }
@@ -146,6 +150,15 @@ public record SigningReport(Settings cluster) {
       }
     }
     return warnings;
+  }
+
+  /// An import can leave a second KSK in use, for which the parent has no DS record.
+  private static boolean isSpareKsk(KnownDs known, SigningKey key) {
+    var active =
+        known.zone().getKeysList().stream()
+            .filter(each -> each.getEntry().getStage() == Stage.ACTIVE)
+            .toList();
+    return active.contains(key) && !known.hasDs(key) && active.stream().anyMatch(known::hasDs);
   }
 
   private static ZoneKeyInfo info(DomainName origin, SigningKey key) {

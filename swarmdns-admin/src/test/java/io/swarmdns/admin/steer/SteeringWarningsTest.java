@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Tests the warnings as a pure function, without any connection.
-class SteeringChangeTest {
+class SteeringWarningsTest {
   private static final AddressGuard GUARD =
       new AddressGuard(List.of(Prefix.parse("127.0.0.2")), _ -> false);
 
@@ -30,11 +30,11 @@ class SteeringChangeTest {
         List.of(
             "pool eu has a target that cannot be checked: 127.0.0.1 is a loopback address; to"
                 + " check it, add the address to health.allow-networks on every node"),
-        SteeringChange.refusals(pool(Optional.of(check)), GUARD));
+        SteeringWarnings.of(pool(Optional.of(check)), GUARD));
   }
 
   @Test
   void aPoolWithoutACheckHasNoWarnings() {
-    assertEquals(List.of(), SteeringChange.refusals(pool(Optional.empty()), GUARD));
+    assertEquals(List.of(), SteeringWarnings.of(pool(Optional.empty()), GUARD));
   }
 }

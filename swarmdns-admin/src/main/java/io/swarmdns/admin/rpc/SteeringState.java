@@ -1,0 +1,18 @@
+package io.swarmdns.admin.rpc;
+
+import io.swarmdns.authority.alias.AliasJob;
+import io.swarmdns.cluster.health.KnownPlan;
+import io.swarmdns.cluster.health.NodeDrains;
+import io.swarmdns.cluster.health.PoolReport;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// This node's knowledge about steered names and ALIAS records.
+///
+/// @param aliases supplies empty if the node runs no jobs
+public record SteeringState(
+    NodeDrains drains,
+    Supplier<List<KnownPlan>> plans,
+    Supplier<PoolReport> pools,
+    Supplier<Optional<AliasJob>> aliases) {}

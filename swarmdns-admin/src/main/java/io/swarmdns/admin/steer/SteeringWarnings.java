@@ -1,0 +1,163 @@
+package io.swarmdns.admin.steer;
+
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.authority.settings.DrainSettings;
+import io.swarmdns.authority.settings.SteeringSettings;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.StatusWarning;
+import io.swarmdns.proto.TargetSpec;
+import io.swarmdns.zone.steer.AddressGuard;
+import io.swarmdns.zone.steer.ClientMatch;
+import io.swarmdns.zone.steer.CountryCodes;
+import io.swarmdns.zone.steer.Location;
+import io.swarmdns.zone.steer.Pool;
+import io.swarmdns.zone.steer.SteeringRule;
+import io.swarmdns.zone.steer.Target;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Finds the targets that are out of service, and the parts of pools and rules that have no effect.
+public record SteeringWarnings(AdminContext context) {
+  private static final int LISTED_MAX = 10;
+
+  /// Returns the warnings for `swarmctl status`.
+  public Stream<StatusWarning> all() {
+    var drains =
+        DrainSettings.all(context.clusterSettings()).stream()
+            .map(drain ->
+                warning(
+                        "drain",
+                        DrainSettings.describe(drain)
+                            + "; to end that, run: "
+                            + DrainSettings.undrainCommand(drain))
+                    .toBuilder()
+                    .setZone(drain.getZone())
+                    .build());
+    var seen = new HashSet<List<SteeringRule>>();
+    var rules =
+        context.steering().plans().get().stream()
+            .filter(known -> seen.add(known.plan().rules()))
+            .flatMap(
+                known -> ofRules(known.plan().rules()).map(text -> known.label() + ": " + text));
+    return Stream.of(
+            first("target-down", context.steering().pools().get().downTargets()),
+            first("target-forced", forced()),
+            first("rule-cannot-match", rules),
+            drains)
+        .flatMap(Function.identity());
+  }
+
+  private static Stream<StatusWarning> first(String code, Stream<String> texts) {
+    var all = texts.toList();
+    return Stream.concat(
+            all.stream().limit(LISTED_MAX),
+            Stream.of("there are " + (all.size() - LISTED_MAX) + " more warnings of this kind")
+                .filter(_ -> all.size() > LISTED_MAX))
+        .map(text -> warning(code, text));
+  }
+
+  private static StatusWarning warning(String code, String text) {
+    return StatusWarning.newBuilder().setCode(code).setText(text).build();
+  }
+
+  private Stream<String> forced() {
+    return new SteeringSettings(context.clusterSettings())
+        .all(SettingKey.Kind.POOL).stream()
+            .flatMap(pool ->
+                pool.getSteering().getPool().getTargetsList().stream()
+                    .filter(target -> target.getState() != TargetSpec.State.AUTO)
+                    .map(target ->
+                        "target %s of %s is forced %s; see swarmctl pool force --help"
+                            .formatted(
+                                target.getAddress(),
+                                SteeringSettings.describe(pool.getKey()),
+                                target.getState().name().toLowerCase(Locale.ROOT))));
+  }
+
+  /// Host names are resolved only when they are checked, so only refused addresses are found.
+  static List<String> of(Pool pool, AddressGuard guard) {
+    var warnings = new ArrayList<String>();
+    for (var target : pool.targets()) {
+      pool.checkOf(target)
+          .flatMap(it ->
+              new Target(it.host())
+                  .address()
+                  .flatMap(
+                      address -> guard.refusal(address, it.check().port(), it.check().reach())))
+          .ifPresent(reason ->
+              warnings.add(
+                  "pool " + pool.name() + " has a target that cannot be checked: " + reason));
+    }
+    if (pool.answersWithSets()
+        && pool.targets().stream()
+                .filter(target -> target.weight() > 0)
+                .map(target -> List.of(target.type(), target.weight()))
+                .distinct()
+                .count()
+            > pool.types().size()) {
+      warnings.add(
+          "pool "
+              + pool.name()
+              + " answers with all its targets, so the weights have no effect; set the mode to weighted or hashed");
+    }
+    return warnings;
+  }
+
+  Stream<String> ofRules(List<SteeringRule> rules) {
+    return rules.stream()
+        .flatMap(rule -> rule.match().leaves())
+        .flatMap(this::ofCondition)
+        .distinct();
+  }
+
+  private Stream<String> ofCondition(ClientMatch condition) {
+    var table = context.served().steering().ruleTables().locations();
+    return switch (condition) {
+      case ClientMatch.Countries(var codes) ->
+          codes.stream()
+              .filter(code -> CountryCodes.continent(code).isEmpty())
+              .map(code ->
+                  "country="
+                      + code
+                      + " matches no client, because that is not an ISO 3166-1 code"
+                      + (code.equals("UK") ? "; the United Kingdom is GB" : ""));
+      // A node without a database warns by itself.
+      case ClientMatch.Subdivisions(var codes) when table.locationCount() > 0 ->
+          codes.stream()
+              .filter(code -> table.locations().stream().noneMatch(place -> isIn(place, code)))
+              .map(code ->
+                  "subdivision="
+                      + code
+                      + " matches no client, because the geolocation database lacks that code; use a first-level ISO 3166-2 code, and a city database with such codes");
+      case ClientMatch.NodeRegions(var regions) ->
+          regions.stream()
+              .filter(region -> !mayHaveNode(region))
+              .map(region ->
+                  "region=" + region + " matches no query, because no node has that swarm.region");
+      default -> Stream.empty();
+    };
+  }
+
+  private static boolean isIn(Location place, String code) {
+    return !place.subdivision().isEmpty()
+        && code.endsWith(place.subdivision())
+        && (code.equals(place.subdivision())
+            || code.equals(place.country() + "-" + place.subdivision()));
+  }
+
+  private boolean mayHaveNode(String region) {
+    return region.equals(context.served().steering().region())
+        || context.clusterSettings().nodes().keySet().stream()
+            .filter(node -> !node.equals(context.node()))
+            .anyMatch(node ->
+                context
+                    .gossip()
+                    .apply(node)
+                    .map(state -> state.metadata().getRegion().equals(region))
+                    .orElse(true));
+  }
+}
