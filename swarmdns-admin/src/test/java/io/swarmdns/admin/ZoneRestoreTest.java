@@ -160,7 +160,8 @@ class ZoneRestoreTest {
                 OVERRIDE,
                 AUTOMATIC_PTR ->
                 true;
-            case HEALTHY, VARIANT_SIGNATURES -> false; // They need a health check and a signer.
+            // These need jobs or a large policy, and LifeCycleModelTest restores them.
+            case HEALTHY, VARIANT_SIGNATURES, PLAN_PARTS, NO_ADDRESSES, FIXED_FAMILY -> false;
           };
       assertEquals(
           isExpected,

@@ -109,7 +109,7 @@ public record SteeringWarnings(AdminContext context) {
 
   Stream<String> ofRules(List<SteeringRule> rules) {
     return rules.stream()
-        .flatMap(rule -> rule.match().leaves())
+        .flatMap(rule -> ClientMatch.leaves(rule.match()))
         .flatMap(this::ofCondition)
         .distinct();
   }

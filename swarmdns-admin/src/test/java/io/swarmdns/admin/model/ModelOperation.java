@@ -65,6 +65,7 @@ enum ModelOperation {
           PATCH_ALL,
           PATCH_ALL,
           PATCH_ALL,
+          CONVERT_TO_OVERLAY,
           TOGGLE_SIGNING,
           DRAW_GRANTS);
 

@@ -32,6 +32,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -164,7 +165,7 @@ final class AliasUpdateTest {
                 (AliasStep) found(Map.of(), "192.0.2.1", "192.0.2.2", "2001:db8::1"),
                 DomainName.parse("b.test."),
                 found(Map.of(), "192.0.2.3")));
-    update(steps::get, _ -> Verdict.UP);
+    update(name -> Objects.requireNonNull(steps.get(name)), _ -> Verdict.UP);
     var stored = SteeredRRset.at(zone, ORIGIN);
     assertEquals(
         List.of(RrType.A),
@@ -176,10 +177,10 @@ final class AliasUpdateTest {
     assertEquals(20, stored.getFirst().ttlSeconds());
     assertEquals(List.of("192.0.2.1", "192.0.2.2"), served());
     steps.put(a, new AliasStep.Failed("timed out"));
-    update(steps::get, _ -> Verdict.UP);
+    update(name -> Objects.requireNonNull(steps.get(name)), _ -> Verdict.UP);
     assertEquals(stored, SteeredRRset.at(zone, ORIGIN));
     steps.put(a, new AliasStep.Hidden(ZoneId.of(a)));
-    update(steps::get, _ -> Verdict.UP);
+    update(name -> Objects.requireNonNull(steps.get(name)), _ -> Verdict.UP);
     assertEquals(List.of("192.0.2.3"), served());
   }
 

@@ -148,6 +148,7 @@ final class HistoryModel {
       case VIEW -> all.views().contains(setting.getView());
       case PRIVATE_ZONE -> all.isPrivate(ZoneId.parse(name));
       case TSIG_KEY,
+          TARGET_DRAIN,
           GRANT,
           SECONDARY,
           PRIMARY_SOURCE,

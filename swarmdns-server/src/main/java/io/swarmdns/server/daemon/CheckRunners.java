@@ -30,6 +30,15 @@ final class CheckRunners {
   static CheckRunner create(
       Configuration configuration, PoolHealth node, Consumer<CheckRunner.Report> reports)
       throws IOException {
+    return new NettyCheckRunner(
+        guard(configuration, node::cluster),
+        trust(configuration),
+        node::resolve,
+        node::details,
+        reports);
+  }
+
+  static TrustStore trust(Configuration configuration) throws IOException {
     var caFile = configuration.health().caFile();
     if (caFile.isPresent()) {
       try {
@@ -38,12 +47,7 @@ final class CheckRunners {
         throw new IOException("cannot use health.ca-file: " + ExceptionText.of(e), e);
       }
     }
-    return new NettyCheckRunner(
-        guard(configuration, node::cluster),
-        TrustStore.of(caFile),
-        node::resolve,
-        node::details,
-        reports);
+    return TrustStore.of(caFile);
   }
 
   static AddressGuard guard(

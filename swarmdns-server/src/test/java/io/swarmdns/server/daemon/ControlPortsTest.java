@@ -13,7 +13,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,9 +47,7 @@ class ControlPortsTest {
   void aMissingCaFileIsReportedAtStartup() throws ConfigurationException {
     var configuration =
         Configuration.fromEnvironment(directory, Map.of("SWARMDNS_HEALTH_CA_FILE", "none.pem"));
-    var failure =
-        assertThrows(
-            IOException.class, () -> CheckRunners.create(configuration, Optional::empty, _ -> {}));
+    var failure = assertThrows(IOException.class, () -> CheckRunners.trust(configuration));
     assertTrue(String.valueOf(failure.getMessage()).startsWith("cannot use health.ca-file: "));
   }
 }

@@ -30,7 +30,7 @@ final class TargetState {
   Report record(ProbeResult result) {
     return switch (result) {
       case ProbeResult.Passed _ -> pass();
-      case ProbeResult.Failed(var reason) -> fail(reason);
+      case ProbeResult.Failed(var reason, _) -> fail(reason);
       case ProbeResult.Refused(var reason) -> new Report(assignment.id(), State.REFUSED, reason);
       case ProbeResult.Inconclusive(var reason) ->
           new Report(assignment.id(), State.UNKNOWN, reason);

@@ -123,12 +123,12 @@ public sealed interface ClientMatch {
 
   /// Returns the conditions that have no operands.
   @Internal
-  default Stream<ClientMatch> leaves() {
-    return switch (this) {
+  static Stream<ClientMatch> leaves(ClientMatch match) {
+    return switch (match) {
       case And and -> and.operands().stream().flatMap(ClientMatch::leaves);
       case Or or -> or.operands().stream().flatMap(ClientMatch::leaves);
-      case Not not -> not.operand().leaves();
-      default -> Stream.of(this);
+      case Not not -> leaves(not.operand());
+      default -> Stream.of(match);
     };
   }
 
