@@ -135,7 +135,7 @@ class SteeringView {
         each.reason,
         `${when(each.since_millis)} by ${each.author}`,
         each.until_millis > 0 ? `until ${new Date(Number(each.until_millis)).toLocaleString()}` : "until it is ended",
-        mayEdit() && button("End drain", () => undrain(each, this.reload), "bare", `End the drain of ${name}`),
+        mayEdit() && button("End drain", () => undrain(each, this.reload), "bare", `End drain of ${name}`),
       ];
     });
     return h(

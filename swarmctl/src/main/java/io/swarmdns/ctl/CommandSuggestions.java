@@ -47,8 +47,8 @@ final class CommandSuggestions {
       pool create: pool-add pool-new
       pool set: pool-update pool-edit pool-add-target pool-remove-target pool-weight
       pool force: pool-up pool-down pool-auto pool-state
-      pool drain: pool-disable pool-maintenance maintenance
-      pool undrain: pool-enable pool-resume
+      pool drain: pool-disable pool-maintenance maintenance drain
+      pool undrain: pool-enable pool-resume undrain
       pool show: pool-status pool-health
       pool delete: pool-remove
       steering: steer geo geoip geodns gslb failover

@@ -93,8 +93,7 @@ abstract class DrainCommand extends SwarmCommand {
           e.exitCode(),
           Stream.concat(
                   e.lines().stream(),
-                  Stream.of(
-                      "without a quorum, only drains with --this-node can be started or ended; run the command on each node"))
+                  Stream.of("without a quorum, run the command with --this-node on each node"))
               .toList());
     }
     session.printJson(json ->
@@ -126,7 +125,7 @@ abstract class DrainCommand extends SwarmCommand {
         names = "--reason",
         required = true,
         paramLabel = "TEXT",
-        description = "The reason, which status and the audit log show.")
+        description = "The reason, which swarmctl status shows.")
     private String reason = "";
 
     @Option(
@@ -135,6 +134,17 @@ abstract class DrainCommand extends SwarmCommand {
         converter = DurationConverter.class,
         description = "End the drain after this time, such as 30m. Default: never.")
     private @Nullable Duration duration;
+
+    @Option(
+        names = "--dry-run",
+        description = "Show the drains and their warnings, without changing anything.")
+    private boolean dryRun;
+
+    @Option(
+        names = "--strict",
+        description =
+            "Drain nothing if there is a warning, for example that a name would have no healthy target.")
+    private boolean strict;
 
     @Override
     TargetDrains send(CommandSession session, DrainTargetsRequest.Builder request)
@@ -145,7 +155,22 @@ abstract class DrainCommand extends SwarmCommand {
       request
           .setReason(reason)
           .setDurationSeconds(duration == null ? 0 : (int) duration.toSeconds());
-      var reply = session.cluster().callOnce(admin -> admin.drainTargets(request.build()));
+      var preview = request.clone().setDryRun(true).build();
+      var warnings =
+          strict
+              ? session.cluster().call(admin -> admin.drainTargets(preview)).getWarningsList()
+              : List.<String>of();
+      if (!warnings.isEmpty()) {
+        warnings.forEach(session::warn);
+        throw CommandFailure.refused("--strict treats warnings as errors; nothing was drained");
+      }
+      if (dryRun) {
+        session.print("dry run: nothing is drained");
+      }
+      var reply =
+          session
+              .cluster()
+              .callOnce(admin -> admin.drainTargets(dryRun ? preview : request.build()));
       if (!session.isJson()) {
         COLUMNS.printTable(session.terminal(), reply.getDrainsList());
       }
@@ -158,7 +183,7 @@ abstract class DrainCommand extends SwarmCommand {
       description = "Returns a drained pool or address to service.",
       footer = {
         "",
-        "Give the same --zone or --this-node as for the drain.",
+        "Give the same --zone or --this-node as for the drain. While the node has no leader, --this-node also ends the cluster's drain there.",
         "",
         "Example:",
         "  swarmctl pool undrain eu --wait live"

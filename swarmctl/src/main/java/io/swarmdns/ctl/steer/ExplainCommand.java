@@ -135,7 +135,10 @@ public final class ExplainCommand extends SwarmCommand {
     return result.hasAlias()
         ? columns
             .with("ALIAS TARGET", "alias_target", it -> it.getAlias().getTarget())
-            .with("ADDRESSES", "addresses", it -> List.copyOf(it.getAlias().getAddressesList()))
+            .with(
+                result.getOwner().isEmpty() ? "ADDRESSES" : "DEFAULT ANSWER",
+                "addresses",
+                it -> List.copyOf(it.getAlias().getAddressesList()))
             .with("LAST ERROR", "last_error", it -> Cells.orNull(it.getAlias().getError()))
             .with(
                 "FAILING SINCE",

@@ -8,6 +8,7 @@ import io.swarmdns.authority.settings.DrainSettings;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.SteeringSettings;
 import io.swarmdns.cluster.health.KnownPlan;
+import io.swarmdns.cluster.health.NodeDrains;
 import io.swarmdns.proto.DrainTargetsRequest;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -35,13 +36,15 @@ import java.util.stream.Stream;
 public record DrainHandler(AdminContext context) {
   private static final int REASON_LENGTH_MAX = 200;
 
-  /// The limits for the drains of one zone or of the cluster, and for those of all zones together.
+  /// The limits for the drains of one zone or of the cluster, and for the drains of all zones
+  /// together.
   private static final int DRAINS_MAX = 200;
 
   private static final int ZONE_DRAINS_MAX = 2_000;
+  private static final int WARNINGS_MAX = 5;
   private static final long LIVE_MILLIS = 10_000;
 
-  /// Draining a target again replaces the reason and the end.
+  /// Draining a target again replaces the reason, and can only extend the drain.
   public TargetDrains drain(Actor actor, DrainTargetsRequest request) throws InterruptedException {
     var zone = scope(actor, request);
     var template = template(actor, request).setZone(zone);
@@ -50,7 +53,6 @@ public record DrainHandler(AdminContext context) {
         .map(target -> subject(actor, target, template.clone(), reply))
         .distinct()
         .forEach(reply::addDrains);
-    var keys = reply.getDrainsList().stream().map(DrainSettings::key).collect(Collectors.toSet());
     change(
         actor,
         request,
@@ -58,11 +60,31 @@ public record DrainHandler(AdminContext context) {
             withinLimits(
                 zone,
                 Stream.concat(
-                        before.stream().filter(old -> !keys.contains(DrainSettings.key(old))),
+                        before.stream().filter(old -> !isReplaced(old, reply)),
                         reply.getDrainsList().stream())
                     .toList()));
-    lastResortWarning(actor, reply.getDrainsList()).ifPresent(reply::addWarnings);
+    addEffects(actor, reply);
     return finish(request, reply);
+  }
+
+  private static boolean isReplaced(TargetDrain old, TargetDrains.Builder reply) {
+    var next =
+        reply.getDrainsList().stream()
+            .filter(drain -> DrainSettings.key(drain).equals(DrainSettings.key(old)))
+            .findFirst();
+    if (next.isPresent() && !old.getLifted()) {
+      long until = next.get().getUntilMillis();
+      if (until != 0 && (old.getUntilMillis() == 0 || until < old.getUntilMillis())) {
+        throw Arguments.failedPrecondition(
+            DrainSettings.describe(old)
+                + ", and another drain must not end it early; to shorten it, first run: "
+                + DrainSettings.undrainCommand(old));
+      }
+      if (!old.getReason().equals(next.get().getReason())) {
+        reply.addWarnings("this drain replaces an earlier one: " + DrainSettings.describe(old));
+      }
+    }
+    return next.isPresent();
   }
 
   private TargetDrain.Builder template(Actor actor, DrainTargetsRequest request) {
@@ -108,7 +130,8 @@ public record DrainHandler(AdminContext context) {
   private TargetDrain subject(
       Actor actor, String text, TargetDrain.Builder drain, TargetDrains.Builder reply) {
     var ofPool = drain.clone().setPool(text.toLowerCase(Locale.ROOT)).build();
-    if (hasEffect(actor, ofPool)
+    // The pools of a LUA record are named by position, so their drains would not survive an edit.
+    if ((!ofPool.getPool().startsWith("lua-") && hasEffect(actor, ofPool))
         || new SteeringSettings(context.clusterSettings())
             .resolve(Kind.POOL, drain.getZone(), ofPool.getPool())
             .isPresent()) {
@@ -120,7 +143,7 @@ public record DrainHandler(AdminContext context) {
         throw Arguments.notFound(
             "there is no pool or target "
                 + text
-                + "; see swarmctl pool list, and add --zone ZONE for a zone's own pool");
+                + "; see swarmctl pool list, and add --zone ZONE for a zone's own pool. The targets of LUA records are drained by address");
       }
       reply.addWarnings(
           "this node knows no pool or LUA record with the target "
@@ -143,36 +166,35 @@ public record DrainHandler(AdminContext context) {
   }
 
   private static boolean affects(Drains drains, KnownPlan known) {
-    return known.plan().pools().stream()
-        .anyMatch(pool -> affects(drains, pool, List.of(known.zone().toString())));
+    return known.plan().pools().stream().anyMatch(pool -> affects(drains, pool, known.zones()));
   }
 
   private static boolean affects(Drains drains, Pool pool, List<String> zones) {
     return pool.targets().stream().anyMatch(target -> drains.covers(pool, target, zones));
   }
 
-  private Optional<String> lastResortWarning(Actor actor, List<TargetDrain> started) {
-    var own = DrainSettings.index(started);
-    var all =
-        DrainSettings.index(
-            Stream.concat(context.steering().drains().all().stream(), started.stream()).toList());
-    return plans(actor)
-        .filter(known ->
-            affects(own, known)
-                && known.plan().rules().stream()
-                    .anyMatch(rule ->
-                        rule.pools().stream()
-                            .map(known.plan()::pool)
-                            .allMatch(pool ->
-                                pool.serving(_ -> true).stream()
-                                    .allMatch(target ->
-                                        all.covers(
-                                            pool, target, List.of(known.zone().toString()))))))
-        .findFirst()
-        .map(known ->
-            "drained targets are still served where a rule has no others, as at "
-                + known.label()
-                + "; add a standby pool with a steering policy");
+  private void addEffects(Actor actor, TargetDrains.Builder reply) {
+    var started = DrainSettings.index(reply.getDrainsList());
+    var effects =
+        new DrainEffects(
+            context,
+            Stream.concat(
+                    context.steering().drains().all().stream()
+                        .filter(drain -> isVisible(actor, drain)),
+                    reply.getDrainsList().stream())
+                .toList());
+    plans(actor)
+        .flatMap(known ->
+            Stream.concat(
+                effects.lastResort(known).filter(_ -> affects(started, known)).stream(),
+                effects.bypass(known).stream()))
+        .distinct()
+        .limit(WARNINGS_MAX)
+        .forEach(reply::addWarnings);
+  }
+
+  static boolean isVisible(Actor actor, TargetDrain drain) {
+    return drain.getZone().isEmpty() || actor.scope().allows(ZoneId.parse(drain.getZone()));
   }
 
   private static List<TargetDrain> withinLimits(String zone, List<TargetDrain> all) {
@@ -198,23 +220,50 @@ public record DrainHandler(AdminContext context) {
         request,
         before -> {
           reply.clear();
+          // Without a leader, a drain of the cluster must not keep the only healthy site out of
+          // service.
+          var liftable =
+              request.getThisNode() && context.rootGroup().reachableLeader().isEmpty()
+                  ? context.steering().drains().all()
+                  : List.<TargetDrain>of();
           request
               .getTargetsList()
               .forEach(text ->
-                  before.stream()
+                  Stream.concat(
+                          before.stream().filter(drain -> !drain.getLifted()), liftable.stream())
                       .filter(drain -> drain.getZone().equals(zone) && hasName(drain, text))
                       .findFirst()
                       .ifPresentOrElse(
                           reply::addDrains,
                           () -> reply.addWarnings(notDrained(actor, text, zone))));
-          return before.stream().filter(drain -> !reply.getDrainsList().contains(drain)).toList();
+          return Stream.concat(
+                  before.stream().filter(drain -> !reply.getDrainsList().contains(drain)),
+                  reply.getDrainsList().stream()
+                      .filter(drain -> !before.contains(drain))
+                      .map(drain ->
+                          drain.toBuilder().setNode(context.node()).setLifted(true).build()))
+              .toList();
         });
     request.getTargetsList().stream()
         .flatMap(text -> related(actor, text))
         .filter(drain -> !reply.getDrainsList().contains(drain))
         .distinct()
         .forEach(drain -> reply.addWarnings(stillDrained(drain)));
+    context.clusterSettings().nodes().keySet().stream()
+        .filter(this::hasOwnDrains)
+        .forEach(node ->
+            reply.addWarnings(
+                "node "
+                    + node
+                    + " has drains of its own, which only --this-node ends there; see swarmctl status"));
     return finish(request, reply);
+  }
+
+  private boolean hasOwnDrains(String node) {
+    return !node.equals(context.node())
+        && context.gossip().apply(node).stream()
+            .flatMap(state -> state.metadata().getTroublesList().stream())
+            .anyMatch(warning -> warning.getCode().equals(NodeDrains.WARNING_KIND));
   }
 
   private String notDrained(Actor actor, String text, String zone) {
@@ -229,7 +278,7 @@ public record DrainHandler(AdminContext context) {
             text,
             TargetDrain.newBuilder().setZone(zone),
             TargetDrains.newBuilder()); // Rejects a mistyped name.
-    return text + " was not drained";
+    return text + " had no such drain";
   }
 
   private static String stillDrained(TargetDrain drain) {
@@ -251,8 +300,7 @@ public record DrainHandler(AdminContext context) {
     return context.steering().drains().all().stream()
         .filter(drain ->
             (hasName(drain, text) || names.contains(DrainSettings.name(drain)))
-                && (drain.getZone().isEmpty()
-                    || actor.scope().allows(ZoneId.parse(drain.getZone()))));
+                && isVisible(actor, drain));
   }
 
   private static boolean hasName(TargetDrain drain, String text) {
@@ -269,7 +317,15 @@ public record DrainHandler(AdminContext context) {
       Actor actor, DrainTargetsRequest request, UnaryOperator<List<TargetDrain>> change)
       throws InterruptedException {
     try {
-      if (request.getThisNode()) {
+      if (request.getDryRun()) {
+        var _ =
+            change.apply(
+                request.getThisNode()
+                    ? context.steering().drains().all().stream()
+                        .filter(drain -> !drain.getNode().isEmpty())
+                        .toList()
+                    : DrainSettings.all(context.clusterSettings()));
+      } else if (request.getThisNode()) {
         context.steering().drains().changeLocal(change);
       } else {
         context.changeIfNeeded(actor, now -> difference(now, change.apply(DrainSettings.all(now))));

@@ -3,6 +3,7 @@ package io.swarmdns.admin.steer;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.authority.settings.DrainSettings;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.SourcePlans;
@@ -44,6 +45,7 @@ final class SteeringChange {
   private final Actor actor;
   private final SteeringSettings before;
   private final SteeringUsesHandler uses;
+  private final DrainEffects drains;
   private final Set<SettingKey> keys = new HashSet<>();
   private final SettingsChange.Builder change = SettingsChange.newBuilder();
   private final ApplySteeringReply.Builder reply = ApplySteeringReply.newBuilder();
@@ -53,6 +55,12 @@ final class SteeringChange {
       Actor actor, Settings now, SteeringUsesHandler uses, ApplySteeringRequest request) {
     this.actor = actor;
     this.uses = uses;
+    drains =
+        new DrainEffects(
+            uses.context(),
+            DrainSettings.all(now).stream()
+                .filter(drain -> DrainHandler.isVisible(actor, drain))
+                .toList());
     before = new SteeringSettings(now);
     var reach = actor.scope().all() ? Reach.ANY : Reach.PUBLIC_ONLY;
     request.getPoolsList().forEach(pool -> add(pool, reach));
@@ -90,6 +98,14 @@ final class SteeringChange {
       uses.context().requireLevel(FeatureLevel.DRAINS);
     }
     reply.addAllWarnings(SteeringWarnings.of(pool, uses.context().checkGuard()));
+    var known =
+        before.get(key).stream()
+            .flatMap(old -> before.pool(old).targets().stream())
+            .map(Target::host)
+            .toList();
+    drains
+        .bypass(pool.ownedBy(SteeringSettings.zone(key)), List.of(), host -> !known.contains(host))
+        .ifPresent(reply::addWarnings);
     add(key, value.build());
   }
 

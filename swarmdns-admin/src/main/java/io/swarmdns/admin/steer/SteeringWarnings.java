@@ -32,6 +32,10 @@ public record SteeringWarnings(AdminContext context) {
                 warning(
                         "drain",
                         DrainSettings.describe(drain)
+                            + (drain.getUntilMillis() > 0
+                                    && drain.getUntilMillis() < context.clock().millis()
+                                ? ", which is overdue without a leader"
+                                : "")
                             + "; to end that, run: "
                             + DrainSettings.undrainCommand(drain))
                     .toBuilder()
@@ -43,7 +47,14 @@ public record SteeringWarnings(AdminContext context) {
             .filter(known -> seen.add(known.plan().rules()))
             .flatMap(
                 known -> ofRules(known.plan().rules()).map(text -> known.label() + ": " + text));
+    var effects = new DrainEffects(context, context.steering().drains().all());
+    var plans = context.steering().plans().get();
     return Stream.of(
+            first(
+                "no-healthy-target",
+                plans.stream().flatMap(known -> effects.lastResort(known).stream())),
+            first(
+                "drain-bypassed", plans.stream().flatMap(known -> effects.bypass(known).stream())),
             first("target-down", context.steering().pools().get().downTargets()),
             first("target-forced", forced()),
             first("rule-cannot-match", rules),
@@ -52,7 +63,7 @@ public record SteeringWarnings(AdminContext context) {
   }
 
   private static Stream<StatusWarning> first(String code, Stream<String> texts) {
-    var all = texts.toList();
+    var all = texts.distinct().sorted().toList();
     return Stream.concat(
             all.stream().limit(LISTED_MAX),
             Stream.of("there are " + (all.size() - LISTED_MAX) + " more warnings of this kind")

@@ -62,9 +62,10 @@ public final class DrainSettings {
   }
 
   public static String describe(TargetDrain drain) {
-    return "%s was drained by %s at %s%s (%s)"
+    return "%s was drained%s by %s at %s%s (%s)"
         .formatted(
             subject(drain),
+            drain.getNode().isEmpty() ? "" : " only at node " + drain.getNode(),
             drain.getAuthor(),
             time(drain.getSinceMillis()),
             drain.getUntilMillis() == 0 ? "" : " until " + time(drain.getUntilMillis()),

@@ -1,6 +1,8 @@
 package io.swarmdns.cluster.health;
 
+import io.swarmdns.zone.steer.Drains;
 import io.swarmdns.zone.steer.Pool;
+import io.swarmdns.zone.steer.Target;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +18,21 @@ import java.util.Set;
 public record KnownPool(String label, Pool pool, boolean isHidden) {
   public KnownPool(String label, Pool pool) {
     this(label, pool, false);
+  }
+
+  KnownPool withDrains(Drains drains) {
+    var targets =
+        pool.targets().stream()
+            .map(target ->
+                drains.covers(pool, target, List.of())
+                    ? new Target(target.host(), target.weight(), Target.State.DOWN)
+                    : target)
+            .toList();
+    return new KnownPool(
+        label,
+        new Pool(pool.name(), targets, pool.check(), pool.minimum(), pool.mode())
+            .with(pool.details()),
+        isHidden);
   }
 
   private record Member(String label, String host) {}

@@ -28,9 +28,11 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The drains that this node's answers follow: those in the settings, and those of this node alone,
-/// which a file keeps across restarts. Thread-safe.
+/// The drains that this node's answers follow: the cluster's drains, and the node's own, which a
+/// file keeps across restarts. Thread-safe.
 public final class NodeDrains implements MetricSource {
+  public static final String WARNING_KIND = "node-drains";
+
   private static final Logger LOG = LoggerFactory.getLogger(NodeDrains.class);
 
   private final Path file;
@@ -74,7 +76,12 @@ public final class NodeDrains implements MetricSource {
 
   private synchronized void publish() {
     var before = all;
-    all = Stream.concat(DrainSettings.all(settings).stream(), local.stream()).toList();
+    var lifted = lifted();
+    all =
+        Stream.concat(
+                DrainSettings.all(settings).stream().filter(drain -> !lifted.contains(drain)),
+                local.stream().filter(drain -> !drain.getLifted()))
+            .toList();
     answers.setDrains(DrainSettings.index(all));
     var remaining = all.stream().map(DrainSettings::key).collect(Collectors.toSet());
     all.stream()
@@ -85,6 +92,20 @@ public final class NodeDrains implements MetricSource {
         .forEach(drain -> LOG.info("{} is no longer drained", DrainSettings.subject(drain)));
   }
 
+  /// Returns the cluster's drains that were ended at this node while it had no leader.
+  private List<TargetDrain> lifted() {
+    var shared = DrainSettings.all(settings);
+    return local.stream()
+        .filter(TargetDrain::getLifted)
+        .map(NodeDrains::original)
+        .filter(shared::contains)
+        .toList();
+  }
+
+  private static TargetDrain original(TargetDrain lifted) {
+    return lifted.toBuilder().clearNode().clearLifted().build();
+  }
+
   public List<TargetDrain> all() {
     return all;
   }
@@ -92,7 +113,11 @@ public final class NodeDrains implements MetricSource {
   /// Changes the drains of this node alone. Blocks until they are on disk.
   public void changeLocal(UnaryOperator<List<TargetDrain>> change) throws IOException {
     synchronized (fileLock) {
-      var next = change.apply(local);
+      var next =
+          change.apply(
+              local.stream()
+                  .filter(drain -> !drain.getLifted() || lifted().contains(original(drain)))
+                  .toList());
       PrivateFiles.write(
           file, TextFormat.printer().printToString(TargetDrains.newBuilder().addAllDrains(next)));
       local = next;
@@ -100,21 +125,31 @@ public final class NodeDrains implements MetricSource {
     publish();
   }
 
-  /// Other nodes learn of this node's own drains only through this warning.
-  public Optional<NodeWarning> warning() {
-    var own = local;
-    return own.stream()
-        .findFirst()
-        .map(first ->
-            new NodeWarning(
-                "node-drains",
-                "only at this node, "
-                    + DrainSettings.describe(first)
-                    + own.stream()
-                        .skip(1)
-                        .map(drain -> ", as was " + DrainSettings.subject(drain))
-                        .collect(Collectors.joining()),
-                "To end it, run there: " + DrainSettings.undrainCommand(first)));
+  /// Other nodes learn of this node's own drains only through these warnings.
+  public List<NodeWarning> warnings() {
+    var own = local.stream().filter(drain -> !drain.getLifted()).toList();
+    var ofOwn =
+        own.stream()
+            .limit(1)
+            .map(first ->
+                new NodeWarning(
+                    WARNING_KIND,
+                    DrainSettings.describe(first)
+                        + own.stream()
+                            .skip(1)
+                            .map(drain -> ", as was " + DrainSettings.subject(drain))
+                            .collect(Collectors.joining()),
+                    "To end it, run there: " + DrainSettings.undrainCommand(first)));
+    var ofLifted =
+        lifted().stream()
+            .limit(1)
+            .map(first ->
+                new NodeWarning(
+                    "lifted-drains",
+                    "this node ignores the cluster's drain of " + DrainSettings.subject(first),
+                    "Repeat the drain, or end it everywhere with: "
+                        + DrainSettings.undrainCommand(first)));
+    return Stream.concat(ofOwn, ofLifted).toList();
   }
 
   /// The metrics are public, so they do not name the targets of private zones and views.

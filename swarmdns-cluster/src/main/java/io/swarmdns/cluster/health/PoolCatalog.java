@@ -2,6 +2,7 @@ package io.swarmdns.cluster.health;
 
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.SteeringSettings;
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.PlanCodec;
 import io.swarmdns.zone.steer.Pool;
@@ -123,7 +124,13 @@ final class PoolCatalog {
     notes.forEach((owner, type, note) -> {
       if (NoteKind.PLAN.has(type)) {
         plans.computeIfAbsent(
-            note, _ -> new KnownPlan(zone, owner, PlanCodec.decode(note.records().getFirst())));
+            note,
+            _ ->
+                new KnownPlan(
+                    zone,
+                    notes.at(zone.origin()).containsKey(NoteKind.OVERLAY.on(RrType.SOA)),
+                    owner,
+                    PlanCodec.decode(note.records().getFirst())));
       }
     });
     var pools =

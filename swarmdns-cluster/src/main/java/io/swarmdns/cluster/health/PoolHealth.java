@@ -8,6 +8,7 @@ import io.swarmdns.authority.health.HealthView;
 import io.swarmdns.authority.health.Verdict;
 import io.swarmdns.authority.health.VerdictFile;
 import io.swarmdns.authority.health.VerdictFile.SavedVerdict;
+import io.swarmdns.authority.settings.DrainSettings;
 import io.swarmdns.authority.settings.SteeringSettings;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.system.SharedTimer;
@@ -207,8 +208,12 @@ public final class PoolHealth implements AutoCloseable {
     return service;
   }
 
+  /// Reports drained targets as forced down, so that planned work causes no alerts.
   public PoolReport report() {
-    return PoolReport.of(pools, tracker::status);
+    var drained = DrainSettings.index(drains.all());
+    return PoolReport.of(
+        drained.isEmpty() ? pools : pools.stream().map(each -> each.withDrains(drained)).toList(),
+        tracker::status);
   }
 
   private void serve(Map<Long, SavedVerdict> verdicts) {

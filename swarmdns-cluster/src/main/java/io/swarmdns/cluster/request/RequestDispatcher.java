@@ -7,10 +7,13 @@ import io.swarmdns.system.RateLimitedLogger;
 import io.swarmdns.transport.core.DeferredQuery;
 import io.swarmdns.transport.core.Relay;
 import io.swarmdns.zone.answer.Batch.Transport;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +23,8 @@ import org.slf4j.LoggerFactory;
 public final class RequestDispatcher implements Relay {
   /// The maximum number of concurrent requests. A transfer uses a few hundred kilobytes of memory.
   private static final int CONCURRENT_MAX = 400;
+
+  private static final Duration HOLD_MAX = Duration.ofSeconds(20);
 
   private static final RateLimitedLogger LOG =
       new RateLimitedLogger(LoggerFactory.getLogger(RequestDispatcher.class));
@@ -32,6 +37,8 @@ public final class RequestDispatcher implements Relay {
       new ConcurrentHashMap<>();
 
   private volatile @Nullable Handlers handlers;
+  private final CountDownLatch opened = new CountDownLatch(1);
+  private volatile long holdUntilNanos = System.nanoTime();
 
   /// The handlers for requests.
   ///
@@ -47,6 +54,13 @@ public final class RequestDispatcher implements Relay {
   /// Starts accepting requests.
   public void open(Handlers now) {
     handlers = now;
+    opened.countDown();
+  }
+
+  /// Makes requests wait some seconds for [#open]. A starting node already serves new serials, and
+  /// after a refused transfer, a secondary server waits for the SOA RETRY time.
+  public void holdRequests() {
+    holdUntilNanos = System.nanoTime() + HOLD_MAX.toNanos();
   }
 
   @Override
@@ -66,13 +80,13 @@ public final class RequestDispatcher implements Relay {
 
   @Override
   public boolean acceptsRequests() {
-    return handlers != null;
+    return handlers != null || holdUntilNanos - System.nanoTime() > 0;
   }
 
   @Override
   public void handleRequest(DeferredQuery exchange) {
     var now = handlers;
-    if (now == null || !permits.tryAcquire()) {
+    if (!permits.tryAcquire()) {
       if (now != null) {
         now.local().metrics().countOverloaded();
       }
@@ -83,21 +97,27 @@ public final class RequestDispatcher implements Relay {
         .name("request")
         .start(() -> {
           try {
-            dispatch(now, exchange);
+            dispatch(exchange);
           } finally {
             permits.release();
           }
         });
   }
 
-  private void dispatch(Handlers handlers, DeferredQuery exchange) {
+  private void dispatch(DeferredQuery exchange) {
     try {
+      var now =
+          opened.await(holdUntilNanos - System.nanoTime(), TimeUnit.NANOSECONDS) ? handlers : null;
+      if (now == null) {
+        exchange.failed();
+        return;
+      }
       var message = new ClientMessage(exchange.query(), exchange.client());
       if (exchange.client().transport() == Transport.UDP) {
         var only = new SingleMessageSink();
-        complete(exchange, dispatchDatagram(handlers, message, only), only);
+        complete(exchange, dispatchDatagram(now, message, only), only);
       } else {
-        complete(exchange, dispatch(handlers, message, exchange::send), null);
+        complete(exchange, dispatch(now, message, exchange::send), null);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

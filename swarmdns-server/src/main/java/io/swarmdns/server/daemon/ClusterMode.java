@@ -52,6 +52,7 @@ final class ClusterMode implements NodeMode {
   /// because all nodes of the cluster might be starting at the same time.
   @Override
   public void start() throws IOException {
+    context.prepareFor(node);
     boolean early = node.serveDuringRestore();
     if (early) {
       startAnswering();

@@ -94,7 +94,6 @@ final class ClusterTasks {
     this.file = file;
     this.loadListener = loadListener;
     this.pools = pools;
-    pools.drains().follow(node.state());
     this.servers = servers;
   }
 

@@ -112,7 +112,7 @@ final class HealthMonitor implements AutoCloseable {
     view()
         .flatMap(cluster -> signatures.checkReleased(cluster::wasTransferred))
         .ifPresent(all::add);
-    context.pools().drains().warning().ifPresent(all::add);
+    all.addAll(context.pools().drains().warnings());
     all.addAll(context.pools().report().warnings());
     tasks
         .flatMap(each -> NodeWarnings.ofAliases(each.servers().aliasFailures()))

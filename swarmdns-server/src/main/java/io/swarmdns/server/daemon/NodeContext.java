@@ -41,6 +41,12 @@ record NodeContext(
     return DiskReserve.of(configuration.cluster().freeBytesMin()).bytesOn(files.dataDirectory());
   }
 
+  /// Call this before the cluster node is opened, because queries may arrive from then on.
+  void prepareFor(ClusterNode member) {
+    queries.expectHandlers();
+    pools.drains().follow(member.state());
+  }
+
   /// @param member the cluster node, already opened
   ClusterTasks tasks(ClusterNode member) {
     return new ClusterTasks(

@@ -44,6 +44,7 @@ final class QueryServer implements AutoCloseable {
   private final Responders responders;
   private final TopQueries topQueries;
   private Configuration configuration;
+  private boolean expectsHandlers;
   private final RequestMetrics requestCounts = new RequestMetrics();
   private final CompletableFuture<@Nullable Void> started = new CompletableFuture<>();
   private volatile @Nullable Frontends frontends;
@@ -107,6 +108,9 @@ final class QueryServer implements AutoCloseable {
     queryLog.apply(configuration.queryLog());
     var options = new NodeOptions(configuration).frontends();
     var dispatcher = new RequestDispatcher(relay);
+    if (expectsHandlers) {
+      dispatcher.holdRequests();
+    }
     frontends = Frontends.start(options, responders, dispatcher, QueryServer::exitOnLoopFailure);
     requests = dispatcher;
     var ready = handlers;
@@ -119,6 +123,11 @@ final class QueryServer implements AutoCloseable {
   /// Returns a stage that completes when the sockets are open.
   CompletionStage<?> started() {
     return started;
+  }
+
+  /// Announces [#setHandlers], so that requests after [#start] wait for it.
+  synchronized void expectHandlers() {
+    expectsHandlers = true;
   }
 
   /// Installs the handlers for AXFR, IXFR, NOTIFY, UPDATE and TSIG-signed queries.

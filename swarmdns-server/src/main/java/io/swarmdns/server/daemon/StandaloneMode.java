@@ -132,6 +132,7 @@ final class StandaloneMode implements NodeMode {
             () -> {});
     node.state().setZoneFiles(new GroupContents.ZoneFiles(node.name(), directory::hasRead));
     node.state().setZoneFileInventory(directory::inventory);
+    context.prepareFor(node);
     var newTasks = context.tasks(node);
     try {
       node.open();

@@ -99,7 +99,7 @@ final class PowerDnsZonesIT {
     api.expect(204, patch(zone, rrset("EXTEND", zone, "NS", "ns.example.net.")));
     assertEquals(Optional.of(List.of("ns.example.net.")), node.query(zone, Type.NS));
     api.expect(204, patch(zone, rrset("PRUNE", zone, "NS", "NS.example.net.")));
-    assertEquals(Optional.of(List.of(PLACEHOLDER)), node.query(zone, Type.NS));
+    assertEquals(Optional.of(List.of()), node.query(zone, Type.NS));
   }
 
   @Test

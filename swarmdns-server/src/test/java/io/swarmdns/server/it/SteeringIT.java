@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -197,6 +198,7 @@ class SteeringIT {
     assertContains(run("status"), "of pool web has been down since", "connection refused");
     assertContains(run("explain www.health.example"), "connection refused");
     assertContains(run("pool show web"), "BECAME");
+    assertRefused("pool drain spare --reason x --strict", "answers with targets that are down");
     assertContains(run("pool show web -o json"), "\"node\":\"n1\",\"state\":\"down\"");
     assertContains(run("pool set web --no-check --timeout 60s"), "use --check-timeout");
   }
@@ -403,6 +405,15 @@ class SteeringIT {
     assertRefused("pool drain mian --reason typo", "no pool or target mian");
     assertRefused("pool undrain 192.0.2.53", "--this-node");
     run("pool undrain 192.0.2.53 --this-node");
+    assertRefused("pool drain main --reason power --for 1s", "must not end it early");
+    assertRefused("pool drain standby --reason too --strict", "no healthy target is in service");
+    assertRefused(
+        "apply --yes --strict "
+            + Files.writeString(
+                directory.resolve("new.yaml"),
+                "pools: [{name: renamed, targets: [{address: 192.0.2.52}]}]"),
+        "although pool main is drained");
+    run("pool undrain main");
     run("pool drain main --reason power --for 1s");
     awaitAnswer(www, "192.0.2.52");
     run(
@@ -522,5 +533,30 @@ class SteeringIT {
   private static String routed(String label, String policy, int host) {
     return "{'Name': '%sr.test.', 'Type': 'A', 'TTL': 30, %s, 'SetIdentifier': '%d', 'ResourceRecords': [{'Value': '192.0.2.%<d'}]}"
         .formatted(label, policy, host);
+  }
+
+  @Test
+  void withoutAQuorumANodeStartsAndEndsDrainsAlone() throws Exception {
+    try (var nodes = new TestCluster().inProcess()) {
+      var first = nodes.found("n1");
+      var second = nodes.join(first, "n2");
+      nodes.awaitReady(List.of(first, second));
+      for (var command :
+          List.of(
+              "pool create p --target 192.0.2.1,192.0.2.2",
+              "zone create q.test --ns ns.test",
+              "record set q.test www POOL p",
+              "pool drain 192.0.2.1 --reason planned --wait live")) {
+        first.ctl(command.split(" ", -1)).mustSucceed();
+      }
+      assertTrue(second.answers("www.q.test.", "192.0.2.2"));
+      assertRefused(second.ctl("pool", "undrain", "192.0.2.1", "--this-node"), "still drained");
+      first.stop(); // Of two nodes, only the first one votes.
+      second.ctl("pool", "drain", "192.0.2.2", "--reason", "broken", "--this-node").mustSucceed();
+      nodes.await(
+          "the node knows no leader",
+          () -> second.ctl("pool", "undrain", "192.0.2.1", "--this-node").code() == 0);
+      assertEquals(Optional.of(List.of("192.0.2.1")), second.query("www.q.test.", Type.A));
+    }
   }
 }

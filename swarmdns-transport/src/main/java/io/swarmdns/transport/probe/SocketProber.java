@@ -69,8 +69,7 @@ final class SocketProber implements Prober {
   public CompletableFuture<ProbeResult> probe(
       HealthCheck check, String target, InetSocketAddress address) {
     var host = ProbeHost.of(check, target);
-    // BoringSSL is faster, but accepts neither Ed25519 and P-521 certificates nor DHE cipher
-    // suites.
+    // BoringSSL is faster, but rejects Ed25519 and P-521 certificates, and DHE.
     return Prober.continued(
         attempt(check, host, address, SslContext::defaultClientProvider),
         result ->
@@ -158,7 +157,10 @@ final class SocketProber implements Prober {
 
   private static ProbeResult localFailure(Throwable cause) {
     return new ProbeResult.Inconclusive(
-        "this node cannot run the check: " + ExceptionText.of(cause));
+        "this node cannot run the check: "
+            + (cause instanceof NoRouteToHostException
+                ? "it has no route to the address"
+                : ExceptionText.of(cause)));
   }
 
   private void exchange(

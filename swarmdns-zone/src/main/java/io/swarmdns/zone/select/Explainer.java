@@ -51,13 +51,15 @@ public final class Explainer {
   private String poolReason(int index, int count) {
     var pool = pools[index].pool;
     long weighted = Arrays.stream(pools[index].weights).filter(weight -> weight > 0).count();
+    long drained = weighted - count(index, State.DOWN);
     int counted = count(index, State.PENDING);
     String state =
         count
             + " of "
             + weighted
             + " targets healthy"
-            + (counted > count ? " and " + (counted - count) + " without a result" : "");
+            + (counted > count ? " and " + (counted - count) + " without a result" : "")
+            + (drained > 0 ? ", not counting " + drained + " drained or forced down" : "");
     String shortfall = state + ", below the minimum of " + pool.minimum();
     if (index != selector.poolIndex()) {
       return counted < pool.minimum() ? shortfall : state + ", but an earlier pool answers";

@@ -31,7 +31,7 @@ public enum NoteRule {
       // A rename sets a source record like any other record.
       case SOURCE -> EnumSet.of(IN_ZONE_FILE, ROLLED_BACK, RESTORED, INHERITED);
       case RESTRICTED -> EnumSet.of(IN_ZONE_FILE, RENAMED, ROLLED_BACK, RESTORED, INHERITED);
-      // Every edit and every zone file sets this mark anew.
+      // Every edit and every zone file sets this mark again.
       case FIXED_FAMILY -> EnumSet.of(RESTORED, INHERITED);
       case PLAN, HEALTHY, NO_ADDRESSES -> EnumSet.of(INHERITED);
       case VARIANT_SIGNATURES, PLAN_PARTS -> Set.of();
