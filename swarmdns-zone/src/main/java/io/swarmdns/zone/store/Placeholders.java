@@ -75,7 +75,18 @@ public final class Placeholders {
 
   /// Returns whether the zone has a placeholder record. The caller must keep the version alive.
   public static boolean existIn(ZoneVersion zone) {
-    return lacksNameServers(zone) || startsWith(zone, RrType.SOA, WIRE) || isSuspended(zone);
+    // A transferred RRset can have the placeholder beside other records.
+    long servers = OwnerNode.rrset(zone.apex(), RrType.NS);
+    boolean[] found = {false};
+    if (servers != 0) {
+      new NodeReader(zone.origin())
+          .read(
+              zone.apex(),
+              servers,
+              (_, _, data, length) ->
+                  found[0] |= Arrays.equals(data, 0, length, WIRE, 0, WIRE.length));
+    }
+    return found[0] || startsWith(zone, RrType.SOA, WIRE) || isSuspended(zone);
   }
 
   /// Returns whether an RRset consists only of the placeholder NS record.
