@@ -79,6 +79,12 @@
       <artifactId>swarmdns-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The model test exports and applies files with swarmctl. -->
+    <dependency>
+      <groupId>io.swarmdns</groupId>
+      <artifactId>swarmctl</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>

@@ -1,9 +1,5 @@
 # A cert-manager issuer for apps.example.org and *.apps.example.org. Its key can change only one TXT RRset.
-# With SwarmDNS installed as the release swarmdns in the namespace dns, prepare the key as follows:
-#
-#   secret=$(swarmctl key create cert-manager | sed -n 's/.*secret "\(.*\)".*/\1/p')
-#   swarmctl grant update example.org --key cert-manager --name _acme-challenge.apps --type TXT
-#   kubectl -n cert-manager create secret generic swarmdns-tsig --from-literal=secret="$secret"
+# Install SwarmDNS with the values in swarmdns.yaml, as the release swarmdns in the namespace dns.
 apiVersion: cert-manager.io/v1
 kind: ClusterIssuer
 metadata:
@@ -20,4 +16,4 @@ spec:
             nameserver: swarmdns.dns.svc:53
             tsigKeyName: cert-manager
             tsigAlgorithm: HMACSHA256
-            tsigSecretSecretRef: {name: swarmdns-tsig, key: secret}
+            tsigSecretSecretRef: {name: swarmdns-tsig-cert-manager, key: secret}

@@ -1,10 +1,5 @@
 # Values for the Helm chart of external-dns. Its key can change only names below apps.example.org.
-# With SwarmDNS installed as the release swarmdns in the namespace dns, prepare the key as follows:
-#
-#   secret=$(swarmctl key create external-dns | sed -n 's/.*secret "\(.*\)".*/\1/p')
-#   swarmctl grant update example.org --key external-dns --below apps --type A --type AAAA --type CNAME --type TXT
-#   swarmctl grant transfer example.org --key external-dns
-#   kubectl -n external-dns create secret generic swarmdns-tsig --from-literal=secret="$secret"
+# Install SwarmDNS with the values in swarmdns.yaml, as the release swarmdns in the namespace dns.
 provider:
   name: rfc2136
 policy: sync
@@ -22,4 +17,4 @@ extraArgs:
 env:
   - name: EXTERNAL_DNS_RFC2136_TSIG_SECRET
     valueFrom:
-      secretKeyRef: {name: swarmdns-tsig, key: secret}
+      secretKeyRef: {name: swarmdns-tsig-external-dns, key: secret}

@@ -113,6 +113,18 @@ shutdownDelaySeconds: 15
 # More keys of swarmdns.yaml, such as {log: {format: json}}. A change restarts the pods one at a time.
 config: {}
 
+# Keys, views, grants and other settings, in the format of docs/gitops.md. Pod 0 applies each change.
+settings: {}
+# Whether to delete the undeclared objects of the kinds that settings lists.
+pruneSettings: false
+# Zone files by zone name, such as example.org or example.org..office. They are applied with the settings.
+zoneFiles: {}
+# A Secret with the files that settings names in secret-file.
+settingsSecret: ""
+# TSIG secrets to generate, as FILE: NAMESPACE. Each is also stored in that namespace, as the Secret swarmdns-tsig-FILE.
+# With Argo CD or helm template, use settingsSecret instead, because each rendering would generate new secrets.
+generatedSecrets: {}
+
 # The DNS domain of the Kubernetes cluster.
 clusterDomain: cluster.local
 

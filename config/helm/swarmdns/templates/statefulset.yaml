@@ -112,7 +112,28 @@ spec:
             timeoutSeconds: 5
             failureThreshold: 3
           {{- include "swarmdns.container" . | nindent 10 }}
+        {{- if or .Values.settings .Values.zoneFiles }}
+        {{- $resources := dict "requests" (dict "cpu" "10m" "memory" "32Mi") "limits" (dict "cpu" 1 "memory" "384Mi") }}
+        - name: settings
+          command: [bash, /etc/swarmdns/apply-settings.sh{{ if .Values.pruneSettings }}, --prune{{ end }}]
+          env: {{- include "swarmdns.env" . | nindent 12 }}
+          {{- include "swarmdns.container" (dict "Chart" .Chart "Values" (set (omit .Values "resources") "resources" $resources)) | nindent 10 }}
+            - {name: settings, mountPath: /run/settings/files, readOnly: true}
+            - {name: settings-secrets, mountPath: /run/settings/secrets, readOnly: true}
+        {{- end }}
       volumes:
+        {{- if or .Values.settings .Values.zoneFiles }}
+        - {name: settings, configMap: {name: {{ $name }}-settings}}
+        - name: settings-secrets
+          projected:
+            defaultMode: 288 # 0440
+            sources:
+              - secret: {name: {{ $name }}-settings}
+              {{- with .Values.settingsSecret }}
+              # A missing Secret must not keep the DNS server from starting.
+              - secret: {name: {{ quote . }}, optional: true}
+              {{- end }}
+        {{- end }}
         - name: config
           projected:
             defaultMode: 288 # 0440

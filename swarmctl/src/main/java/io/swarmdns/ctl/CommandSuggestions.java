@@ -21,7 +21,7 @@ final class CommandSuggestions {
       zone create: zone-add zone-new zone-init addzone add-zone create-zone create-secondary-zone zone-create-secondary
       zone delete: zone-remove zone-del zone-drop zone-purge delzone delete-zone
       zone import: load-zone zone-load zone-upload import
-      zone export: list-zone zone-read zone-dump zone-cat zone-print export dump
+      zone export: list-zone zone-read zone-dump zone-cat zone-print dump
       zone edit: edit-zone
       zone show: zonestatus zone-status zone-info show-zone
       zone history: zone-log history log

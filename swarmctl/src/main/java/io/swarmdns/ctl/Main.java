@@ -30,6 +30,8 @@ import io.swarmdns.ctl.view.ViewCommand;
 import io.swarmdns.ctl.web.ApiKeyCommand;
 import io.swarmdns.ctl.web.WebCommand;
 import io.swarmdns.ctl.zone.ApplyCommand;
+import io.swarmdns.ctl.zone.DiffCommand;
+import io.swarmdns.ctl.zone.ExportCommand;
 import io.swarmdns.ctl.zone.ZoneCommand;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.input.InvalidInputException;
@@ -75,7 +77,8 @@ import picocli.CommandLine.Mixin;
       "",
       "Exit codes: 0 done; 1 failed, or not confirmed; 2 usage error; 3 rejected by"
           + " the cluster; 4 the cluster is unreachable or has no leader, or the outcome of"
-          + " the change is unknown; 5 committed, but not yet served by every live node.",
+          + " the change is unknown; 5 committed, but not yet served by every live node;"
+          + " 6 swarmctl diff found differences.",
       "For help on a command, run: swarmctl COMMAND --help"
     })
 public final class Main extends CommandGroup implements RootCommand {
@@ -93,6 +96,8 @@ public final class Main extends CommandGroup implements RootCommand {
         ZoneCommand.class,
         RecordCommand.class,
         ApplyCommand.class,
+        DiffCommand.class,
+        ExportCommand.class,
         ViewCommand.class,
         PoolCommand.class,
         SteeringCommand.class,

@@ -8,10 +8,9 @@ import com.google.gson.JsonParser;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.proto.AdminGrpc;
-import io.swarmdns.proto.Done;
-import io.swarmdns.proto.FollowPrimariesRequest;
+import io.swarmdns.proto.ApplySettingsReply;
+import io.swarmdns.proto.ApplySettingsRequest;
 import io.swarmdns.proto.Grant;
-import io.swarmdns.proto.GrantInfo;
 import io.swarmdns.proto.ListCatalogsReply;
 import io.swarmdns.proto.ListCatalogsRequest;
 import io.swarmdns.proto.ListGrantsReply;
@@ -28,7 +27,6 @@ import io.swarmdns.proto.PrimaryContact;
 import io.swarmdns.proto.PrimaryStatus;
 import io.swarmdns.proto.PutKeysReply;
 import io.swarmdns.proto.PutKeysRequest;
-import io.swarmdns.proto.SecondarySetting;
 import io.swarmdns.proto.StatusRequest;
 import io.swarmdns.proto.SwarmStatus;
 import io.swarmdns.proto.ZoneInfo;
@@ -122,15 +120,6 @@ class ImportConfigCommandTest {
     }
 
     @Override
-    public void followPrimaries(FollowPrimariesRequest request, StreamObserver<PrimaryStatus> to) {
-      done.add(
-          "%s from %s with %s"
-              .formatted(request.getOrigin(), request.getAddressesList(), request.getKey()));
-      expected.add(request.getOrigin());
-      respond(to, PrimaryStatus.getDefaultInstance());
-    }
-
-    @Override
     public void getPrimaries(ZoneRequest request, StreamObserver<PrimaryStatus> to) {
       if (!expected.contains(request.getOrigin())) {
         to.onError(Status.NOT_FOUND.withDescription("no such zone").asException());
@@ -145,15 +134,21 @@ class ImportConfigCommandTest {
     }
 
     @Override
-    public void addGrant(Grant request, StreamObserver<GrantInfo> to) {
-      done.add("grant " + request.getKeysList() + " " + request.getZonesList());
-      respond(to, GrantInfo.getDefaultInstance());
-    }
-
-    @Override
-    public void addSecondary(SecondarySetting request, StreamObserver<Done> to) {
-      done.add("secondary " + request.getAddress());
-      respond(to, Done.getDefaultInstance());
+    public void applySettings(ApplySettingsRequest request, StreamObserver<ApplySettingsReply> to) {
+      var settings = request.getSettings();
+      settings.getKeysList().forEach(key -> done.add("key " + key.getName()));
+      for (var zone : settings.getZonesList()) {
+        var source = zone.getPrimaries().getSource();
+        done.add(
+            "%s from %s with %s"
+                .formatted(zone.getName(), source.getAddressesList(), source.getKey()));
+        expected.add(zone.getName());
+      }
+      settings
+          .getGrantsList()
+          .forEach(grant -> done.add("grant " + grant.getKeysList() + " " + grant.getZonesList()));
+      settings.getSecondariesList().forEach(server -> done.add("secondary " + server.getAddress()));
+      respond(to, ApplySettingsReply.getDefaultInstance());
     }
   }
 

@@ -7,10 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.proto.AdminGrpc;
-import io.swarmdns.proto.Done;
-import io.swarmdns.proto.FollowPrimariesRequest;
-import io.swarmdns.proto.Grant;
-import io.swarmdns.proto.GrantInfo;
+import io.swarmdns.proto.ApplySettingsReply;
+import io.swarmdns.proto.ApplySettingsRequest;
+import io.swarmdns.proto.Declarations;
 import io.swarmdns.proto.ListCatalogsReply;
 import io.swarmdns.proto.ListCatalogsRequest;
 import io.swarmdns.proto.ListGrantsReply;
@@ -28,11 +27,8 @@ import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.PrimaryStatus;
 import io.swarmdns.proto.PutKeysReply;
 import io.swarmdns.proto.PutKeysRequest;
-import io.swarmdns.proto.PutViewRequest;
-import io.swarmdns.proto.SecondarySetting;
 import io.swarmdns.proto.StatusRequest;
 import io.swarmdns.proto.SwarmStatus;
-import io.swarmdns.proto.ViewInfo;
 import io.swarmdns.proto.ZonePrivacyReply;
 import io.swarmdns.proto.ZonePrivacyRequest;
 import io.swarmdns.proto.ZoneRequest;
@@ -150,19 +146,6 @@ class ImportViewsCommandTest {
     }
 
     @Override
-    public void putView(PutViewRequest request, StreamObserver<ViewInfo> to) {
-      var view = request.getView();
-      var place =
-          request.hasBefore()
-              ? " before " + request.getBefore()
-              : request.hasAfter() ? " after " + request.getAfter() : "";
-      change(
-          "view " + view.getName() + place + " " + view.getReferencesList(),
-          to,
-          ViewInfo.getDefaultInstance());
-    }
-
-    @Override
     public void setZonePrivacy(ZonePrivacyRequest request, StreamObserver<ZonePrivacyReply> to) {
       change(
           request.getCheckOnly() ? "check" : "private " + request.getOrigin(),
@@ -171,32 +154,53 @@ class ImportViewsCommandTest {
     }
 
     @Override
-    public void followPrimaries(FollowPrimariesRequest request, StreamObserver<PrimaryStatus> to) {
-      var zone = (request.getPrivate() ? "private zone " : "zone ") + request.getOrigin();
-      change((zone + " " + request.getKey()).strip(), to, PrimaryStatus.getDefaultInstance());
+    public void applySettings(ApplySettingsRequest request, StreamObserver<ApplySettingsReply> to) {
+      var settings = request.getSettings();
+      var reply = ApplySettingsReply.newBuilder();
+      if (rejected.equals("view")
+          || (rejected.equals("secondary") && settings.getSecondariesCount() > 0)) {
+        reply
+            .addErrorsBuilder()
+            .setList(rejected.equals("view") ? "views" : "secondaries")
+            .setMessage("rejected");
+      } else {
+        record(settings);
+      }
+      respond(to, reply.build());
     }
 
-    @Override
-    public void addGrant(Grant grant, StreamObserver<GrantInfo> to) {
-      var text =
-          "%s %s %s %s %s"
-              .formatted(
-                  grant.getException() ? "except" : "grant",
-                  grant.getVerbs(0),
-                  grant.getZonesList(),
-                  grant.getNetworksList(),
-                  grant.getKeysList());
-      change(text, to, GrantInfo.getDefaultInstance());
-    }
-
-    @Override
-    public void addSecondary(SecondarySetting request, StreamObserver<Done> to) {
-      var keys =
-          request.getKeyOverridesList().stream().map(each -> each.getZone() + "=" + each.getKey());
-      change(
-          "secondary " + request.getZonesList() + " " + keys.toList(),
-          to,
-          Done.getDefaultInstance());
+    private void record(Declarations settings) {
+      settings
+          .getViewsList()
+          .forEach(view -> done.add("view " + view.getName() + " " + view.getReferencesList()));
+      for (var zone : settings.getZonesList()) {
+        done.add(
+            ((zone.getPrivate() ? "private " : "")
+                    + (zone.hasPrimaries() ? "zone " : "")
+                    + zone.getName()
+                    + " "
+                    + zone.getPrimaries().getSource().getKey())
+                .strip());
+      }
+      for (var grant : settings.getGrantsList()) {
+        done.add(
+            "%s %s %s %s %s"
+                .formatted(
+                    grant.getException() ? "except" : "grant",
+                    grant.getVerbs(0),
+                    grant.getZonesList(),
+                    grant.getNetworksList(),
+                    grant.getKeysList()));
+      }
+      for (var server : settings.getSecondariesList()) {
+        done.add(
+            "secondary "
+                + server.getZonesList()
+                + " "
+                + server.getKeyOverridesList().stream()
+                    .map(each -> each.getZone() + "=" + each.getKey())
+                    .toList());
+      }
     }
   }
 
@@ -247,6 +251,13 @@ class ImportViewsCommandTest {
   }
 
   @Test
+  void anInvalidSecondaryServerDoesNotStopTheImport() throws IOException {
+    cluster.rejected = "secondary";
+    assertTrue(importBind(TWO_VIEWS, 1).contains("secondaries: rejected"));
+    assertTrue(cluster.done.contains("zone z."));
+  }
+
+  @Test
   void noZoneIsCreatedIfAViewFails() throws IOException {
     cluster.rejected = "view";
     importBind(TWO_VIEWS, 1);
@@ -263,8 +274,7 @@ class ImportViewsCommandTest {
         """,
         0);
     assertEquals(
-        List.of(
-            "view world []", "view office after world []", "zone z..world", "zone z..office k."),
+        List.of("view world []", "view office []", "zone z..world", "zone z..office k."),
         cluster.done);
   }
 
@@ -272,9 +282,7 @@ class ImportViewsCommandTest {
   void aNewFirstViewPrecedesTheViewsOfAnEarlierImport() throws IOException {
     cluster.views.addViewsBuilder().getViewBuilder().setName("office");
     importBind("view guests { match-clients { 10.9/16; }; };" + TWO_VIEWS, 0);
-    assertEquals(
-        List.of("view guests before office []", "view office [shared.]"),
-        cluster.done.subList(1, 3));
+    assertEquals(List.of("view guests []", "view office [shared.]"), cluster.done.subList(1, 3));
   }
 
   @Test

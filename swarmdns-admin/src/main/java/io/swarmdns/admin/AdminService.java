@@ -32,7 +32,7 @@ public final class AdminService implements BindableService {
     maintenance = new GroupMaintenance(context, groups, moves.moves());
     maintenance.start();
     status = new StatusHandler(context, groups);
-    new AdminOperations(operations, context, groups).addAll(status, moves);
+    new AdminOperations(operations, context, groups).addAll(status, moves, this);
   }
 
   @Override

@@ -1,8 +1,11 @@
 package io.swarmdns.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.Message;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
@@ -10,14 +13,24 @@ import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.swarmdns.admin.http.Route;
 import io.swarmdns.admin.http.own.AdminRoutes;
+import io.swarmdns.admin.http.own.BrowseRoutes;
+import io.swarmdns.admin.http.own.ChangeRoutes;
+import io.swarmdns.admin.http.own.SteeringRoutes;
+import io.swarmdns.admin.http.pdns.PowerDnsRoutes;
 import io.swarmdns.admin.rpc.AdminOperation;
 import io.swarmdns.admin.rpc.OperationTable;
 import io.swarmdns.admin.rpc.Permission;
+import io.swarmdns.authority.settings.SettingKinds;
 import io.swarmdns.gossip.channel.CallExecutors;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.SwarmStatus;
+import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -74,13 +87,53 @@ class AdminOperationsTest {
   }
 
   @Test
-  void onlyUnaryCallsHaveHttpRoutes() {
-    var types =
-        node.service.operations().stream()
-            .filter(row -> row.httpRoute().isPresent())
-            .map(row -> row.method().getType());
+  void everyOperationHasAnHttpRouteOrAReasonForNone() {
+    var handwritten =
+        Stream.of(
+                new PowerDnsRoutes("1", () -> "", Optional.empty()).all(),
+                ChangeRoutes.routes(),
+                BrowseRoutes.routes(),
+                SteeringRoutes.routes())
+            .flatMap(List::stream)
+            .map(AdminOperationsTest::line)
+            .collect(Collectors.toCollection(HashSet::new));
+    handwritten.add("GET events");
+    for (var row : node.service.operations()) {
+      assertTrue(
+          !row.httpRoutes().isEmpty()
+              || row.customRoute().filter(handwritten::contains).isPresent()
+              || row.httpExclusion().isPresent(),
+          row.method().getFullMethodName());
+    }
+    AdminRoutes.routes(node.service)
+        .forEach(
+            route -> assertTrue(handwritten.add(line(route)), "a second route for " + line(route)));
+  }
 
-    assertEquals(List.of(MethodDescriptor.MethodType.UNARY), types.distinct().toList());
+  @Test
+  void eachParameterOfARouteIsAFieldOfItsRequest() {
+    for (var row : node.service.operations()) {
+      var request =
+          ((Message) row.method().parseRequest(InputStream.nullInputStream()))
+              .getDescriptorForType();
+      for (var http : row.httpRoutes()) {
+        Pattern.compile(http.item().isEmpty() ? "[?&{](\\w+}?)" : "[?&](\\w+)")
+            .matcher(http.line())
+            .results()
+            .map(found -> found.group(1).replace("zone}", "origin").replace("}", ""))
+            .forEach(name -> assertNotNull(request.findFieldByName(name), http.line()));
+      }
+    }
+  }
+
+  private static String line(Route route) {
+    return route.method() + (" /" + String.join("/", route.path())).replace(Route.SERVER + "/", "");
+  }
+
+  @Test
+  void everyKindOfSettingIsExportedOrHasAReasonForItsExclusion() {
+    assertEquals(
+        List.of(), SettingKinds.where(row -> !row.isExported() && row.exclusion().isEmpty()));
   }
 
   @Test

@@ -12,6 +12,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.swarmdns.authority.settings.SettingKinds;
 import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.Declarations;
 import io.swarmdns.proto.FieldAnnotations;
 import io.swarmdns.proto.HistoryEntry;
 import io.swarmdns.proto.HistoryRecord.Source;
@@ -26,7 +27,6 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -107,7 +107,8 @@ class FactsAsFieldsTest {
             .build();
     assertEquals(
         ByteString.EMPTY,
-        SettingKinds.of(Kind.TSIG_KEY).export(key).orElseThrow().getTsigKey().getSecret());
-    assertEquals(Optional.empty(), SettingKinds.of(Kind.COOKIE_SECRETS).export(key));
+        SettingKinds.of(Kind.TSIG_KEY).export(key).getKeys(0).getSecret().getValueBytes());
+    assertEquals(
+        Declarations.getDefaultInstance(), SettingKinds.of(Kind.COOKIE_SECRETS).export(key));
   }
 }

@@ -24,7 +24,7 @@ public record ZoneFilePlan(ImportHeader header, ZoneFileUpload text, ZoneChangeP
 
   public ZoneImportCall toImport() {
     PlanSummary summary = plan.summary();
-    var fixed = header.toBuilder().clearPlannedBase();
+    var fixed = header.toBuilder().clearPlannedBase().clearPlannedView().clearPlannedPrivate();
     if (summary.getZoneIsNew()) {
       fixed.setMustBeNew(true).clearExpectedSerial();
     } else {

@@ -15,7 +15,9 @@ public enum ExitCode {
   /// No node or leader is reachable, or the outcome of the edit is unknown.
   UNREACHABLE(4),
   /// The edit is committed, but at least one node does not serve it yet.
-  NOT_LIVE(5);
+  NOT_LIVE(5),
+  /// `swarmctl diff` has found differences.
+  DIFFERENT(6);
 
   private final int number;
 
@@ -35,7 +37,7 @@ public enum ExitCode {
   /// Returns the more severe of two codes. The order, from least to most severe, is `DONE`,
   /// `NOT_LIVE`, `REFUSED`, `FAILED`, `USAGE` and `UNREACHABLE`.
   public ExitCode worst(ExitCode other) {
-    var order = List.of(DONE, NOT_LIVE, REFUSED, FAILED, USAGE, UNREACHABLE);
+    var order = List.of(DONE, DIFFERENT, NOT_LIVE, REFUSED, FAILED, USAGE, UNREACHABLE);
     return order.indexOf(this) >= order.indexOf(other) ? this : other;
   }
 }

@@ -11,7 +11,7 @@ public final class ChangeTypesOption {
               + " names, for example when a pool gets its first IPv6 address.")
   private boolean given;
 
-  boolean given() {
+  public boolean given() {
     return given;
   }
 }

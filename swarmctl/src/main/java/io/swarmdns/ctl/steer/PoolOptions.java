@@ -3,6 +3,7 @@ package io.swarmdns.ctl.steer;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.NodeVersions;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.typed.CheckDurations;
 import io.swarmdns.proto.CheckSpec;
 import io.swarmdns.proto.PoolSpec;
 import io.swarmdns.proto.TargetSpec;

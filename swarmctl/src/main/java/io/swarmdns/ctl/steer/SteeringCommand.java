@@ -9,6 +9,7 @@ import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.JsonOutput;
+import io.swarmdns.ctl.yaml.YamlWriter;
 import io.swarmdns.proto.ApplySteeringRequest;
 import io.swarmdns.proto.ListSteeringRequest;
 import io.swarmdns.proto.PutMode;
@@ -220,7 +221,7 @@ public final class SteeringCommand extends CommandGroup {
       description = "Prints all pools and steering policies as YAML, which swarmctl apply reads.",
       footer = {"", "Example:", "  swarmctl steering export > steering.yaml"})
   void export() throws InterruptedException {
-    var yaml = SteeringYaml.write(SteeringFiles.exported(session, _ -> true));
+    var yaml = YamlWriter.write(SteeringFiles.exported(session, _ -> true));
     session.printJson(json -> json.field("lines", yaml.lines().toList()));
     session.print(yaml.stripTrailing());
   }

@@ -6,6 +6,8 @@ import io.grpc.StatusException;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
+import io.swarmdns.ctl.yaml.YamlReader;
+import io.swarmdns.ctl.yaml.YamlWriter;
 import io.swarmdns.proto.ApplySteeringReply.Change;
 import io.swarmdns.proto.ApplySteeringRequest;
 import io.swarmdns.proto.ListSteeringRequest;
@@ -53,7 +55,9 @@ public record SteeringFiles(ApplySteeringRequest request, List<Change> changes) 
     }
     var request = ApplySteeringRequest.newBuilder().setChangeTypes(changeTypes.given());
     for (var file : files) {
-      var definitions = new SteeringYaml(file.toString()).read(Files.readString(file));
+      var definitions =
+          new YamlReader(file.toString())
+              .read(Files.readString(file), SteeringDefinitions.newBuilder());
       request.addAllPools(definitions.getPoolsList()).addAllPolicies(definitions.getPoliciesList());
     }
     if (imported.getPoolsCount() > 0) {
@@ -90,7 +94,7 @@ public record SteeringFiles(ApplySteeringRequest request, List<Change> changes) 
               .filter(old -> old.getState() != TargetSpec.State.AUTO)
               .toList();
       for (var target : pool.getTargetsBuilderList()) {
-        if (target.getStateValue() == SteeringYaml.EXPLICIT_AUTO) {
+        if (target.getStateValue() == YamlReader.EXPLICIT_AUTO) {
           target.clearState();
         } else if (target.getState() == TargetSpec.State.AUTO) {
           forced.stream()
@@ -183,7 +187,7 @@ public record SteeringFiles(ApplySteeringRequest request, List<Change> changes) 
 
   private static List<String> lines(SteeringSetting setting) {
     Message spec = setting.hasPool() ? setting.getPool() : setting.getPolicy();
-    return SteeringYaml.write(spec).lines().toList();
+    return YamlWriter.write(spec).lines().toList();
   }
 
   /// Writes the pools and policies of the cluster and of the given zones to [#NAME] in a directory.
@@ -194,7 +198,7 @@ public record SteeringFiles(ApplySteeringRequest request, List<Change> changes) 
     var definitions = exported(session, zone -> zone.isEmpty() || zones.test(zone));
     if (!definitions.equals(SteeringDefinitions.getDefaultInstance())) {
       var partial = directory.resolve("." + NAME + ".part");
-      Files.writeString(partial, SteeringYaml.write(definitions));
+      Files.writeString(partial, YamlWriter.write(definitions));
       Files.move(partial, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
     }
   }

@@ -8,6 +8,7 @@ import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Printable;
+import io.swarmdns.ctl.typed.MatchText;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.DeleteViewRequest;
 import io.swarmdns.proto.ListViewsRequest;

@@ -2,6 +2,7 @@ package io.swarmdns.ctl.view;
 
 import io.swarmdns.ctl.command.TextFileDecoder;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.typed.MatchText;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.PutViewRequest;
 import io.swarmdns.proto.View;

@@ -4,6 +4,7 @@ import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.DurationConverter;
 import io.swarmdns.ctl.command.IncludePrivateOption;
+import io.swarmdns.ctl.command.NodeVersions;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.outcome.CommandFailure;
@@ -76,7 +77,8 @@ public final class ApiKeyCommand extends CommandGroup {
     return (key.getTypesCount() == 0 ? "" : String.join(", ", key.getTypesList()) + " of ")
         + (places.isEmpty() ? "every zone" : String.join(", ", places))
         + (names.isEmpty() || isInDefaultView ? "" : " in " + String.join(", ", key.getZonesList()))
-        + (key.getIncludePrivate() ? ", including private zones" : "");
+        + (key.getIncludePrivate() ? ", including private zones" : "")
+        + (key.getManageCluster() ? ", and the cluster's nodes and private keys" : "");
   }
 
   @Command(
@@ -154,6 +156,12 @@ public final class ApiKeyCommand extends CommandGroup {
     private boolean includePrivate;
 
     @Option(
+        names = "--manage-cluster",
+        description =
+            "With --level owner: also allow the operations on nodes, certificates, private keys and backup recipients.")
+    private boolean manageCluster;
+
+    @Option(
         names = "--name",
         paramLabel = "NAME",
         split = ",",
@@ -214,6 +222,9 @@ public final class ApiKeyCommand extends CommandGroup {
 
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
+      if (manageCluster) {
+        NodeVersions.requireSupport(session, "--manage-cluster");
+      }
       var origins = zones.stream().map(view::zone).toList();
       var key =
           ApiKey.newBuilder()
@@ -222,6 +233,7 @@ public final class ApiKeyCommand extends CommandGroup {
               .addAllZones(view.zones(zones))
               .setIncludePrivate(IncludePrivateOption.checked(session, includePrivate))
               .addAllTypes(types)
+              .setManageCluster(manageCluster)
               .setExpiresMillis(valid == null ? 0 : Instant.now().plus(valid).toEpochMilli());
       names.forEach(each -> key.addNames(NameArguments.within(each, origins)));
       trees.forEach(each -> key.addTrees(NameArguments.within(each, origins)));

@@ -1,51 +1,35 @@
 package io.swarmdns.ctl.zone;
 
-import io.grpc.Status;
-import io.grpc.StatusException;
 import io.swarmdns.ctl.bulk.BatchRunner;
 import io.swarmdns.ctl.bulk.BulkReport;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.StandardInput;
-import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.command.YesOption;
-import io.swarmdns.ctl.convert.Conversion;
 import io.swarmdns.ctl.convert.ZoneFileConverter.ZoneFile;
-import io.swarmdns.ctl.convert.ZoneFileOptions;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.edit.PlacementOption;
 import io.swarmdns.ctl.edit.PrivateOption;
 import io.swarmdns.ctl.edit.RequestId;
 import io.swarmdns.ctl.edit.SubmissionResult;
-import io.swarmdns.ctl.edit.ZoneChangePlan;
 import io.swarmdns.ctl.edit.ZoneFilePlan;
-import io.swarmdns.ctl.edit.ZoneFileUpload;
-import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
-import io.swarmdns.ctl.steer.ChangeTypesOption;
-import io.swarmdns.ctl.steer.SteeringFiles;
-import io.swarmdns.ctl.typed.ZoneOrigins;
+import io.swarmdns.ctl.settings.SettingsPlan;
+import io.swarmdns.ctl.yaml.YamlWriter;
 import io.swarmdns.ctl.zone.ZoneFileArguments.Selection;
-import io.swarmdns.ctl.zone.ZoneFileArguments.Skipped;
+import io.swarmdns.proto.ApplySettingsRequest;
 import io.swarmdns.proto.BatchItem;
-import io.swarmdns.proto.CatalogInfo;
-import io.swarmdns.proto.ListCatalogsRequest;
-import io.swarmdns.proto.PlanSummary;
-import io.swarmdns.proto.WholeImport;
+import io.swarmdns.proto.ImportHeader;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -53,10 +37,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `swarmctl apply`: previews the changes that zone files would make, and then imports the files.
+/// `swarmctl apply`: previews the changes that files would make, and then commits them.
 @Command(
     name = "apply",
-    description = "Creates or updates zones from zone files, after a preview and confirmation.",
+    description = "Applies zone files and settings files, after a preview and confirmation.",
     footer = {
       "",
       "Each file belongs to the zone that owns its SOA record; if the file does"
@@ -66,7 +50,9 @@ import picocli.CommandLine.Parameters;
           + " hidden files. For the supported formats, see swarmctl zone import. A file"
           + " named NAME..VIEW.zone belongs to that view.",
       "",
-      "A file named *.yaml, or steering.yaml in a directory, defines pools and steering policies"
+      "A YAML file with the line 'version: swarmdns/1' declares settings, such as keys, views and grants, in the format of swarmctl export; see docs/gitops.md.",
+      "",
+      "Any other *.yaml argument, or steering.yaml in a directory, defines pools and steering policies"
           + " in the format of swarmctl steering export. They are committed before the zones."
           + " Pools and policies that no file mentions are kept, as are drains, and forced states that no file sets.",
       "",
@@ -77,24 +63,22 @@ import picocli.CommandLine.Parameters;
       "Examples:",
       "  swarmctl apply example.org.zone",
       "  swarmctl apply zones/ --dry-run",
+      "  swarmctl apply dns/ --secrets secrets/ --prune --yes",
       "  swarmctl apply zones/ --yes --wait live --comment \"autumn cleaning\"",
       "  swarmctl apply draft.txt --origin example.org"
     })
-public final class ApplyCommand extends SwarmCommand {
+public final class ApplyCommand extends PreviewCommand {
   @Mixin private EditOptions edit = new EditOptions();
   @Mixin private PlacementOption placement = new PlacementOption();
   @Mixin private PrivateOption privacy = new PrivateOption();
 
   @Mixin private YesOption yes = new YesOption();
-  @Mixin private ZoneFileOptions fileOptions = new ZoneFileOptions();
-  @Mixin private ChangeTypesOption changeTypes = new ChangeTypesOption();
-
-  @Mixin private ViewOption view = new ViewOption();
 
   @Parameters(
       arity = "1..*",
       paramLabel = "FILE|DIR",
-      description = "Zone files, or directories that contain them; - reads standard input.")
+      description =
+          "Zone files, settings files, or directories that contain them; - reads standard input.")
   private List<Path> paths = List.of();
 
   @Option(
@@ -104,27 +88,23 @@ public final class ApplyCommand extends SwarmCommand {
   private @Nullable String origin;
 
   @Option(
-      names = "--suffix",
-      paramLabel = "SUFFIX",
-      defaultValue = ZoneFileArguments.SUFFIX,
+      names = "--prune",
       description =
-          "File name suffix of zone files, like the setting zones.suffix. '*' also accepts names"
-              + " such as db.example.org. Default: ${DEFAULT-VALUE}.")
-  private String suffix = ZoneFileArguments.SUFFIX;
+          "Delete the undeclared objects of the kinds that the settings files list. Zones, DNSSEC keys and backup recipients are never deleted.")
+  private boolean prune;
 
-  /// The directory entries that are neither applied nor included.
-  private List<Skipped> skipped = List.of();
-
-  private SteeringFiles steering = SteeringFiles.NONE;
+  @Option(
+      names = "--if-plan",
+      paramLabel = "ID",
+      description = "Apply only if the preview has this plan ID from swarmctl diff.")
+  private @Nullable String planId;
 
   @Override
   protected void checkArguments() {
     if (paths.size() > 1 && (origin != null || edit.ifSerial() != null)) {
       throw CommandFailure.usage("--origin and --if-serial require a single file");
     }
-    if (suffix.isEmpty()) {
-      throw CommandFailure.usage("--suffix must not be empty; use '*' for files without a suffix");
-    }
+    super.checkArguments();
   }
 
   @Override
@@ -143,7 +123,7 @@ public final class ApplyCommand extends SwarmCommand {
   }
 
   private static Selection only(ZoneFile file) {
-    return new Selection(List.of(file), List.of(), List.of());
+    return new Selection(List.of(file), List.of(), List.of(), List.of());
   }
 
   private ExitCode apply(CommandSession session, Selection selection)
@@ -155,166 +135,94 @@ public final class ApplyCommand extends SwarmCommand {
       throw CommandFailure.usage(
           "--request-id identifies the change of one zone; specify only that zone's file");
     }
-    if (view.isGiven() && !selection.steering().isEmpty()) {
+    if (selection.settings().isEmpty() && (prune || planId != null || secrets.isGiven())) {
       throw CommandFailure.usage(
-          "--view does not apply to %s, which names its own zones; apply that file without --view"
-              .formatted(selection.steering().getFirst()));
+          "--prune, --secrets and --if-plan require a YAML file with the line 'version: "
+              + YamlWriter.VERSION
+              + "'");
+    }
+    if (privacy.isGiven() && !selection.settings().isEmpty()) {
+      throw CommandFailure.usage(
+          "--private does not apply to settings files; declare 'private: true' for each zone");
     }
     privacy.requireSupport(session);
-    var catalogs = selection.files().size() > 1 ? producedCatalogs(session) : Set.<String>of();
-    try (var converter = fileOptions.converter()) {
-      var plans = new ArrayList<ZoneFilePlan>();
-      var calls = new ArrayList<ZoneImportCall>();
-      var zones = selection.files().stream().map(ZoneFile::zone).collect(Collectors.toSet());
-      var omitted = new ArrayList<>(selection.skipped());
-      var texts = new ArrayList<Map.Entry<ZoneFile, Conversion<ZoneFileUpload>>>();
-      for (var file : selection.files()) {
-        if (catalogs.contains(file.zone())) {
-          omitted.add(new Skipped(file.path(), "the cluster maintains this catalog zone", false));
-        } else {
-          texts.add(Map.entry(file, converter.convert(file)));
-        }
-      }
-      steering =
-          SteeringFiles.plan(session, selection.steering(), converter.steering(), changeTypes);
-      for (var each : texts) {
-        var file = each.getKey();
-        var text = each.getValue();
-        var header =
-            placement
-                .applyTo(edit.header(file.zone(), file.name()))
-                .setPrivate(privacy.isGiven())
-                .setPlannedBase(
-                    !ZoneOrigins.view(file.zone()).isEmpty()
-                        && zones.contains(ZoneOrigins.origin(file.zone())))
-                .addAllPlannedSteering(steering.plannedRecords(file.zone()))
-                .build();
-        var refused = text.report(session, file.zone(), file.name());
-        if (refused.isEmpty()) {
-          calls.add(new ZoneImportCall(header, text.content()));
-        } else {
-          var plan = new ZoneChangePlan(PlanSummary.getDefaultInstance(), refused.get(), List.of());
-          plan.printRefusal(session, file.name());
-          plans.add(new ZoneFilePlan(header, text.content(), plan));
-        }
-      }
-      skipped = omitted.stream().filter(each -> !converter.isIncluded(each.path())).toList();
-      plans.addAll(plans(session, calls));
-      reportSkipped(session);
-      return confirmAndCommit(session, plans);
-    }
+    return previewAndFinish(session, selection);
   }
 
-  private static Set<String> producedCatalogs(CommandSession session) throws InterruptedException {
-    return session
-        .cluster()
-        .call(admin -> {
-          try {
-            return admin
-                .listCatalogs(ListCatalogsRequest.getDefaultInstance())
-                .getCatalogsList()
-                .stream()
-                .filter(CatalogInfo::hasOffered)
-                .map(CatalogInfo::getOrigin)
-                .collect(Collectors.toSet());
-          } catch (StatusException e) {
-            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-              return Set.of();
-            }
-            throw e;
-          }
-        });
+  @Override
+  ImportHeader.Builder header(ZoneFile file) {
+    return placement.applyTo(edit.header(file.zone(), file.name())).setPrivate(privacy.isGiven());
   }
 
-  private void reportSkipped(CommandSession session) {
-    session.terminal().out().flush();
-    for (var file : skipped) {
-      var line = "skipped " + file.path() + ": " + file.reason();
-      if (file.isZoneLost()) {
-        session.warn(line);
-      } else {
-        session.terminal().err().println("swarmctl: " + Printable.of(line));
-      }
-    }
+  @Override
+  ApplySettingsRequest.Builder settingsRequest() {
+    var request = ApplySettingsRequest.newBuilder().setWait(edit.level());
+    var placed = placement.applyTo(ImportHeader.newBuilder());
+    return placed.hasGroup() ? request.setGroup(placed.getGroup()) : request;
   }
 
-  private ExitCode confirmAndCommit(CommandSession session, List<ZoneFilePlan> plans)
-      throws InterruptedException {
-    List<ZoneFilePlan> broken =
-        plans.stream().filter(each -> each.plan().refused() != null).toList();
-    List<ZoneFilePlan> wanted =
-        plans.stream().filter(each -> !each.plan().changesNothing()).toList();
-    if (!broken.isEmpty()) {
-      return abort(session, plans, broken.size());
-    }
+  @Override
+  boolean prunes() {
+    return prune;
+  }
+
+  @Override
+  ExitCode finish(CommandSession session) throws InterruptedException {
     edit.enforceStrict(session);
-    printSummary(
-        session, plans, "%,d of %,d zones would change".formatted(wanted.size(), plans.size()));
-    boolean isDone = edit.dryRun() || (wanted.isEmpty() && steering.changes().isEmpty());
-    if (isDone || !session.confirmed(question(wanted.size()), yes)) {
-      writeJson(session, plans, Map.of());
+    boolean differs = summarize(session);
+    if (differs && planId != null && !settings.orElseThrow().id().equals(planId)) {
+      throw CommandFailure.refused(
+          "the cluster, the files or --prune have changed since plan "
+              + planId
+              + "; nothing was changed");
+    }
+    boolean isDone = edit.dryRun() || !differs;
+    if (isDone || !session.confirmed(question(changedZones().size()), yes)) {
+      writeJson(session, (_, _) -> {});
       return isDone ? ExitCode.DONE : ExitCode.FAILED;
     }
-    steering.commit(session);
-    return commit(session, plans, wanted);
+    var results = new LinkedHashMap<String, Result>();
+    var code =
+        settings.isPresent()
+            ? commitWithSettings(session, settings.get(), results)
+            : commitZones(session, results);
+    writeJson(
+        session,
+        (zone, json) ->
+            Optional.ofNullable(results.get(zone)).ifPresent(result -> result(json, result)));
+    return code;
   }
 
-  /// Prints a summary, so that a few changed zones among thousands are not overlooked. The summary
-  /// goes to standard error because scripts parse standard output.
-  private static void printSummary(CommandSession session, List<ZoneFilePlan> plans, String sum) {
-    if (plans.size() > 1 && !session.isJson()) {
-      session.terminal().out().flush();
-      session.terminal().err().println("swarmctl: " + sum);
+  /// Some settings must precede the zones, and others are safe only after them.
+  private ExitCode commitWithSettings(
+      CommandSession session, SettingsPlan plan, Map<String, Result> results)
+      throws InterruptedException {
+    var code = plan.commit();
+    if (code.isCommitted()) {
+      code = code.worst(commitZones(session, results));
     }
+    if (code.isCommitted() && !results.isEmpty() && plan.hasChanges()) {
+      code = code.worst(plan.commit());
+    }
+    if (plan.hasChanges()) {
+      session.print(
+          code.isCommitted()
+              ? "settings: committed"
+              : "settings: possibly incomplete; correct the errors and repeat the command");
+    }
+    return code;
   }
 
   private static String question(int zones) {
     return zones <= 1 ? "Commit?" : "Commit the changes to " + zones + " zones?";
   }
 
-  private static List<ZoneFilePlan> plans(CommandSession session, List<ZoneImportCall> calls)
-      throws InterruptedException {
-    var plans = new ArrayList<ZoneFilePlan>();
-    BatchRunner.run(
-        session,
-        "planned",
-        calls.size(),
-        calls.iterator(),
-        call -> item(session, call, BatchItem.Builder::setPlanImport),
-        (call, result) -> {
-          var name = call.text().name();
-          var plan =
-              result.isPresent()
-                  ? ZoneChangePlan.show(session, call.text().withSourceLines(result.get()), name)
-                  : call.plan(session);
-          plan.printRefusal(session, name);
-          plans.add(new ZoneFilePlan(call.header(), call.text(), plan));
-          return true;
-        });
-    return plans;
-  }
-
-  private static BatchItem item(
-      CommandSession session, ZoneImportCall call, BiConsumer<BatchItem.Builder, WholeImport> as) {
-    var item = BatchItem.newBuilder();
-    call.toBatchImport(session.cluster().timeout().dividedBy(2))
-        .ifPresent(whole -> as.accept(item, whole));
-    return item.build();
-  }
-
-  private ExitCode abort(CommandSession session, List<ZoneFilePlan> plans, int broken) {
-    writeJson(session, plans, Map.of());
-    String of =
-        plans.size() == 1 ? "" : " (%d of %d files were rejected)".formatted(broken, plans.size());
-    throw new CommandFailure(ExitCode.REFUSED, "nothing was changed" + of);
-  }
-
   /// Commits the planned imports and returns the most severe exit code. Stops early if the cluster
   /// is unreachable or out of memory or disk space.
-  private ExitCode commit(
-      CommandSession session, List<ZoneFilePlan> plans, List<ZoneFilePlan> wanted)
+  private ExitCode commitZones(CommandSession session, Map<String, Result> results)
       throws InterruptedException {
-    var results = new LinkedHashMap<String, Result>();
+    steering.commit(session);
+    var wanted = changedZones();
     for (var phase :
         wanted.stream()
             .collect(Collectors.groupingBy(Phase::of, TreeMap::new, Collectors.toList()))
@@ -323,9 +231,9 @@ public final class ApplyCommand extends SwarmCommand {
         commitPhase(session, phase, wanted.size(), results);
       }
     }
-    writeJson(session, plans, results);
+
     long made = results.values().stream().filter(result -> result.code().isCommitted()).count();
-    printSummary(session, plans, BulkReport.summary("committed", made, wanted.size() - made));
+    printSummary(session, BulkReport.summary("committed", made, wanted.size() - made));
     return results.values().stream().map(Result::code).reduce(ExitCode.DONE, ExitCode::worst);
   }
 
@@ -383,36 +291,6 @@ public final class ApplyCommand extends SwarmCommand {
     boolean allowsMore() {
       return code != ExitCode.UNREACHABLE && !outcome.isOutOfCapacity();
     }
-  }
-
-  /// @param results the result of each attempted import, by zone
-  private void writeJson(
-      CommandSession session, List<ZoneFilePlan> plans, Map<String, Result> results) {
-    if (!session.isJson()) {
-      return;
-    }
-    var json = session.json().object().array("zones");
-
-    for (ZoneFilePlan plan : plans) {
-      json.object().field("file", plan.text().name());
-      json.object("plan");
-      plan.plan().fields(json);
-      json.endObject();
-      Optional.ofNullable(results.get(plan.header().getOrigin()))
-          .ifPresent(result -> result(json, result));
-      json.endObject();
-    }
-    json.endArray();
-    steering.fields(json);
-    if (!skipped.isEmpty()) {
-      json.array("skipped");
-      for (var file : skipped) {
-        json.object().field("file", file.path().toString()).field("reason", file.reason());
-        json.endObject();
-      }
-      json.endArray();
-    }
-    json.endObject().end();
   }
 
   private static void result(JsonOutput json, Result result) {

@@ -8,6 +8,7 @@ import io.swarmdns.ctl.convert.ImportSource;
 import io.swarmdns.ctl.convert.ZoneFileConverter;
 import io.swarmdns.ctl.convert.ZoneFileConverter.ZoneFile;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.settings.SettingsFiles;
 import io.swarmdns.ctl.steer.SteeringFiles;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.zone.text.TextFormat;
@@ -29,7 +30,9 @@ final class ZoneFileArguments {
   /// The files that the arguments select, and the directory entries that they do not.
   ///
   /// @param steering the YAML files with pools and steering policies
-  record Selection(List<ZoneFile> files, List<Path> steering, List<Skipped> skipped) {}
+  /// @param settings the YAML files with a version line
+  record Selection(
+      List<ZoneFile> files, List<Path> steering, List<Path> settings, List<Skipped> skipped) {}
 
   /// @param isZoneLost whether the file appears to contain a zone that is not applied
   record Skipped(Path path, String reason, boolean isZoneLost) {}
@@ -43,6 +46,7 @@ final class ZoneFileArguments {
   private final ViewOption view;
   private final List<ZoneFile> files = new ArrayList<>();
   private final List<Path> steering = new ArrayList<>();
+  private final List<Path> settings = new ArrayList<>();
   private final List<Skipped> skipped = new ArrayList<>();
 
   private ZoneFileArguments(ZoneFileNames names, ViewOption view) {
@@ -60,14 +64,21 @@ final class ZoneFileArguments {
     for (Path path : paths) {
       if (Files.isDirectory(path)) {
         arguments.addDirectory(path);
+      } else if (SettingsFiles.isMarked(path)) {
+        arguments.settings.add(path);
       } else if (SteeringFiles.isYaml(path)) {
+        SettingsFiles.missingVersion(path)
+            .ifPresent(advice -> {
+              throw CommandFailure.refused(advice);
+            });
         arguments.steering.add(path);
       } else {
         arguments.files.add(arguments.identify(path));
       }
     }
     rejectDuplicates(arguments.files);
-    return new Selection(arguments.files, arguments.steering, arguments.skipped);
+    return new Selection(
+        arguments.files, arguments.steering, arguments.settings, arguments.skipped);
   }
 
   /// Determines the zone of a file that was given directly.
@@ -94,9 +105,15 @@ final class ZoneFileArguments {
 
   private void addDirectory(Path directory) throws IOException {
     var found = new ArrayList<ZoneFile>();
-    int steeringFiles = steering.size();
+    int yamlFiles = steering.size() + settings.size();
     search(directory, directory, 1, found);
-    if (found.isEmpty() && steering.size() == steeringFiles) {
+    if (found.isEmpty() && steering.size() + settings.size() == yamlFiles) {
+      for (var file : skipped) {
+        SettingsFiles.missingVersion(file.path())
+            .ifPresent(advice -> {
+              throw CommandFailure.failed(advice);
+            });
+      }
       throw CommandFailure.failed(
           names.isAny()
               ? directory + " contains no files with an SOA record"
@@ -127,6 +144,8 @@ final class ZoneFileArguments {
     for (Path path : entries) {
       if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) && depth < DEPTH_MAX) {
         search(root, path, depth + 1, found);
+      } else if (SettingsFiles.isMarked(path)) {
+        settings.add(path);
       } else if (nameOf(path).equals(SteeringFiles.NAME) && Files.isRegularFile(path)) {
         steering.add(path);
       } else {

@@ -5,12 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.yaml.YamlReader;
+import io.swarmdns.ctl.yaml.YamlWriter;
+import io.swarmdns.proto.SteeringDefinitions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SteeringYamlTest {
-  private final SteeringYaml yaml = new SteeringYaml("f.yaml");
+  private static SteeringDefinitions read(String text) {
+    return new YamlReader("f.yaml").read(text, SteeringDefinitions.newBuilder()).build();
+  }
 
   @Test
   void everyFieldSurvivesReadingAndWriting() {
@@ -46,9 +51,9 @@ class SteeringYamlTest {
           default-pools:
           - us
         """;
-    var definitions = yaml.read(text);
+    var definitions = read(text);
     assertEquals(1_500, definitions.getPools(0).getCheck().getTimeoutMillis());
-    assertEquals(text, SteeringYaml.write(definitions));
+    assertEquals(text, YamlWriter.write(definitions));
   }
 
   @ParameterizedTest
@@ -59,7 +64,7 @@ class SteeringYamlTest {
           pool: []                                | f.yaml:1: unknown key 'pool'
           pools: eu                               | pools must be a list
           pools: [{name: a, name: b}]             | occurs twice
-          pools: [{mode: random}]                 | not one of all, weighted, hashed
+          pools: [{mode: random}]                 | not one of all, hashed, weighted
           pools: [{targets: [192.0.2.1]}]         | with the keys address, weight, state
           pools: [{targets: [{weight: -1}]}]      | is not a number
           pools: [{check: {interval: soon}}]      | is not a duration
@@ -67,7 +72,7 @@ class SteeringYamlTest {
           pools: [                                | invalid YAML
           """)
   void mistakesAreRejected(String text, String reason) {
-    var failure = assertThrows(CommandFailure.class, () -> yaml.read(text));
+    var failure = assertThrows(CommandFailure.class, () -> read(text));
     assertTrue(failure.lines().getFirst().contains(reason), failure.lines()::toString);
   }
 }

@@ -33,6 +33,12 @@ public record ClusterPolicyHandler(AdminContext context) {
   /// @throws io.grpc.StatusRuntimeException if a name server or the contact is not a valid domain
   ///   name, or if there are too many name servers
   public Done setZoneDefaults(Actor actor, ZoneDefaults wanted) throws InterruptedException {
+    var checked = validate(wanted);
+    return context.changeIfNeeded(
+        actor, now -> SettingsChanges.policy(now, policy -> policy.setZoneDefaults(checked)));
+  }
+
+  public static ZoneDefaults validate(ZoneDefaults wanted) {
     if (wanted.getNameServersCount() > NAME_SERVERS_MAX) {
       throw Arguments.invalid("too many default name servers; the limit is " + NAME_SERVERS_MAX);
     }
@@ -43,7 +49,6 @@ public record ClusterPolicyHandler(AdminContext context) {
     if (!wanted.getContact().isEmpty()) {
       checked.setContact(Arguments.owner(wanted.getContact(), DomainName.ROOT).toString());
     }
-    return context.changeIfNeeded(
-        actor, now -> SettingsChanges.policy(now, policy -> policy.setZoneDefaults(checked)));
+    return checked.build();
   }
 }

@@ -8,7 +8,6 @@ import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.admin.rpc.ZoneListCheck;
 import io.swarmdns.admin.zone.ViewWarnings;
 import io.swarmdns.authority.acl.MetadataAcl;
-import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.authority.settings.Settings;
@@ -21,7 +20,6 @@ import io.swarmdns.proto.RemoveGrantsRequest;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.Comparator;
 import java.util.List;
@@ -33,7 +31,7 @@ import java.util.stream.Stream;
 /// Adds, lists and removes grants, which allow DNS clients to query private zones, transfer zones,
 /// send NOTIFY or send dynamic updates.
 public record GrantHandler(AdminContext context) {
-  private static final int GRANTS_MAX = 10_000;
+  public static final int GRANTS_MAX = 10_000;
   private static final int REPLY_BYTES_MAX = 3 << 20;
 
   /// Returns the noun that messages use for an ACL entry: "exception" if the entry is an exception,
@@ -53,14 +51,11 @@ public record GrantHandler(AdminContext context) {
     var before = ofViews.ofSettings();
     context.changeIfNeeded(
         actor, now -> find(now, grant).isPresent() ? Optional.empty() : addChange(now, grant));
-    var overridden = OverriddenGrants.warning(grant, numbered()).orElse("");
     var warnings =
-        Stream.of(
-                overridden,
-                advice(grant),
-                privacyAdvice(grant),
-                String.join("; ", ofViews.ofSettingsSince(before)))
-            .filter(text -> !text.isEmpty());
+        Stream.concat(
+            new GrantAdvice(context.locator(), context.clusterSettings(), Set.of())
+                .of(grant).stream(),
+            ofViews.ofSettingsSince(before).stream());
     return find(context.clusterSettings(), grant)
         .map(GrantHandler::info)
         .orElseGet(GrantInfo::newBuilder)
@@ -68,7 +63,7 @@ public record GrantHandler(AdminContext context) {
         .build();
   }
 
-  private static int featureLevel(Grant grant) {
+  public static int featureLevel(Grant grant) {
     if (grant.getIncludePrivate() || grant.getVerbsList().contains(Verb.QUERY)) {
       return FeatureLevel.VIEWS;
     }
@@ -100,92 +95,12 @@ public record GrantHandler(AdminContext context) {
     return Optional.of(change);
   }
 
-  private static int number(Setting grant) {
+  public static int number(Setting grant) {
     return Integer.parseInt(grant.getKey().getName());
   }
 
   private static GrantInfo.Builder info(Setting setting) {
     return GrantInfo.newBuilder().setNumber(number(setting)).setGrant(setting.getGrant());
-  }
-
-  private String advice(Grant grant) {
-    if (grant.getVerbsList().contains(Verb.UPDATE)
-        && grant.getKeysCount() == 0
-        && !GrantValidator.requiresTsig(grant)
-        && !grant.getException()) {
-      return "this grant allows unsigned updates, but source addresses"
-          + " can be spoofed; require a TSIG key with --key";
-    }
-    return grant.getZonesList().stream()
-        .map(ZoneId::parse)
-        .filter(zone -> !hasZoneAtOrBelow(zone))
-        .findFirst()
-        .map(zone ->
-            "zone " + zone + " does not exist yet, nor does any zone below it" + hint(grant, zone))
-        .orElse("");
-  }
-
-  private String privacyAdvice(Grant grant) {
-    var selection =
-        ZoneSelection.parse(
-            grant.getZonesList(), grant.getIncludePrivate() || grant.getException());
-    var covered =
-        context.clusterSettings().all(Kind.PRIVATE_ZONE).stream()
-            .map(setting -> ZoneId.parse(setting.getKey().getName()))
-            .filter(selection::coversPrivate)
-            .toList();
-    if (grant.getVerbsList().contains(Verb.QUERY)) {
-      return selection.zones().stream()
-          .filter(zone ->
-              covered.stream()
-                  .noneMatch(
-                      new ZoneSelection(Set.of(zone), selection.includesPrivate())::coversPrivate))
-          .min(Comparator.naturalOrder())
-          .map(zone -> noEffectAdvice(grant, zone))
-          .orElse("");
-    }
-    return grant.getVerbsList().contains(Verb.TRANSFER)
-            && !grant.getException()
-            && !covered.isEmpty()
-        ? "secondary servers query the SOA record before a transfer, so for a private zone"
-            + " they also need: swarmctl grant query"
-        : "";
-  }
-
-  private static String noEffectAdvice(Grant grant, ZoneId zone) {
-    if (!zone.origin().equals(DomainName.ROOT)) {
-      return ("this %s has no effect on %s yet, because the zone is not private;"
-              + " make it private with: swarmctl zone set %2$s --private")
-          .formatted(noun(grant), zone);
-    }
-    return grant.getIncludePrivate() || grant.getException()
-        ? "this " + noun(grant) + " has no effect yet, because it covers no private zone"
-        : "this grant has no effect, because it names no private zone;"
-            + " to cover all private zones, use --include-private";
-  }
-
-  /// Returns advice for an operator who, in an update grant, has mistaken a name inside a zone for
-  /// a zone.
-  private String hint(Grant grant, ZoneId granted) {
-    return context
-        .locator()
-        .zoneOf(granted.origin())
-        .filter(_ -> granted.isInDefaultView() && grant.getVerbsList().contains(Verb.UPDATE))
-        .map(zone ->
-            "; to allow updates of this name, grant them for zone "
-                + zone
-                + " with --below "
-                + granted.origin())
-        .orElse("");
-  }
-
-  private boolean hasZoneAtOrBelow(ZoneId zone) {
-    return context.locator().groupOf(zone).isPresent()
-        || context
-            .locator()
-            .names()
-            .filter(other -> other.view().equals(zone.view()))
-            .anyMatch(other -> other.origin().isAtOrBelow(zone.origin()));
   }
 
   public ListGrantsReply list() {
@@ -197,7 +112,7 @@ public record GrantHandler(AdminContext context) {
                     new MetadataEntries(setting.getZoneMetadata())))
             .flatMap(MetadataAcl::grants)
             .toList();
-    var reply = ListGrantsReply.newBuilder().addAllGrants(numbered());
+    var reply = ListGrantsReply.newBuilder().addAllGrants(numbered(context.clusterSettings()));
     int bytes = reply.build().getSerializedSize();
     for (var grant : ofMetadata) {
       bytes += grant.getSerializedSize();
@@ -211,8 +126,8 @@ public record GrantHandler(AdminContext context) {
         .build();
   }
 
-  private List<GrantInfo> numbered() {
-    return context.clusterSettings().all(Kind.GRANT).stream()
+  static List<GrantInfo> numbered(Settings now) {
+    return now.all(Kind.GRANT).stream()
         .sorted(Comparator.comparingInt(GrantHandler::number))
         .map(grant -> info(grant).build())
         .toList();

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /// Creates, lists, shows and deletes TSIG keys (RFC 8945).
 public record TsigKeyHandler(AdminContext context) {
   private static final Logger LOG = LoggerFactory.getLogger(TsigKeyHandler.class);
-  static final int KEYS_MAX = 10_000;
+  public static final int KEYS_MAX = 10_000;
 
   /// Stores all acceptable keys of the request, and returns a separate outcome for each key.
   public PutKeysReply put(Actor actor, PutKeysRequest request) throws InterruptedException {
@@ -79,13 +79,13 @@ public record TsigKeyHandler(AdminContext context) {
     return Optional.of(change).filter(made -> made.getSetCount() > 0);
   }
 
-  static boolean allowsHmacMd5(Settings now) {
+  public static boolean allowsHmacMd5(Settings now) {
     return now.get(Kind.SWARM, Settings.SINGLETON)
         .filter(policy -> policy.getSwarm().getHmacMd5Allowed())
         .isPresent();
   }
 
-  static boolean isHmacMd5(Setting key) {
+  public static boolean isHmacMd5(Setting key) {
     return key.getTsigKey().getAlgorithm().equals(TsigAlgorithm.HMAC_MD5.toString());
   }
 

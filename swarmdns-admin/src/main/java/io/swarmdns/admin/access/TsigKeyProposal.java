@@ -20,12 +20,12 @@ import java.util.Optional;
 /// A TSIG key that a client has asked to store, with the result of its validation.
 ///
 /// @param rejection the error message if the key is invalid; empty if the key is valid
-record TsigKeyProposal(Setting setting, String rejection) {
+public record TsigKeyProposal(Setting setting, String rejection) {
   private static final String DEFAULT_ALGORITHM = TsigAlgorithm.HMAC_SHA256.toString();
   private static final int SECRET_BYTES_MAX = 1_024;
 
   /// @param random generates the secret if the request contains none
-  static TsigKeyProposal of(NewKey key, Settings now, SecureRandom random, long nowMillis) {
+  public static TsigKeyProposal of(NewKey key, Settings now, SecureRandom random, long nowMillis) {
     try {
       var algorithm =
           algorithm(key.getAlgorithm().isEmpty() ? DEFAULT_ALGORITHM : key.getAlgorithm());
@@ -96,7 +96,7 @@ record TsigKeyProposal(Setting setting, String rejection) {
 
   /// Returns whether a key with the same name, algorithm and secret is stored, regardless of its
   /// creation time.
-  boolean isStoredIn(Settings now) {
+  public boolean isStoredIn(Settings now) {
     return existing(now).map(Setting::getTsigKey).filter(this::isSame).isPresent();
   }
 

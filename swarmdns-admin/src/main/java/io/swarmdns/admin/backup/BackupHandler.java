@@ -24,7 +24,7 @@ import java.util.TreeSet;
 /// recipient is a public key for which backups are encrypted.
 public record BackupHandler(AdminContext context) {
   /// Each recipient adds 1.2 kB and some processing time to every backup.
-  private static final int RECIPIENTS_MAX = 20;
+  public static final int RECIPIENTS_MAX = 20;
 
   /// How long a backup may be due before it is reported as overdue. Until then, the backup is
   /// usually still running.
@@ -82,7 +82,8 @@ public record BackupHandler(AdminContext context) {
                 .map(due -> Unsaved.newBuilder().setSinceMillis(due).build()));
   }
 
-  public Done addRecipient(Actor actor, AddRecipientRequest request) throws InterruptedException {
+  /// Validates a recipient, and returns its setting.
+  public Setting.Builder recipient(AddRecipientRequest request) {
     var name = Arguments.name(request.getName());
     String recipient;
     try {
@@ -90,12 +91,16 @@ public record BackupHandler(AdminContext context) {
     } catch (IllegalArgumentException e) {
       throw Arguments.invalid("invalid backup recipient: " + e.getMessage());
     }
-    var added =
-        SettingsChanges.setting(Kind.BACKUP_RECIPIENT, name)
-            .setBackupRecipient(
-                BackupRecipient.newBuilder()
-                    .setRecipient(recipient)
-                    .setAddedMillis(context.clock().millis()));
+    return SettingsChanges.setting(Kind.BACKUP_RECIPIENT, name)
+        .setBackupRecipient(
+            BackupRecipient.newBuilder()
+                .setRecipient(recipient)
+                .setAddedMillis(context.clock().millis()));
+  }
+
+  public Done addRecipient(Actor actor, AddRecipientRequest request) throws InterruptedException {
+    var added = recipient(request);
+    var name = added.getKey().getName();
     return context.change(
         actor,
         now -> {

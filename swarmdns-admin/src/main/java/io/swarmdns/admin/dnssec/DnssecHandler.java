@@ -244,6 +244,11 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
   }
 
   public Done setPolicy(Actor actor, SigningPolicySetting request) throws InterruptedException {
+    return context.change(actor, now -> policyChange(now, request));
+  }
+
+  /// Validates a policy, and returns the change that sets or deletes it.
+  public SettingsChange.Builder policyChange(Settings now, SigningPolicySetting request) {
     var wanted = request.getPolicy();
     context.requireLevel(
         wanted.getDevice() || wanted.getZonemd() || wanted.getSignal()
@@ -261,7 +266,7 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
       if (invalid.isPresent()) {
         throw Arguments.invalid("invalid policy " + name + ": " + invalid.get());
       }
-      var problem = SigningPolicyCheck.problemOfChange(context.clusterSettings(), name, wanted);
+      var problem = SigningPolicyCheck.problemOfChange(now, name, wanted);
       if (problem.isPresent()) {
         throw Arguments.failedPrecondition(problem.get());
       }
@@ -269,7 +274,7 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
     } else {
       change.addRemove(key);
     }
-    return context.change(actor, _ -> change);
+    return change;
   }
 
   public ListSigningPoliciesReply listPolicies() {

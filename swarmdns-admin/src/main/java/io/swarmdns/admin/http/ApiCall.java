@@ -1,5 +1,6 @@
 package io.swarmdns.admin.http;
 
+import io.swarmdns.admin.rpc.AdminChannel;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.acl.ApiKeyScope;
 import io.swarmdns.authority.settings.Settings;

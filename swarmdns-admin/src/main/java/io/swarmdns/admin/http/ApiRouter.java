@@ -2,6 +2,7 @@ package io.swarmdns.admin.http;
 
 import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.rpc.AdminChannel;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.transport.http.WebExchange;

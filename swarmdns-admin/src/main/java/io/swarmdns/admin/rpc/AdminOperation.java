@@ -5,6 +5,8 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerMethodDefinition;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.gossip.channel.CallExecutors;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -19,12 +21,17 @@ public final class AdminOperation<Q, R> {
   private Optional<ToIntBiFunction<ZoneLocator, Q>> groupFinder = Optional.empty();
   private boolean isForwardable;
   private Predicate<Q> needsCurrentData = _ -> false;
-  private Optional<HttpRoute> httpRoute = Optional.empty();
+  private final List<HttpRoute> httpRoutes = new ArrayList<>();
+  private Optional<String> customRoute = Optional.empty();
+  private Optional<String> httpExclusion = Optional.empty();
+  private boolean managesCluster;
 
   /// @param line the HTTP method, path, query parameters and success status, such as `POST grants
   ///   201`
   /// @param summary the description in the OpenAPI document
-  public record HttpRoute(String line, String summary) {}
+  /// @param item the fields that lead to the object that the path names: in the reply for GET,
+  ///   otherwise in the request. Empty if the route has the whole messages.
+  public record HttpRoute(String line, List<String> item, String summary) {}
 
   AdminOperation(
       MethodDescriptor<Q, R> method, Permission permission, ServerCallHandler<Q, R> handler) {
@@ -69,18 +76,57 @@ public final class AdminOperation<Q, R> {
     return this;
   }
 
-  /// Exposes a unary call in the HTTP API, with its messages encoded as JSON.
+  /// Exposes the call in the HTTP API, with its messages encoded as JSON. A stream of replies
+  /// becomes an array, and a parameter with a value is a constant.
   public AdminOperation<Q, R> http(String line, String summary) {
-    httpRoute = Optional.of(new HttpRoute(line, summary));
+    httpRoutes.add(new HttpRoute(line, List.of(), summary));
     return this;
+  }
+
+  /// Like [#http], for a route whose body is one object inside a message.
+  ///
+  /// @param item the names of the fields that lead to the object, separated by dots
+  public AdminOperation<Q, R> httpItem(String line, String item, String summary) {
+    httpRoutes.add(new HttpRoute(line, List.of(item.split("\\.")), summary));
+    return this;
+  }
+
+  /// Names the method and path of the handwritten route that exposes this operation.
+  public AdminOperation<Q, R> httpAt(String route) {
+    customRoute = Optional.of(route);
+    return this;
+  }
+
+  public AdminOperation<Q, R> noHttp(String reason) {
+    httpExclusion = Optional.of(reason);
+    return this;
+  }
+
+  /// Restricts the routes of this row to API keys that may manage nodes, certificates and private
+  /// keys.
+  public AdminOperation<Q, R> forClusterManagers() {
+    managesCluster = true;
+    return this;
+  }
+
+  public boolean managesCluster() {
+    return managesCluster;
+  }
+
+  public Optional<String> customRoute() {
+    return customRoute;
+  }
+
+  public Optional<String> httpExclusion() {
+    return httpExclusion;
   }
 
   public MethodDescriptor<Q, R> method() {
     return definition.getMethodDescriptor();
   }
 
-  public Optional<HttpRoute> httpRoute() {
-    return httpRoute;
+  public List<HttpRoute> httpRoutes() {
+    return List.copyOf(httpRoutes);
   }
 
   /// Returns the placement group that a request refers to; 0 if the operation is not routed.

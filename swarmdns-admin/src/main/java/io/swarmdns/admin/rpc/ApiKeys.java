@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.authority.acl.ApiKeyScope;
 import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.SettingsLookup;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.gossip.channel.Caller;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -41,9 +43,12 @@ public record ApiKeys(SettingsWriter settings, SecureRandom random, InstantSourc
   /// only letters and digits.
   public static final Pattern SECRET = Pattern.compile("swk[A-Za-z0-9]{28}");
 
+  public static final String NO_CLUSTER_MANAGER =
+      "this operation requires an API key that may manage the cluster; an owner creates one with: swarmctl api-key create NAME --level owner --manage-cluster";
+
   private static final String SECRET_ALPHABET =
       "abcdefghijklmnopqrstuvwxyz0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ";
-  private static final int KEYS_MAX = 100_000;
+  public static final int KEYS_MAX = 100_000;
   private static final int SESSIONS_PER_USER_MAX = 20;
   private static final Duration LINK_LIFETIME = Duration.ofMinutes(10);
   private static final Duration SESSION_LIFETIME = Duration.ofHours(12);
@@ -55,6 +60,11 @@ public record ApiKeys(SettingsWriter settings, SecureRandom random, InstantSourc
               all.stream()
                   .map(Setting::getApiKey)
                   .collect(Collectors.toMap(ApiKey::getSecretHash, key -> key)));
+  private static final SettingsLookup<Map<String, List<Setting>>> BY_INVITER =
+      new SettingsLookup<>(
+          Kind.API_KEY,
+          all ->
+              all.stream().collect(Collectors.groupingBy(key -> key.getApiKey().getInvitedBy())));
 
   /// Returns the name under which changes made with this key appear in zone histories.
   public static String author(ApiKey key) {
@@ -88,6 +98,10 @@ public record ApiKeys(SettingsWriter settings, SecureRandom random, InstantSourc
             .setName(Arguments.name(wanted.getName()))
             .setExpiresMillis(wanted.getExpiresMillis())
             .setCreatedBy(actor.author());
+    if (key.getManageCluster()) {
+      SettingsWriter.requireLevel(settings.state().settings(), FeatureLevel.ONE_LIFE_CYCLE);
+      requireClusterManager(settings.state().settings());
+    }
     if (isExpiredOrRevoked(key.build())) {
       throw Arguments.invalid("the API key's expiry time is in the past");
     }
@@ -95,7 +109,7 @@ public record ApiKeys(SettingsWriter settings, SecureRandom random, InstantSourc
   }
 
   /// Returns a key that has only the validated level and scope of `wanted`.
-  static ApiKey.Builder permissions(ApiKey wanted) {
+  public static ApiKey.Builder permissions(ApiKey wanted) {
     var scope = GrantValidator.validate(ApiKeyScope.asGrant(wanted));
     var key =
         ApiKey.newBuilder()
@@ -108,6 +122,7 @@ public record ApiKeys(SettingsWriter settings, SecureRandom random, InstantSourc
                 })
             .addAllZones(scope.getZonesList())
             .setIncludePrivate(wanted.getIncludePrivate())
+            .setManageCluster(wanted.getManageCluster())
             .addAllNames(scope.getNamesList())
             .addAllTrees(scope.getTreesList())
             .addAllTypes(scope.getTypesList());
@@ -115,6 +130,10 @@ public record ApiKeys(SettingsWriter settings, SecureRandom random, InstantSourc
       throw Arguments.invalid(
           "an API key with the level owner cannot be restricted to"
               + " zones, names or types; use the level editor or reader");
+    }
+    if (key.getManageCluster()
+        && (key.getLevel() != Level.OWNER || wanted.getPurpose() == ApiKey.Purpose.LINK)) {
+      throw Arguments.invalid("only an API key with the level owner can manage the cluster");
     }
     if (key.getIncludePrivate() && new ApiKeyScope(key.build()).isUnrestricted()) {
       throw Arguments.invalid(
@@ -241,18 +260,32 @@ public record ApiKeys(SettingsWriter settings, SecureRandom random, InstantSourc
   public Done revoke(String author, String name) throws InterruptedException {
     settings.change(
         author,
-        now -> {
-          var key = Arguments.existing(now, Kind.API_KEY, name, "API key", "api-key list");
-          var change = SettingsChange.newBuilder().addRemove(key.getKey());
-          if (key.getApiKey().getPurpose() == ApiKey.Purpose.PROGRAM) {
-            var inviter = author(key.getApiKey());
-            now.all(Kind.API_KEY).stream()
-                .filter(other -> other.getApiKey().getInvitedBy().equals(inviter))
-                .forEach(invited -> change.addExpected(invited).addRemove(invited.getKey()));
-          }
-          return Optional.of(change);
-        });
+        now ->
+            Optional.of(
+                revocation(
+                    now, Arguments.existing(now, Kind.API_KEY, name, "API key", "api-key list"))));
     return Done.getDefaultInstance();
+  }
+
+  /// Returns the change that removes a key and its invitations.
+  public static SettingsChange.Builder revocation(Settings now, Setting key) {
+    var change = SettingsChange.newBuilder().addRemove(key.getKey());
+    if (key.getApiKey().getPurpose() == ApiKey.Purpose.PROGRAM) {
+      now.lookup(BY_INVITER)
+          .getOrDefault(author(key.getApiKey()), List.of())
+          .forEach(invited -> change.addExpected(invited).addRemove(invited.getKey()));
+    }
+    return change;
+  }
+
+  /// Rejects a caller whose API key or session may not manage nodes, certificates and private keys.
+  public static void requireClusterManager(Settings now) {
+    if (Caller.current() instanceof Caller.KeyHolder(var name)
+        && now.get(Kind.API_KEY, name)
+            .filter(key -> key.getApiKey().getManageCluster())
+            .isEmpty()) {
+      throw Arguments.denied(NO_CLUSTER_MANAGER);
+    }
   }
 
   /// Records the current time as the last use of the given keys. A failure to commit is ignored.
@@ -285,7 +318,7 @@ public record ApiKeys(SettingsWriter settings, SecureRandom random, InstantSourc
     return text.toString();
   }
 
-  private static ByteString hash(String secret) {
+  public static ByteString hash(String secret) {
     try {
       return ByteString.copyFrom(
           MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));

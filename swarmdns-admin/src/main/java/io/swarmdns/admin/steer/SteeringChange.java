@@ -35,7 +35,7 @@ import java.util.function.Supplier;
 
 /// Validates new definitions of pools and steering policies against one state of the settings, and
 /// builds the settings change. Confined to one thread; may block to search the placement groups.
-final class SteeringChange {
+public final class SteeringChange {
   /// The limit for all pools and policies of the cluster, which keeps each list within one message.
   private static final int BYTES_MAX = 1 << 20;
 
@@ -51,7 +51,7 @@ final class SteeringChange {
   private final ApplySteeringReply.Builder reply = ApplySteeringReply.newBuilder();
 
   /// @throws io.grpc.StatusRuntimeException if the request is invalid or not permitted
-  SteeringChange(
+  public SteeringChange(
       Actor actor, Settings now, SteeringUsesHandler uses, ApplySteeringRequest request) {
     this.actor = actor;
     this.uses = uses;
@@ -76,11 +76,11 @@ final class SteeringChange {
     }
   }
 
-  Optional<SettingsChange.Builder> change() {
+  public Optional<SettingsChange.Builder> change() {
     return change.getSetCount() == 0 ? Optional.empty() : Optional.of(change);
   }
 
-  ApplySteeringReply reply() {
+  public ApplySteeringReply reply() {
     return reply.build();
   }
 

@@ -270,7 +270,7 @@ public record SteeringHandler(AdminContext context, SteeringUsesHandler uses) {
   }
 
   /// Validates the name of a pool or policy and of its zone, and returns the setting's key.
-  static SettingKey key(Kind kind, String zone, String name) {
+  public static SettingKey key(Kind kind, String zone, String name) {
     return parse(() -> {
       Pool.requireName(name);
       return SteeringSettings.key(kind, zone(zone), name);
@@ -282,7 +282,7 @@ public record SteeringHandler(AdminContext context, SteeringUsesHandler uses) {
   }
 
   /// Runs a parser, and fails the call with INVALID_ARGUMENT if the parser rejects its input.
-  static <T> T parse(Supplier<T> parser) {
+  public static <T> T parse(Supplier<T> parser) {
     try {
       return parser.get();
     } catch (IllegalArgumentException e) {

@@ -43,7 +43,7 @@ public record SteeringUsesHandler(AdminContext context, GroupHandlerRegistry gro
   }
 
   /// @throws io.grpc.StatusRuntimeException UNAVAILABLE if a placement group cannot be searched
-  SteeringUses find(SettingKey key) {
+  public SteeringUses find(SettingKey key) {
     var request =
         SteeringUsesRequest.newBuilder()
             .setName(SteeringSettings.name(key))
@@ -113,7 +113,7 @@ public record SteeringUsesHandler(AdminContext context, GroupHandlerRegistry gro
   }
 
   /// Returns a phrase such as `www.example.org. and 12 more`.
-  static String owners(SteeringUses uses) {
+  public static String owners(SteeringUses uses) {
     long more = uses.getCount() - uses.getOwnersCount();
     return String.join(", ", uses.getOwnersList()) + (more == 0 ? "" : " and " + more + " more");
   }

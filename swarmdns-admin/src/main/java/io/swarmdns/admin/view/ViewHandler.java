@@ -156,11 +156,8 @@ public record ViewHandler(AdminContext context) {
         actor,
         now -> {
           var setting = existing(now, request.getName());
+          requireEmpty(now, request.getName());
           var uses = new ViewUses(context, now, request.getName());
-          requireNone(uses.zones(), "it holds %s; delete these zones first");
-          requireNone(
-              uses.referringViews(),
-              "other views refer to its zones: %s; first run swarmctl view set --remove-reference");
           if (!request.getForce()) {
             requireNone(
                 uses.permissions(),
@@ -169,6 +166,15 @@ public record ViewHandler(AdminContext context) {
           }
           return SettingsChanges.remove(setting).setRemovesOnlyUnused(!request.getForce());
         });
+  }
+
+  /// Rejects the deletion of a view that has zones.
+  public void requireEmpty(Settings now, String name) {
+    var uses = new ViewUses(context, now, name);
+    requireNone(uses.zones(), "it holds %s; delete these zones first");
+    requireNone(
+        uses.referringViews(),
+        "other views refer to its zones: %s; first run swarmctl view set --remove-reference");
   }
 
   private static void requireNone(List<?> uses, String reason) {

@@ -73,6 +73,11 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
   /// Starts producing a catalog zone that lists this cluster's zones.
   public Done offer(Actor actor, OfferCatalogRequest request) throws InterruptedException {
     var id = actor.requireZone(request.getOrigin());
+    return context.change(actor, now -> offering(now, id, request));
+  }
+
+  /// Validates a produced catalog, and returns the change that stores it.
+  public SettingsChange.Builder offering(Settings now, ZoneId id, OfferCatalogRequest request) {
     context.requireLevel(FeatureLevel.TRANSFERS);
     requireAbsent(
         Kind.FOLLOWED_CATALOG,
@@ -85,25 +90,21 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
     if (request.getIncludePrivate()) {
       context.requireLevel(FeatureLevel.VIEWS);
     }
-    ZoneListCheck.requireViews(context.clusterSettings(), List.of(id.toString()));
+    ZoneListCheck.requireViews(now, List.of(id.toString()));
     var offered =
         OfferedCatalog.newBuilder()
             .setByMetadata(request.getByMetadata())
             .setIncludePrivate(request.getIncludePrivate());
     request.getZonesList().forEach(zone -> offered.addZones(member(id, zone).toString()));
 
-    return context.change(
-        actor,
-        now -> {
-          if (!request.getByMetadata()
-              && now.get(Kind.OFFERED_CATALOG, id.toString()).isEmpty()
-              && (context.locator().groupOf(id).isPresent() || now.primarySource(id).isPresent())) {
-            throw Arguments.failedPrecondition(
-                "a zone with this name already exists; choose another"
-                    + " name for the catalog, or delete the zone");
-          }
-          return offerChange(now, id, offered);
-        });
+    if (!request.getByMetadata()
+        && now.get(Kind.OFFERED_CATALOG, id.toString()).isEmpty()
+        && (context.locator().groupOf(id).isPresent() || now.primarySource(id).isPresent())) {
+      throw Arguments.failedPrecondition(
+          "a zone with this name already exists; choose another"
+              + " name for the catalog, or delete the zone");
+    }
+    return offerChange(now, id, offered);
   }
 
   private SettingsChange.Builder offerChange(
@@ -152,25 +153,24 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
   /// becomes a private zone.
   public Done forget(Actor actor, ZoneRequest request) throws InterruptedException {
     var zone = actor.requireZone(request.getOrigin());
-    var done =
-        context.change(
-            actor,
-            now -> {
-              var change = SettingsChange.newBuilder();
-              Stream.of(Kind.FOLLOWED_CATALOG, Kind.OFFERED_CATALOG, Kind.CATALOG_STANDING)
-                  .flatMap(kind -> now.get(kind, zone.toString()).stream())
-                  .forEach(setting -> change.addRemove(setting.getKey()));
-              if (change.getRemoveCount() == 0) {
-                throw Arguments.notFound(
-                    "catalog " + zone + " not found; see swarmctl catalog list");
-              }
-              return ZoneSelection.listsPrivateZones(now, zone)
-                  ? change.addSet(ZonePrivacy.setting(zone))
-                  : change;
-            });
+    var done = context.change(actor, now -> release(now, zone));
     return context.clusterSettings().isPrivate(zone)
         ? done.toBuilder().setAdvice("it stays private").build()
         : done;
+  }
+
+  /// Returns the change that [#forget] commits.
+  public static SettingsChange.Builder release(Settings now, ZoneId zone) {
+    var change = SettingsChange.newBuilder();
+    Stream.of(Kind.FOLLOWED_CATALOG, Kind.OFFERED_CATALOG, Kind.CATALOG_STANDING)
+        .flatMap(kind -> now.get(kind, zone.toString()).stream())
+        .forEach(setting -> change.addRemove(setting.getKey()));
+    if (change.getRemoveCount() == 0) {
+      throw Arguments.notFound("catalog " + zone + " not found; see swarmctl catalog list");
+    }
+    return ZoneSelection.listsPrivateZones(now, zone)
+        ? change.addSet(ZonePrivacy.setting(zone))
+        : change;
   }
 
   /// Confirms the pending deletion of a catalog's member zones. The confirmation covers as many
@@ -204,16 +204,10 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
   public Done setTemplate(Actor actor, CatalogTemplateSetting request) throws InterruptedException {
     context.requireLevel(FeatureLevel.TRANSFERS);
     var name = request.getName();
-    if (name.isEmpty() || name.length() > NAME_MAX) {
-      throw Arguments.invalid(
-          "a template name must be the name of a group in the catalog, with 1 to "
-              + NAME_MAX
-              + " characters");
-    }
-    var key = Settings.key(Kind.CATALOG_TEMPLATE, name);
+    var key = templateKey(name);
     if (request.hasTemplate()) {
-      var change = templateChange(key, request);
-      return context.change(actor, _ -> change);
+      return context.change(
+          actor, now -> SettingsChange.newBuilder().addSet(template(now, request)));
     }
     return context.change(
         actor,
@@ -226,18 +220,28 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
         });
   }
 
-  private SettingsChange.Builder templateChange(SettingKey key, CatalogTemplateSetting request) {
+  private static SettingKey templateKey(String name) {
+    if (name.isEmpty() || name.length() > NAME_MAX) {
+      throw Arguments.invalid(
+          "a template name must be the name of a group in the catalog, with 1 to "
+              + NAME_MAX
+              + " characters");
+    }
+    return Settings.key(Kind.CATALOG_TEMPLATE, name);
+  }
+
+  /// Validates a template, and returns its setting.
+  public Setting.Builder template(Settings now, CatalogTemplateSetting request) {
     var template = request.getTemplate().toBuilder();
     if (template.getAddressesCount() > 0) {
       var addresses = primaries.externalAddresses(template.getAddressesList(), template.hasTrust());
       template.clearAddresses().addAllAddresses(addresses);
-      template.setKey(primaries.key(template.getKey()));
+      template.setKey(PrimaryServerHandler.key(now, template.getKey()));
       if (template.hasTrust()) {
         template.setTrust(PrimaryServerHandler.trust(template.getTrust()));
       }
     }
-    return SettingsChange.newBuilder()
-        .addSet(Setting.newBuilder().setKey(key).setCatalogTemplate(template));
+    return Setting.newBuilder().setKey(templateKey(request.getName())).setCatalogTemplate(template);
   }
 
   public ListCatalogsReply list() {

@@ -92,6 +92,18 @@ public record PrimaryServerHandler(AdminContext context) {
   /// NOTIFY.
   public Done changeAutoPrimary(Actor actor, AutoPrimaryChange request)
       throws InterruptedException {
+    var setting = autoPrimary(request);
+    return context.change(
+        actor,
+        now -> {
+          SettingsWriter.requireLevel(now, FeatureLevel.HTTP);
+          var change = SettingsChange.newBuilder();
+          return request.getRemove() ? change.addRemove(setting.getKey()) : change.addSet(setting);
+        });
+  }
+
+  /// Validates an autoprimary, and returns its setting.
+  public Setting.Builder autoPrimary(AutoPrimaryChange request) {
     var primary =
         request.getPrimary().toBuilder()
             .setAddress(addresses(List.of(request.getPrimary().getAddress()), false).getFirst())
@@ -100,16 +112,9 @@ public record PrimaryServerHandler(AdminContext context) {
     if (!request.getRemove()) {
       requireExternal(primary.getAddress());
     }
-    var key = Settings.key(Kind.AUTO_PRIMARY, primary.getAddress() + " " + primary.getNameServer());
-    return context.change(
-        actor,
-        now -> {
-          SettingsWriter.requireLevel(now, FeatureLevel.HTTP);
-          var change = SettingsChange.newBuilder();
-          return request.getRemove()
-              ? change.addRemove(key)
-              : change.addSet(Setting.newBuilder().setKey(key).setAutoPrimary(primary));
-        });
+    return SettingsChanges.setting(
+            Kind.AUTO_PRIMARY, primary.getAddress() + " " + primary.getNameServer())
+        .setAutoPrimary(primary);
   }
 
   static PrimarySource.Trust trust(PrimarySource.Trust wanted) {
@@ -127,17 +132,21 @@ public record PrimaryServerHandler(AdminContext context) {
 
   /// Validates the primary servers of a request.
   public PrimarySource.Builder source(FollowPrimariesRequest request) {
+    return source(context.clusterSettings(), request);
+  }
+
+  public PrimarySource.Builder source(Settings now, FollowPrimariesRequest request) {
     var source =
         PrimarySource.newBuilder()
             .addAllAddresses(externalAddresses(request.getAddressesList(), request.hasTrust()))
-            .setKey(key(request.getKey()))
+            .setKey(key(now, request.getKey()))
             .setZonemd(request.getZonemd());
     for (var name : request.getUpdateKeysList()) {
       context.requireLevel(FeatureLevel.ONE_LIFE_CYCLE);
       source.addUpdateKeys(
           name.equals(UpdateTarget.ALL_KEYS) || name.equals(UpdateTarget.UNSIGNED)
               ? name
-              : key(name));
+              : key(now, name));
     }
     return request.hasTrust() ? source.setTrust(trust(request.getTrust())) : source;
   }
@@ -175,12 +184,12 @@ public record PrimaryServerHandler(AdminContext context) {
     return addresses;
   }
 
-  String key(String text) {
+  static String key(Settings now, String text) {
     if (text.isEmpty()) {
       return "";
     }
     var name = Arguments.origin(text);
-    if (TsigSharedKey.of(context.clusterSettings(), name).isEmpty()) {
+    if (TsigSharedKey.of(now, name).isEmpty()) {
       throw Arguments.notFound("TSIG key " + name + " not found; see swarmctl key list");
     }
     return name.toString();

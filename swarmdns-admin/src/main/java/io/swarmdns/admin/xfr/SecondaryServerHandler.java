@@ -125,14 +125,7 @@ public record SecondaryServerHandler(AdminContext context, GroupHandlerRegistry 
   private Optional<Secondary> store(
       Actor actor, String address, Function<Optional<Secondary>, Secondary> next)
       throws InterruptedException {
-    var name = name(address);
-    if (!name.equals(NotifySet.NAME_SERVERS)
-        && context.secondaries().isClusterAddress(ServerAddress.parse(name))) {
-      throw Arguments.failedPrecondition(
-          name
-              + " is a node of this cluster and cannot be added as a secondary"
-              + " server; nodes replicate zones among themselves automatically");
-    }
+    var name = externalName(address);
     var before = new AtomicReference<Settings>(Settings.EMPTY);
     context.changeIfNeeded(
         actor,
@@ -145,7 +138,20 @@ public record SecondaryServerHandler(AdminContext context, GroupHandlerRegistry 
     return before.get().get(Kind.SECONDARY, name).map(Setting::getSecondary);
   }
 
-  private static Optional<SettingsChange.Builder> addChange(Settings now, Setting added) {
+  /// Returns the name of a server's setting, unless the server is a node of this cluster.
+  public String externalName(String address) {
+    var name = name(address);
+    if (!name.equals(NotifySet.NAME_SERVERS)
+        && context.secondaries().isClusterAddress(ServerAddress.parse(name))) {
+      throw Arguments.failedPrecondition(
+          name
+              + " is a node of this cluster and cannot be added as a secondary"
+              + " server; nodes replicate zones among themselves automatically");
+    }
+    return name;
+  }
+
+  public static Optional<SettingsChange.Builder> addChange(Settings now, Setting added) {
     var secondary = added.getSecondary();
     SettingsWriter.requireLevel(
         now,
@@ -185,7 +191,7 @@ public record SecondaryServerHandler(AdminContext context, GroupHandlerRegistry 
     return text.isEmpty() ? "" : Arguments.owner(text, DomainName.ROOT).toString();
   }
 
-  private static Secondary secondary(SecondarySetting request) {
+  public static Secondary secondary(SecondarySetting request) {
     requireZoneLimit(request.getZonesCount());
     var secondary =
         Secondary.newBuilder()

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.zone;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.submit.ZoneAnnotations;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.RRsetComment;
 import io.swarmdns.zone.name.DomainName;
@@ -122,17 +122,9 @@ final class AnnotatedRRsets {
                 .toList())
         .addAllComments(
             all.getOrDefault(NoteKind.COMMENTS.on(type), none).records().stream()
-                .map(AnnotatedRRsets::comment)
+                .map(ZoneAnnotations::comment)
                 .sorted(Comparator.comparingInt(RRsetComment::getPlace))
                 .toList())
         .setByUpdate(Ownership.of(zone, owner, type) == Ownership.UPDATE_CLIENT);
-  }
-
-  static RRsetComment comment(byte[] kept) {
-    try {
-      return RRsetComment.parseFrom(kept);
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("a stored RRset comment is corrupt", e);
-    }
   }
 }

@@ -1,5 +1,6 @@
 package io.swarmdns.admin.zone;
 
+import io.swarmdns.authority.submit.ZoneAnnotations;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.NoteKind;
@@ -39,7 +40,7 @@ public final class DiffLines {
       } else if (type == AutomaticPtrs.MARK) {
         text.append("; %s PTR is automatic\n".formatted(owner));
       } else if (NoteKind.COMMENTS.has(type)) {
-        var said = AnnotatedRRsets.comment(record).getContent().replaceAll("[\\p{C}\\p{Z}]", " ");
+        var said = ZoneAnnotations.comment(record).getContent().replaceAll("[\\p{C}\\p{Z}]", " ");
         text.append(
             "; %s %s: %s\n".formatted(owner, RecordTypes.name(NoteKind.recordType(type)), said));
       } else {

@@ -28,12 +28,16 @@ import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.ExportComments;
+import io.swarmdns.zone.text.ExportComments.Annotation;
 import io.swarmdns.zone.text.ExportComments.Form;
 import io.swarmdns.zone.text.ZoneTextWriter;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -55,6 +59,10 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
       throw Arguments.invalid(
           "the records of dynamic updates can be omitted only from the current version");
     }
+    if (request.getDeclared() && (request.hasSerial() || !wanted.isWholeZone())) {
+      throw Arguments.invalid(
+          "the field 'declared' applies only to the current version of a whole zone");
+    }
     if (request.getDifferences() && !wanted.isWholeZone()) {
       throw Arguments.invalid("the differences of an overlay cannot be filtered by owner or type");
     }
@@ -63,7 +71,12 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
         int serial = request.hasSerial() ? request.getSerial() : held.get().serial();
         var back = changesBackTo(zone, serial, held.get());
         if (back.isPresent()) {
-          var changes = request.getWithoutUpdates() ? withoutUpdates(held.get()) : back.get();
+          var changes =
+              new ArrayList<>(
+                  request.getWithoutUpdates() ? withoutUpdates(held.get()) : back.get());
+          if (request.getDeclared()) {
+            DeclaredExport.constantSerial(held.get(), state).ifPresent(changes::add);
+          }
           var content = ZoneContent.of(held.get(), changes);
           var form = request.getDifferences() ? Form.DIFFERENCES : Form.OVERLAY;
           var overlay =
@@ -72,7 +85,14 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
                   .map(it -> OverlayExport.of(it, changes, form, new OwnerLookup(store.hasher())));
           boolean isPrivate =
               held.get().isPrivate() || ZoneVisibility.isPrivate(locator.settings().get(), zone);
-          write(content, new Heading(zone.view(), isPrivate, overlay), wanted, responses);
+          write(
+              content,
+              new Heading(zone.view(), isPrivate, overlay),
+              request.getDeclared()
+                  ? DeclaredExport.annotations(held.get(), overlay)
+                  : new TreeMap<>(),
+              wanted,
+              responses);
           return;
         }
       }
@@ -193,6 +213,7 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
     write(
         content,
         new Heading(view, content.version().isPrivate(), Optional.empty()),
+        new TreeMap<>(),
         new RecordFilter(Optional.empty(), 0, isSignedHere),
         responses);
   }
@@ -200,6 +221,7 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
   private static void write(
       ZoneContent content,
       Heading heading,
+      NavigableMap<DomainName, List<Annotation>> annotations,
       RecordFilter wanted,
       ResponseStream<TextPiece> responses)
       throws InterruptedException, IOException {
@@ -212,6 +234,9 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
       wanted.forEach(
           content,
           (owner, rrsets) -> {
+            if (!annotations.isEmpty()) {
+              DeclaredExport.drain(annotations.headMap(owner, true), writer);
+            }
             if (wanted.isWholeZone() && ZoneChecks.needsAllowErrors(rrsets)) {
               writer.allowErrors(owner);
             }
@@ -219,6 +244,7 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator locat
                 overlay -> rrsets.keySet().removeIf(type -> overlay.omits(owner, type)));
             write(writer, owner, rrsets, wanted);
           });
+      DeclaredExport.drain(annotations, writer);
       if (heading.overlay.isPresent()) {
         heading.overlay.get().writeInherited(writer);
       }

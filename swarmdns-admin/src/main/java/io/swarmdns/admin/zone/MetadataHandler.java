@@ -26,6 +26,7 @@ import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.MetadataChange;
 import io.swarmdns.proto.PrimarySource;
+import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
@@ -71,6 +72,16 @@ public record MetadataHandler(AdminContext context) {
   /// Metadata that allows requests or sends NOTIFY requires the same level as adding a grant or a
   /// secondary server.
   private static void checkPermissions(Actor actor, MetadataEntries before, MetadataEntries after) {
+    if (widensAccess(before, after)) {
+      actor.require(Level.OWNER);
+    }
+    if (!before.values(CATALOG).equals(after.values(CATALOG))) {
+      after.values(CATALOG).forEach(actor::requireZone);
+    }
+  }
+
+  /// Whether a change may allow more requests, or send NOTIFY to more servers.
+  public static boolean widensAccess(MetadataEntries before, MetadataEntries after) {
     boolean adds =
         !before.keys(TRANSFER_KEYS).containsAll(after.keys(TRANSFER_KEYS))
             || Stream.of(TRANSFER_NETWORKS, ALSO_NOTIFY)
@@ -79,12 +90,7 @@ public record MetadataHandler(AdminContext context) {
     boolean changesUpdates =
         Stream.of(UPDATE_NETWORKS, UPDATE_KEYS)
             .anyMatch(kind -> !before.values(kind).equals(after.values(kind)));
-    if (adds || changesUpdates) {
-      actor.require(Level.OWNER);
-    }
-    if (!before.values(CATALOG).equals(after.values(CATALOG))) {
-      after.values(CATALOG).forEach(actor::requireZone);
-    }
+    return adds || changesUpdates;
   }
 
   /// Whether the zone would follow other primary servers, or start to follow any, once an owner
@@ -106,7 +112,17 @@ public record MetadataHandler(AdminContext context) {
         || !keys.containsAll(after.values(PRIMARY_KEYS));
   }
 
+  /// Validates the complete metadata of a zone that need not exist, except for the CDS settings.
+  public Setting validate(Settings now, ZoneId zone, MetadataChange request) {
+    var setting = MetadataEntries.setting(zone, applyChange(now, Map.of(), request));
+    checkLimits(now, zone, new MetadataEntries(setting.getZoneMetadata()));
+    return setting;
+  }
+
   private static void checkLimits(Settings now, ZoneId zone, MetadataEntries after) {
+    if (MetadataEntries.setting(zone, after.all()).getSerializedSize() > BYTES_MAX) {
+      throw Arguments.invalid("the zone's metadata exceeds the limit of 16 KiB");
+    }
     if (after.values(TRANSFER_NETWORKS).contains(AUTO_NS)
         || Stream.of(UPDATE_NETWORKS, UPDATE_KEYS, ALSO_NOTIFY, CATALOG)
             .anyMatch(kind -> !after.values(kind).isEmpty())) {
@@ -126,9 +142,7 @@ public record MetadataHandler(AdminContext context) {
   private SettingsChange.Builder writeChange(
       Settings now, ZoneId zone, Map<String, List<String>> all) {
     var setting = MetadataEntries.setting(zone, all);
-    if (setting.getSerializedSize() > BYTES_MAX) {
-      throw Arguments.invalid("the zone's metadata exceeds the limit of 16 KiB");
-    }
+
     if (!all.isEmpty()
         && context.locator().groupOf(zone).isEmpty()
         && now.primarySource(zone).isEmpty()) {

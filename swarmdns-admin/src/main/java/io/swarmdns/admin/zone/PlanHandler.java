@@ -215,7 +215,12 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster, ViewWa
       PlanSummary.Builder summary,
       ResponseStream<PlanPiece> responses)
       throws InterruptedException {
-    summary.setOrigin(loaded.version().id().toString());
+    var version = loaded.version();
+    summary
+        .setOrigin(version.id().toString())
+        .setOverlay(version.isOverlay())
+        .setPrivate(version.isPrivate())
+        .setIsSigned(version.isSigned());
     if (base.isNew()) {
       summary.setZoneIsNew(true).setToSerial(loaded.serial());
       PlanBuilder.ofNewZone(loaded.version()).send(summary, responses);

@@ -80,9 +80,6 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
         group.store().lease(id).orElseThrow(() -> ZoneNotFound.failure(context.locator(), id))) {
       return info(zone.get(), true).toBuilder()
           .setPresignedUntilMillis(presignedUntilMillis(zone.get()))
-          .setPtrNetwork(AutomaticPtrs.network(zone.get()).map(Prefix::toString).orElse(""))
-          .addAllPtrSources(
-              AutomaticPtrs.sources(zone.get()).stream().map(ZoneId::toString).toList())
           .build();
     }
   }
@@ -129,6 +126,9 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
             .setRecords(version.recordCount())
             .setIsSigned(version.isSigned())
             .setOverlay(version.isOverlay())
+            .setPtrNetwork(AutomaticPtrs.network(version).map(Prefix::toString).orElse(""))
+            .addAllPtrSources(
+                AutomaticPtrs.sources(version).stream().map(ZoneId::toString).toList())
             .setPrivate(version.isPrivate() || settings.isPrivate(zone))
             .setGroup(group.number());
     if (withDigest) {

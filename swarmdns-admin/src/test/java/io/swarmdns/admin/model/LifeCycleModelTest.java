@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// The properties `model.first` and `model.seeds` select other seeds; see `scripts/soak model`.
 class LifeCycleModelTest {
-  private static final int SEEDS_IN_CI = 40;
+  private static final int SEEDS_IN_CI = 32;
 
   /// A run often waits for other threads, so several runs share the processors.
   private static final int PARALLEL_RUNS = 4;

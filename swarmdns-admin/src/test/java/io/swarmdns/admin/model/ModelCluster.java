@@ -41,21 +41,38 @@ final class ModelCluster implements AutoCloseable {
   private static final int QUIET_ROUNDS = 2;
   private static final int ROUNDS_MAX = 40;
 
-  final ModelPrimary primary = new ModelPrimary();
-  private final Path directory;
+  final ModelPrimary primary;
+  final Path directory;
   private final ClusterCa authority;
   private final SizeThresholds thresholds;
   private final AtomicLong clockMillis = new AtomicLong();
   private final Map<String, ModelNode> nodes = new TreeMap<>();
   private TestCluster shared;
+  private final boolean ownsPrimary;
   private long primarySerial;
 
   ModelCluster(Path directory, ClusterCa authority, SizeThresholds thresholds) throws Exception {
+    this(directory, authority, thresholds, Optional.empty());
+  }
+
+  private ModelCluster(
+      Path directory,
+      ClusterCa authority,
+      SizeThresholds thresholds,
+      Optional<ModelPrimary> sharedPrimary)
+      throws Exception {
+    ownsPrimary = sharedPrimary.isEmpty();
+    primary = ownsPrimary ? new ModelPrimary() : sharedPrimary.get();
     this.directory = directory;
     this.authority = authority;
     this.thresholds = thresholds;
     shared = new TestCluster(authority, clockMillis);
     found(new SharedEntries("n1"));
+  }
+
+  /// Returns an empty cluster that reaches the same primary server.
+  ModelCluster emptyTwin() throws Exception {
+    return new ModelCluster(directory, authority, thresholds, Optional.of(primary));
   }
 
   private void found(SharedEntries root) throws Exception {
@@ -67,6 +84,7 @@ final class ModelCluster implements AutoCloseable {
     var first = node("n1").node;
     first.set(
         parse(Setting.class, "key {kind: FEATURE_LEVEL} feature_level: " + FeatureLevel.CURRENT));
+
     for (var name : NODES) {
       first.enrol(name, Role.PRIMARY, true);
       node(name).node.groups.keySet().forEach(node(name).node::announce);
@@ -167,13 +185,15 @@ final class ModelCluster implements AutoCloseable {
     }
   }
 
-  private long entryCount() {
+  long entryCount() {
     return shared.logs.values().stream().mapToLong(log -> log.entries.size()).sum();
   }
 
   @Override
   public void close() throws IOException {
     nodes.values().forEach(ModelNode::close);
-    primary.close();
+    if (ownsPrimary) {
+      primary.close();
+    }
   }
 }

@@ -44,6 +44,7 @@ enum ModelOperation {
   TOGGLE_SETTINGS(2, ClusterOperations::toggleSettings),
   OFFER_CATALOG(1, ClusterOperations::offerCatalog),
   FOLLOW_CATALOG(1, ClusterOperations::followCatalog),
+  EXPORT_CLUSTER(1, FileOperations::exportAndApply),
   SNAPSHOT(2, ClusterOperations::snapshot),
   COMPACT(1, ClusterOperations::compact),
   RESTART(2, ClusterOperations::restart),

@@ -3,14 +3,21 @@ package io.swarmdns.admin.model;
 import static io.swarmdns.admin.model.ModelCluster.parse;
 
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.backup.keys.BackupIdentity;
+import io.swarmdns.backup.keys.Recipient;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SignerKeys;
+import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
 /// For each kind of setting, a sample and its expected fate in a restore of the cluster.
 final class SettingSamples {
+  private static final Recipient RECIPIENT =
+      BackupIdentity.create(SignerKeys.getDefaultInstance(), new SecureRandom()).recipient();
+
   private SettingSamples() {}
 
   enum Restored {
@@ -72,15 +79,23 @@ final class SettingSamples {
       case AUTO_PRIMARY ->
           sample(
               kind,
-              "127.0.0.1 ns.example.",
-              "auto_primary {address: '127.0.0.1'}",
+              "127.0.0.1:1 ns.example.",
+              "auto_primary {address: '127.0.0.1:1' name_server: 'ns.example.'}",
               Restored.AS_SAVED);
       case BACKUP_RECIPIENT ->
-          sample(kind, "vault", "backup_recipient {added_millis: 1}", Restored.AS_SAVED);
+          sample(
+              kind,
+              "vault",
+              "backup_recipient {added_millis: 1 recipient: '%s'}".formatted(RECIPIENT),
+              Restored.AS_SAVED);
       case SIGNING_POLICY ->
           sample(kind, "unused", "signing_policy {two_keys: true}", Restored.NEWEST);
       case API_KEY ->
-          sample(kind, "unused", "api_key {name: 'unused' level: READER}", Restored.NEWEST);
+          sample(
+              kind,
+              "unused",
+              "api_key {name: 'unused' level: READER secret_hash: '%s'}".formatted("1".repeat(32)),
+              Restored.NEWEST);
       case NODE -> sample(kind, "n3", "node {role: BACKUP}", Restored.NEVER);
       case TOKEN -> sample(kind, "1", "token {role: PRIMARY}", Restored.NEVER);
       case ADMIN -> sample(kind, "reader", "admin {level: READER}", Restored.NEVER);

@@ -1,10 +1,11 @@
 package io.swarmdns.authority.settings;
 
+import io.swarmdns.proto.Declarations;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -57,7 +58,8 @@ public final class SettingKind {
   Function<Setting, List<String>> namedZones = _ -> List.of();
   public AuditText changed = (_, _) -> "";
   public Function<Setting, String> removed = _ -> "";
-  private Optional<Consumer<Setting.Builder>> export = Optional.empty();
+  private Optional<BiConsumer<Setting, Declarations.Builder>> export = Optional.empty();
+  private String exclusion = "";
 
   SettingKind(Restore restore, int featureLevel) {
     this.restore = restore;
@@ -115,20 +117,31 @@ public final class SettingKind {
   }
 
   /// Declares that operators state such settings, as opposed to status.
-  SettingKind exported() {
-    return exportedWithout(_ -> {});
-  }
-
-  SettingKind exportedWithout(Consumer<Setting.Builder> clearSecrets) {
-    export = Optional.of(clearSecrets);
+  SettingKind exported(BiConsumer<Setting, Declarations.Builder> declare) {
+    export = Optional.of(declare);
     return this;
   }
 
-  /// Returns a setting without its secret fields; empty if this kind is not exported.
-  public Optional<Setting> export(Setting setting) {
-    var copy = setting.toBuilder();
-    export.ifPresent(clear -> clear.accept(copy));
-    return export.map(_ -> copy.build());
+  SettingKind notExported(String reason) {
+    exclusion = reason;
+    return this;
+  }
+
+  public boolean isExported() {
+    return export.isPresent();
+  }
+
+  /// The reason why this kind is not exported.
+  public String exclusion() {
+    return exclusion;
+  }
+
+  /// Returns a setting as an operator declares it, without secrets and status. The result may be
+  /// empty.
+  public Declarations export(Setting setting) {
+    var declared = Declarations.newBuilder();
+    export.ifPresent(declare -> declare.accept(setting, declared));
+    return declared.build();
   }
 
   public Restore restore() {

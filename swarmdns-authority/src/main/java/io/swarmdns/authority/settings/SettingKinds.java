@@ -26,6 +26,10 @@ import java.util.stream.Stream;
 /// The audit texts are stored, and the audit log's zone filter matches those that start with `zone
 /// ORIGIN`.
 public final class SettingKinds {
+  private static final String STATUS = "it is status, not intent";
+  private static final String OF_NODES = "it refers to the nodes of one cluster";
+  private static final String OF_CA = "it is valid only with the CA of one cluster";
+  private static final String GENERATED = "it holds generated secrets, which only backups contain";
 
   private static final Map<Kind, SettingKind> ROWS =
       Arrays.stream(Kind.values()).collect(Collectors.toMap(kind -> kind, SettingKinds::row));
@@ -63,65 +67,78 @@ public final class SettingKinds {
           SAVED_JOURNAL,
           SAVED_FILES,
           UNSAVED_GROUP ->
-          new SettingKind(Restore.NEVER, FeatureLevel.FIRST);
+          new SettingKind(Restore.NEVER, FeatureLevel.FIRST).notExported(STATUS);
       case SWARM ->
           new SettingKind(Restore.REVOCABLE, FeatureLevel.FIRST)
               .audit(SettingTexts::policy, "")
-              .exported();
+              .exported(SettingExports::policy);
       case NODE ->
           new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
-              .audit(SettingTexts::node, "node %s removed");
+              .audit(SettingTexts::node, "node %s removed")
+              .notExported(OF_NODES);
       case TOKEN ->
           new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
-              .audit((_, now) -> SettingTexts.token(now), "token %s removed");
+              .audit((_, now) -> SettingTexts.token(now), "token %s removed")
+              .notExported(OF_NODES);
       case ADMIN ->
           new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
               .refersTo(
                   withName("administrator %s"),
                   _ -> Stream.empty(),
                   it -> it.getAdmin().getZonesList())
-              .audit(SettingTexts::administrator, "administrator %s revoked");
+              .audit(SettingTexts::administrator, "administrator %s revoked")
+              .notExported(OF_CA);
       // Misuse of a revoked key might be the reason for a restore.
       case API_KEY ->
           new SettingKind(Restore.NEWEST, FeatureLevel.HTTP)
               .refersTo(
                   withName("API key %s"), _ -> Stream.empty(), it -> it.getApiKey().getZonesList())
               .audit(
-                  (before, now) -> before.isPresent() ? "" : SettingTexts.apiKey(now.getApiKey()),
+                  (before, now) ->
+                      before
+                          .map(old -> SettingTexts.changedApiKey(old.getApiKey(), now.getApiKey()))
+                          .orElseGet(() -> SettingTexts.apiKey(now.getApiKey())),
                   it -> SettingTexts.removedApiKey(it.getApiKey()))
-              .exportedWithout(it -> it.getApiKeyBuilder().clearSecretHash());
+              .exported(SettingExports::apiKey);
       case ISSUER ->
           new SettingKind(Restore.NEVER, FeatureLevel.ISSUER_REPLACED)
-              .audit("certificates are issued by another key", "");
+              .audit("certificates are issued by another key", "")
+              .notExported(OF_CA);
       case FEATURE_LEVEL ->
           new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
-              .audit((_, now) -> "feature level " + now.getFeatureLevel(), "");
+              .audit((_, now) -> "feature level " + now.getFeatureLevel(), "")
+              .notExported(STATUS);
       case COOKIE_SECRETS ->
           new SettingKind(Restore.AS_SAVED, FeatureLevel.FIRST)
-              .audit("secrets of DNS cookies renewed", "");
+              .audit("secrets of DNS cookies renewed", "")
+              .notExported(GENERATED);
       case PLACED_GROUP ->
           new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
               .named(name -> name.matches("[1-9][0-9]{0,2}"))
-              .audit((_, now) -> SettingTexts.group(now), "");
+              .audit((_, now) -> SettingTexts.group(now), "")
+              .notExported(OF_NODES);
       case PLACED_ZONE ->
           new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
               .named(SettingKinds::isZone)
               .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
-              .audit((_, now) -> SettingTexts.placed(now), "zone %s is in group 0, or gone");
+              .audit((_, now) -> SettingTexts.placed(now), "zone %s is in group 0, or gone")
+              .notExported(OF_NODES);
       case BACKUP_RECIPIENT ->
           new SettingKind(Restore.REVOCABLE, FeatureLevel.FIRST)
               .audit("recipient %s of backups added", "recipient %s of backups removed")
-              .exported();
+              .exported(SettingExports::recipient);
       case BACKUP_SIGNER ->
           new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
-              .audit("backups are signed by another key", "");
+              .audit("backups are signed by another key", "")
+              .notExported(OF_CA);
       case BACKUP_DRILL ->
           new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
-              .audit("restoring the backups was tried", "");
+              .audit("restoring the backups was tried", "")
+              .notExported(STATUS);
       case TSIG_KEY ->
           new SettingKind(Restore.REVOCABLE, FeatureLevel.FIRST)
               .audit(SettingTexts::key, "key %s deleted")
-              .exportedWithout(it -> it.getTsigKeyBuilder().clearSecret());
+              .exported(SettingExports::key);
       case GRANT ->
           new SettingKind(Restore.REVOCABLE, FeatureLevel.TRANSFERS)
               .named(name -> name.matches("[1-9][0-9]{0,8}"))
@@ -133,7 +150,7 @@ public final class SettingKinds {
               .audit(
                   (_, now) -> SettingTexts.grant(now) + " made",
                   it -> SettingTexts.grant(it) + " revoked")
-              .exported();
+              .exported(SettingExports::grant);
       case SECONDARY ->
           new SettingKind(Restore.AS_SAVED, FeatureLevel.TRANSFERS)
               .refersTo(
@@ -141,11 +158,11 @@ public final class SettingKinds {
                   SettingKinds::secondaryKeys,
                   it -> it.getSecondary().getZonesList())
               .audit("secondary %s is told of changes", "secondary %s removed")
-              .exported();
+              .exported(SettingExports::secondary);
       case AUTO_PRIMARY ->
           new SettingKind(Restore.REVOCABLE, FeatureLevel.HTTP)
               .audit("autoprimary %s added", "autoprimary %s removed")
-              .exported();
+              .exported(SettingExports::autoPrimary);
       case VIEW ->
           new SettingKind(Restore.REVOCABLE, FeatureLevel.VIEWS)
               .affects(Effect.ACCESS)
@@ -154,14 +171,14 @@ public final class SettingKinds {
                   it -> it.getView().getClientsList().stream().map(ViewMatch::getKey),
                   _ -> List.of())
               .audit(SettingTexts::view, "view %s deleted")
-              .exported();
+              .exported(SettingExports::view);
       case PRIVATE_ZONE ->
           new SettingKind(Restore.SAVED_OR_NEWEST, FeatureLevel.VIEWS)
               .named(SettingKinds::isZone)
               .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
               .affects(Effect.ACCESS)
               .audit("zone %s is private", "zone %s is no longer private")
-              .exported();
+              .exported(SettingExports::privacy);
       case ZONE_METADATA ->
           new SettingKind(Restore.REVOCABLE, FeatureLevel.HTTP)
               .ownedBy(SettingKey::getName, Lifetime.ENDS_WITH_ZONE)
@@ -173,7 +190,7 @@ public final class SettingKinds {
                           now,
                           "has the metadata " + new MetadataEntries(now.getZoneMetadata()).all()),
                   "zone %s has no metadata any longer")
-              .exported();
+              .exported(SettingExports::metadata);
       case FOLLOWED_ZONE ->
           new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
               .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
@@ -181,7 +198,8 @@ public final class SettingKinds {
                   (_, now) ->
                       SettingTexts.zone(
                           now, "follows its file at " + now.getFollowedZone().getNode()),
-                  "zone %s follows no file any longer");
+                  "zone %s follows no file any longer")
+              .notExported(OF_NODES);
       case PRIMARY_SOURCE ->
           new SettingKind(Restore.AS_SAVED, FeatureLevel.TRANSFERS)
               .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
@@ -191,13 +209,13 @@ public final class SettingKinds {
                   it -> Stream.of(it.getPrimarySource().getKey()),
                   _ -> List.of())
               .audit(SettingTexts::source, "zone %s comes from no primary any longer")
-              .exported();
+              .exported(SettingExports::primaries);
       case FOLLOWED_CATALOG ->
           new SettingKind(Restore.AS_SAVED, FeatureLevel.TRANSFERS)
               .named(SettingKinds::isZone)
               .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
               .audit((_, now) -> SettingTexts.catalog(now), "catalog %s is not followed any longer")
-              .exported();
+              .exported(SettingExports::followedCatalog);
       case CATALOG_TEMPLATE ->
           new SettingKind(Restore.AS_SAVED, FeatureLevel.TRANSFERS)
               .refersTo(
@@ -205,7 +223,7 @@ public final class SettingKinds {
                   it -> Stream.of(it.getCatalogTemplate().getKey()),
                   _ -> List.of())
               .audit("template %s of catalogs set", "template %s of catalogs removed")
-              .exported();
+              .exported(SettingExports::template);
       case OFFERED_CATALOG ->
           new SettingKind(Restore.AS_SAVED, FeatureLevel.TRANSFERS)
               .named(SettingKinds::isZone)
@@ -216,32 +234,34 @@ public final class SettingKinds {
                   _ -> Stream.empty(),
                   it -> it.getOfferedCatalog().getZonesList())
               .audit("catalog %s lists this swarm's zones", "catalog %s is not kept any longer")
-              .exported();
+              .exported(SettingExports::offeredCatalog);
       // The DS records in the parent zones refer to the newest keys.
       case SIGNED_ZONE ->
           new SettingKind(Restore.NEWEST, FeatureLevel.SIGNING)
               .ownedBy(SettingKey::getName, Lifetime.RETAINED)
               .affects(Effect.EDITS)
               .audit(SettingTexts::signed, "zone %s is signed no longer")
-              .exportedWithout(it -> it.getSignedZoneBuilder().clearKeys().clearPlannedKeys());
+              .exported(SettingExports::signing);
       case DELETED_ZONE_KEYS ->
           new SettingKind(Restore.NEWEST, FeatureLevel.DNSSEC_SAFETY)
               .ownedBy(SettingKey::getName, Lifetime.RETAINED)
               .affects(Effect.EDITS)
-              .audit(SettingTexts::retainedKeys, "");
+              .audit(SettingTexts::retainedKeys, "")
+              .notExported(GENERATED);
       case SIGNING_POLICY ->
           new SettingKind(Restore.NEWEST, FeatureLevel.SIGNING)
               .affects(Effect.EDITS)
               .audit("policy %s for signing set", "policy %s for signing removed")
-              .exported();
-      case KEY_SEAL -> new SettingKind(Restore.NEWEST, FeatureLevel.SIGNING);
+              .exported(SettingExports::signingPolicy);
+      case KEY_SEAL -> new SettingKind(Restore.NEWEST, FeatureLevel.SIGNING).notExported(GENERATED);
       // A server in maintenance stays there, whatever the restored point in time.
       case TARGET_DRAIN ->
           new SettingKind(Restore.NEWEST, FeatureLevel.DRAINS)
               .ownedBy(SteeringSettings::zone, Lifetime.ENDS_WITH_ZONE)
               .audit(
                   (_, now) -> DrainSettings.describe(now.getTargetDrain()),
-                  it -> DrainSettings.subject(it.getTargetDrain()) + " is no longer drained");
+                  it -> DrainSettings.subject(it.getTargetDrain()) + " is no longer drained")
+              .notExported(STATUS);
       case POOL, STEERING_POLICY ->
           new SettingKind(Restore.AS_SAVED, FeatureLevel.STEERING)
               .ownedBy(SteeringSettings::zone, Lifetime.RETAINED)
@@ -249,7 +269,7 @@ public final class SettingKinds {
               .audit(
                   (_, now) -> SettingTexts.steering(now),
                   it -> SettingTexts.steeringSubject(it) + " deleted")
-              .exported();
+              .exported(SettingExports::steering);
     };
   }
 

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.settings;
 
+import com.google.protobuf.ByteString;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -60,11 +61,11 @@ public record SettingReferences(Settings settings) {
         added.stream()
             .filter(key -> !next.settings.byKey().containsKey(key))
             .map(key -> "TSIG key " + key.getName() + " does not exist; see swarmctl key list");
+    Map<SettingKey, Set<String>> users = change.getRemovesOnlyUnused() ? next.users() : Map.of();
     var used =
         change.getRemoveList().stream()
-            .filter(_ -> change.getRemovesOnlyUnused())
             .flatMap(key ->
-                next.usersOf(key).stream()
+                users.getOrDefault(key, Set.of()).stream()
                     .map(user ->
                         "the setting '"
                             + SettingsValidator.text(key)
@@ -82,5 +83,32 @@ public record SettingReferences(Settings settings) {
                 && Stream.ofNullable(settings.byKey().get(setting.getKey()))
                     .flatMap(SettingReferences::tsigKeys)
                     .noneMatch(key::equals));
+  }
+
+  /// Returns an error if a change gives two API keys the same secret, which must identify one key.
+  public Optional<String> sharedSecret(SettingsChange change) {
+    boolean hasNewSecret =
+        change.getSetList().stream()
+            .filter(Setting::hasApiKey)
+            .anyMatch(key ->
+                !settings
+                    .byKey()
+                    .getOrDefault(key.getKey(), Setting.getDefaultInstance())
+                    .getApiKey()
+                    .getSecretHash()
+                    .equals(key.getApiKey().getSecretHash()));
+    if (!hasNewSecret) {
+      return Optional.empty();
+    }
+    var names = new HashMap<ByteString, String>();
+    for (var key : settings.with(change).all(Kind.API_KEY)) {
+      var other = names.put(key.getApiKey().getSecretHash(), key.getKey().getName());
+      if (other != null) {
+        return Optional.of(
+            "the API keys %s and %s would have the same secret; generate one secret for each key"
+                .formatted(other, key.getKey().getName()));
+      }
+    }
+    return Optional.empty();
   }
 }

@@ -73,6 +73,11 @@ final class SettingTexts {
         : "";
   }
 
+  static String changedApiKey(ApiKey before, ApiKey now) {
+    boolean wasOnlyUsed = before.toBuilder().setUsedMillis(now.getUsedMillis()).build().equals(now);
+    return wasOnlyUsed ? "" : "API key " + now.getName() + " changed: " + lowerCase(now.getLevel());
+  }
+
   static String apiKey(ApiKey key) {
     if (key.getPurpose() == ApiKey.Purpose.LINK && !key.getInvitedBy().isEmpty()) {
       return "link for %s created: %s of %s until %s"
@@ -96,6 +101,7 @@ final class SettingTexts {
         + before
             .map(old ->
                 old.getTsigKey().getSecret().equals(now.getTsigKey().getSecret())
+                        && old.getTsigKey().getAlgorithm().equals(now.getTsigKey().getAlgorithm())
                     ? ": its secret was shown"
                     : " replaced")
             .orElse(" made");

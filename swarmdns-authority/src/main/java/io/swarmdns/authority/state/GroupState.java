@@ -365,7 +365,8 @@ public final class GroupState extends GroupContents implements LogStateMachine {
     }
     var rejection = SettingsValidator.rejection(settings, change);
     if (rejection.isEmpty() && entry.getFormat() >= FeatureLevel.ONE_LIFE_CYCLE) {
-      rejection = new SettingReferences(settings).violation(change);
+      var references = new SettingReferences(settings);
+      rejection = references.violation(change).or(() -> references.sharedSecret(change));
     }
     ApplyResult result;
     if (rejection.isPresent()) {

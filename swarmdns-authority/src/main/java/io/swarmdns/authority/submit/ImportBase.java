@@ -38,6 +38,7 @@ public final class ImportBase implements AutoCloseable {
   private final boolean isZoneStream;
   private final boolean requestsPrivate;
   private final boolean isBasePlanned;
+  private final Optional<Boolean> plannedPrivate;
   private final boolean requestsOverlay;
   private final GroupState state;
 
@@ -51,6 +52,8 @@ public final class ImportBase implements AutoCloseable {
     var keys = state.deletedZoneKeys(zone);
     requestsPrivate = header.getPrivate();
     isBasePlanned = header.getPlannedBase();
+    plannedPrivate =
+        Optional.of(header.getPlannedPrivate()).filter(_ -> header.hasPlannedPrivate());
     requestsOverlay = header.getOverlay();
     isZoneStream = header.getZoneStream();
     isRestore =
@@ -109,7 +112,9 @@ public final class ImportBase implements AutoCloseable {
   }
 
   private boolean isPublic() {
-    return version().filter(current -> !current.isPrivate()).isPresent() && !wasPrivate();
+    return version().filter(current -> !current.isPrivate()).isPresent()
+        && !wasPrivate()
+        && !plannedPrivate.orElse(false);
   }
 
   /// Whether a restore must first make the existing zone private.
@@ -132,6 +137,11 @@ public final class ImportBase implements AutoCloseable {
 
   /// Returns a rejection if the import would write private records into a public zone.
   Optional<Refused> privacyRejection(ZoneVersion content) {
+    if ((requestsPrivate || content.isPrivate()) && !plannedPrivate.orElse(true)) {
+      return refused(
+          Refused.Kind.INVALID,
+          "the settings declare the zone public; to publish it, also remove $PRIVATE from the zone file");
+    }
     return (requestsPrivate || content.isPrivate()) && isPublic() && !isRestore && !isZoneStream
         ? refused(
             Refused.Kind.INVALID,
@@ -242,11 +252,14 @@ public final class ImportBase implements AutoCloseable {
   /// zone.
   ///
   /// @param text the imported zone; this method takes over the caller's reference
-  TextBesideUpdates mergeWithUpdates(ZoneVersion text) {
-    return version()
-        .filter(_ -> !isZoneStream)
-        .map(before -> TextBesideUpdates.of(text, before, store.hasher()))
-        .orElseGet(() -> new TextBesideUpdates(text, List.of()));
+  TextBesideUpdates merge(ZoneVersion text, ZoneAnnotations annotations) {
+    var merged =
+        version()
+            .filter(_ -> !isZoneStream)
+            .map(before -> TextBesideUpdates.of(text, before, store.hasher()))
+            .orElseGet(() -> new TextBesideUpdates(text, List.of()));
+    return new TextBesideUpdates(
+        annotations.applyTo(merged.version(), store.hasher()), merged.left());
   }
 
   /// Returns a rejection if the zone does not meet the preconditions in the import's header.
@@ -257,7 +270,7 @@ public final class ImportBase implements AutoCloseable {
     }
 
     if (!header.hasExpectedSerial() || serialIs(header.getExpectedSerial())) {
-      return isNew()
+      return isNew() && !header.getPlannedView()
           ? ZoneCreationChecks.viewRejection(state.clusterSettings(), zone)
           : Optional.empty();
     }

@@ -80,11 +80,13 @@ public final class LoadedZoneText implements AutoCloseable {
       return new LoadedZoneText(loaded.version(), Optional.of(refused), false);
     }
     var overlay = base.overlay(loaded.problems().comments());
+    var annotations = new ZoneAnnotations(zone, loaded.problems().comments().annotations());
     var rejection =
         loaded
             .version()
             .flatMap(text ->
                 base.privacyRejection(text)
+                    .or(annotations::rejection)
                     .or(() ->
                         overlay
                             .flatMap(it -> it.obstacle(text))
@@ -93,7 +95,7 @@ public final class LoadedZoneText implements AutoCloseable {
       return new LoadedZoneText(loaded.version(), rejection, false);
     }
     var privacyWarning = loaded.version().map(base::privacyWarning).orElse("");
-    var merged = loaded.version().map(base::mergeWithUpdates);
+    var merged = loaded.version().map(text -> base.merge(text, annotations));
     if (overlay.isPresent()) {
       merged =
           merged.map(
@@ -109,6 +111,7 @@ public final class LoadedZoneText implements AutoCloseable {
                   warning(base, version),
                   base.predecessorWarning(),
                   base.lostUpdatesWarning(),
+                  annotations.warning(version),
                   privacyWarning)
               .filter(text -> !text.isEmpty())
               .collect(Collectors.joining("; ")));

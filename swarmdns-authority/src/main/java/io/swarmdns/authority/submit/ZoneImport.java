@@ -64,6 +64,13 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
   ///
   /// @throws IOException if the text cannot be read
   public EditOutcome run(Job job) throws IOException, InterruptedException {
+    if (job.header().getPlannedView() || job.header().hasPlannedPrivate()) {
+      return EditOutcome.rejected(
+          Refused.Kind.MALFORMED,
+          job.zone(),
+          "planned_view and planned_private apply only to the plan of an import",
+          "");
+    }
     EditOutcome outcome = new EditOutcome.Unknown("the import was not attempted");
     for (int i = 0; i < ATTEMPTS_MAX; i++) {
       settings.awaitApplied(group.log().status().committedIndex());

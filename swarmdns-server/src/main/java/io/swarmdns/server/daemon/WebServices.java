@@ -1,7 +1,6 @@
 package io.swarmdns.server.daemon;
 
 import io.swarmdns.admin.AdminService;
-import io.swarmdns.admin.http.AdminChannel;
 import io.swarmdns.admin.http.ApiKeyAuthenticator;
 import io.swarmdns.admin.http.ApiMetrics;
 import io.swarmdns.admin.http.ApiRouter;
@@ -19,6 +18,7 @@ import io.swarmdns.admin.http.own.SessionRoutes;
 import io.swarmdns.admin.http.own.SteeringRoutes;
 import io.swarmdns.admin.http.own.WebUiFiles;
 import io.swarmdns.admin.http.pdns.PowerDnsRoutes;
+import io.swarmdns.admin.rpc.AdminChannel;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.system.BuildInfo;

@@ -65,6 +65,18 @@ final class ImportConfigIT {
       var file = directory.resolve("old").resolve(language.file).toString();
       var plan = node.ctl("import-config", file, "--dry-run").mustSucceed();
       assertTrue(plan.contains("add the TSIG key " + language.key()), plan);
+      if (language == Language.BIND || language == Language.NSD) {
+        var files = directory.resolve("dns").toString();
+        var secrets = "--secrets=" + directory.resolve("secrets");
+        node.ctl("import-config", file, "--write", files, secrets).mustSucceed();
+        node.ctl("apply", files, secrets, "--yes").mustSucceed();
+        cluster.await(
+            "the files have imported everything",
+            () ->
+                node.ctl("import-config", file, "--dry-run")
+                    .mustSucceed()
+                    .contains("everything is already imported"));
+      }
       // Retry, as an operator would if the command reports that there is no leader.
       cluster.await(
           "the import succeeds", () -> node.ctl("import-config", file, "--yes").code() == 0);

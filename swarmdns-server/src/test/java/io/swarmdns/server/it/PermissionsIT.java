@@ -175,6 +175,8 @@ class PermissionsIT {
             "RevokeAdmin",
             "SetSockets",
             "SetZoneDefaults",
+            "ExportSettings",
+            "ApplySettings",
             "FollowPrimaries",
             "FollowCatalog",
             "OfferCatalog",

@@ -4,6 +4,8 @@ import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -25,6 +27,16 @@ public final class ExportComments {
   private static final Pattern LINE =
       Pattern.compile("(?i)[\\s;]*+swarmdns:\\s*+((?:view|override|hidden|inherited)\\s.*)");
 
+  private static final Pattern ANNOTATION =
+      Pattern.compile("(?is)[\\s;]*+swarmdns:\\s*+((?:comment|disabled)\\s.*|annotated\\s*)");
+
+  /// A line that declares a comment or a disabled record, without its prefix.
+  public record Annotation(int line, String text) {
+    public void write(ZoneTextWriter writer) throws IOException {
+      writer.unicodeComment(PREFIX + text);
+    }
+  }
+
   /// The content of a file.
   public enum Form {
     /// A zone that is not an overlay.
@@ -45,6 +57,7 @@ public final class ExportComments {
   }
 
   private final Set<OwnRRset> ownRRsets = new LinkedHashSet<>();
+  private final List<Annotation> annotations = new ArrayList<>();
   private String view = ZoneId.DEFAULT_VIEW;
   private Form form = Form.ZONE;
   private long[] fingerprints = new long[0];
@@ -70,7 +83,18 @@ public final class ExportComments {
   }
 
   /// Reads a line that has no tokens. Returns false if it is a damaged comment of an export.
-  boolean read(String line) {
+  boolean read(String line, int number) {
+    var annotation = ANNOTATION.matcher(line);
+    if (annotation.matches()) {
+      annotations.add(
+          new Annotation(
+              number,
+              new String(
+                      annotation.group(1).getBytes(StandardCharsets.ISO_8859_1),
+                      StandardCharsets.UTF_8)
+                  .strip()));
+      return true;
+    }
     var found = LINE.matcher(line);
     try {
       return !found.lookingAt()
@@ -109,6 +133,10 @@ public final class ExportComments {
       fingerprints = Arrays.copyOf(fingerprints, 2 * fingerprintCount + 2);
     }
     fingerprints[fingerprintCount++] = fingerprint;
+  }
+
+  public List<Annotation> annotations() {
+    return Collections.unmodifiableList(annotations);
   }
 
   public Form form() {
@@ -161,6 +189,13 @@ public final class ExportComments {
   /// Reports an error unless a file can be merged into a zone without losing a restriction.
   public static void checkMerge(ZoneId zone, String file, Problems problems) {
     var comments = problems.comments();
+    if (comments.annotations.stream().anyMatch(each -> !each.text.equalsIgnoreCase("annotated"))) {
+      problems.error(
+          file,
+          0,
+          "the file declares comments or disabled records, which cannot be merged",
+          "import the whole file");
+    }
     if (problems.isPrivate()) {
       problems.error(
           file,
@@ -185,6 +220,9 @@ public final class ExportComments {
   public void write(ZoneTextWriter writer) throws IOException {
     if (!view.isEmpty()) {
       writer.comment(header(view, form));
+    }
+    for (var annotation : annotations) {
+      annotation.write(writer);
     }
     for (var own : ownRRsets) {
       writer.comment(own.comment());

@@ -172,7 +172,7 @@ final class ZoneLoad {
 
   private void entry(ZoneTokenizer tokens, ZoneFileBuffer text, int line) {
     if (tokens.count() == 0) {
-      if (!problems.comments().read(tokens.trailingText())) {
+      if (!problems.comments().read(tokens.trailingText(), line)) {
         problems.error(
             file,
             line,

@@ -60,6 +60,12 @@ public final class ZoneTextWriter implements Flushable {
     endLine();
   }
 
+  /// @param text has no line breaks
+  void unicodeComment(String text) throws IOException {
+    lines.append("; ").append(text);
+    endLine();
+  }
+
   /// Writes a comment, replacing each character that is not printable ASCII with a question mark.
   public void comment(String text) throws IOException {
     lines.append("; ");

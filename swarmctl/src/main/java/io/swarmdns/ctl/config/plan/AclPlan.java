@@ -8,6 +8,7 @@ import io.swarmdns.ctl.config.RemoteServer;
 import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.config.UnsupportedSetting.Effect;
 import io.swarmdns.ctl.typed.ZoneOrigins;
+import io.swarmdns.proto.Declarations;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
 import java.util.ArrayList;
@@ -123,16 +124,11 @@ record AclPlan(List<LegacyZone> zones, ExistingClusterState cluster, ImportNotes
                 ? "allow no client to "
                 : "do not allow " + who.text() + " to "
             : "allow " + who.text() + " to ";
-    var step =
-        MigrationStep.of(
-            text
-                + verbText(grant.getVerbs(0))
-                + UpdateGrantPlan.records(grant)
-                + ZoneHierarchy.abbreviate(grant.getZonesList()),
-            admin -> {
-              admin.addGrant(grant);
-              return "";
-            });
-    return grant.getException() ? step.asPrerequisite() : step;
+    return MigrationStep.of(
+        text
+            + verbText(grant.getVerbs(0))
+            + UpdateGrantPlan.records(grant)
+            + ZoneHierarchy.abbreviate(grant.getZonesList()),
+        Declarations.newBuilder().addGrants(grant));
   }
 }

@@ -8,12 +8,17 @@ import io.swarmdns.ctl.config.LegacyServer;
 import io.swarmdns.ctl.config.RemoteServer;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.settings.SecretsOption;
+import io.swarmdns.ctl.settings.SettingsDirectory;
 import io.swarmdns.ctl.typed.ZoneOrigins;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -43,6 +48,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Examples:",
       "  swarmctl import-config /etc/bind/named.conf --dry-run",
+      "  swarmctl import-config /etc/bind/named.conf --write dns/ --secrets secrets/",
       "  swarmctl import-config /etc/knot/knot.conf --from 192.0.2.1",
       "  named-checkconf -p | swarmctl import-config - --yes"
     })
@@ -103,10 +109,27 @@ public final class ImportConfigCommand extends SwarmCommand {
   @Option(names = "--dry-run", description = "Show the planned changes without applying them.")
   private boolean dryRun;
 
+  @Option(
+      names = "--write",
+      paramLabel = "DIR",
+      description =
+          "Change nothing, and write the planned changes as settings files for swarmctl apply.")
+  private @Nullable Path directory;
+
+  @Mixin private SecretsOption secrets = new SecretsOption();
   @Mixin private YesOption yes = new YesOption();
 
   @Override
-  protected ExitCode run(CommandSession session) throws InterruptedException {
+  protected void checkArguments() {
+    if (directory == null ? secrets.isGiven() : dryRun) {
+      throw CommandFailure.usage(
+          "--secrets requires --write, and --write cannot be used with --dry-run");
+    }
+    Optional.ofNullable(directory).ifPresent(secrets::requireOutside);
+  }
+
+  @Override
+  protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     var parsed = LegacyConfigReader.read(file, view);
     var cluster = ExistingClusterState.fetch(session);
     new ViewPlan(parsed, cluster).reportUnsupported();
@@ -128,6 +151,9 @@ public final class ImportConfigCommand extends SwarmCommand {
           "nothing was imported, because %d of %d zones are skipped; the plan lists the reasons"
               .formatted(plan.zones().skipped().size(), plan.zones().total()));
     }
+    if (directory != null && !plan.steps().isEmpty()) {
+      return write(session, plan, report, directory);
+    }
     if (dryRun || plan.steps().isEmpty() || !session.confirmed("Apply these changes?", yes)) {
       report.writeJson(List.of());
       return dryRun || plan.steps().isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
@@ -136,6 +162,27 @@ public final class ImportConfigCommand extends SwarmCommand {
     var code = execution.run(plan);
     report.writeJson(execution.problems());
     return code;
+  }
+
+  private ExitCode write(
+      CommandSession session, MigrationPlan plan, MigrationReport report, Path to)
+      throws IOException {
+    var settings = plan.settings();
+    new SettingsDirectory(to, secrets).writeNew(settings);
+    if (settings.getKeysCount() > 0 && !secrets.isGiven()) {
+      session.warn(
+          "the secrets of the TSIG keys were not written; repeat the command with --secrets DIR, or create the files that access.yaml names");
+    }
+    var problems =
+        plan.problems().entrySet().stream()
+            .map(each -> each.getKey() + ": " + each.getValue())
+            .toList();
+    problems.forEach(session::warn);
+    session.print(
+        "%nThe cluster is unchanged. Review the files, and apply them without --prune: swarmctl apply %s%s"
+            .formatted(to, settings.getKeysCount() > 0 ? " --secrets DIR" : ""));
+    report.writeJson(problems);
+    return problems.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
   }
 
   private LegacyServer failClosed(CommandSession session, LegacyServer server) {

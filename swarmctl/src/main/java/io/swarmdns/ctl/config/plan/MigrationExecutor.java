@@ -4,19 +4,23 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Printable;
-import io.swarmdns.ctl.zone.ZoneComparison;
-import io.swarmdns.proto.CompareZoneRequest;
+import io.swarmdns.ctl.settings.SettingsPlan;
+import io.swarmdns.proto.ApplySettingsReply;
+import io.swarmdns.proto.ApplySettingsRequest;
+import io.swarmdns.proto.Declarations;
+import io.swarmdns.proto.DeclaredKey;
+import io.swarmdns.proto.DeclaredZone;
+import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.PrimaryStatus;
+import io.swarmdns.proto.SecondarySetting;
 import io.swarmdns.proto.StatusRequest;
 import io.swarmdns.proto.ZoneRequest;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
-/// Executes a [MigrationPlan]. If a step fails, the remaining steps still run, unless the step is a
-/// prerequisite.
+/// Executes a [MigrationPlan]. An invalid declaration is skipped, unless it restricts access.
 final class MigrationExecutor {
   private static final int SHOWN_MAX = 10;
   private static final long POLL_MILLIS = 200;
@@ -26,26 +30,17 @@ final class MigrationExecutor {
   private final Set<String> failedSubjects = new HashSet<>();
   private int waiting;
 
-  /// The time that failed comparisons have taken in this step since the last successful one.
-  private long wastedNanos;
-
   MigrationExecutor(CommandSession session) {
     this.session = session;
   }
 
   ExitCode run(MigrationPlan plan) throws InterruptedException {
-    for (var step : plan.steps()) {
-      int earlier = problems.size();
-      wastedNanos = 0;
-      for (var task : step.tasks()) {
-        execute(task);
-      }
-      if (step.isPrerequisite() && problems.size() > earlier) {
-        session.print(
-            "the import stopped at a step that the later steps depend on; correct the error and repeat the command");
-        printProblems();
-        return ExitCode.FAILED;
-      }
+    plan.problems().forEach(this::fail);
+    if (!apply(plan.settings())) {
+      session.print(
+          "the import stopped at a step that the later steps depend on; correct the error and repeat the command");
+      printProblems();
+      return ExitCode.FAILED;
     }
     int before = problems.size();
     var created = plan.newZones().stream().filter(zone -> !failedSubjects.contains(zone)).toList();
@@ -75,49 +70,56 @@ final class MigrationExecutor {
     return problems;
   }
 
-  private void execute(MigrationStep.Task task) throws InterruptedException {
-    String problem;
-    try {
-      problem = task.comparison().isPresent() ? compare(task.comparison().get()) : "";
-      problem =
-          problem.isEmpty() ? session.cluster().call(task.call()) : "not imported: " + problem;
-    } catch (CommandFailure e) {
-      e.rethrowIfUnreachable();
-      problem = String.join("; ", e.lines());
-    }
-    if (!problem.isEmpty()) {
-      problems.add(task.subject() + ": " + problem);
-      failedSubjects.add(task.subject());
-    }
+  private void fail(String subject, String problem) {
+    problems.add(subject + ": " + problem);
+    failedSubjects.add(subject);
   }
 
-  /// Returns why a zone from a third server must not be served, or an empty string.
-  private String compare(CompareZoneRequest request) throws InterruptedException {
-    if (request.getAddress().isEmpty()) {
-      return "it cannot be compared with the old server; see the warnings of the plan";
-    }
-    if (wastedNanos > session.cluster().timeout().toNanos()) {
-      return "the comparisons of the earlier zones have failed";
-    }
-    long startNanos = System.nanoTime();
+  /// Returns false if nothing was changed.
+  private boolean apply(Declarations settings) throws InterruptedException {
+    ApplySettingsReply reply;
     try {
-      var result = ZoneComparison.fetch(session, request);
-      wastedNanos = 0;
-      return result.isSame()
-          ? ""
-          : ("the primary server gives the nodes other records than the old server has (%s), perhaps from another view;"
-                  + " select the right view with a TSIG key, or refresh the old server, and repeat the import")
-              .formatted(
-                  result.lines().stream()
-                      .limit(1)
-                      .map(line -> line.replaceAll(" +", " "))
-                      .collect(Collectors.joining()));
+      reply =
+          SettingsPlan.call(
+              session, ApplySettingsRequest.newBuilder().setSettings(settings).build());
     } catch (CommandFailure e) {
       e.rethrowIfUnreachable();
-      wastedNanos += System.nanoTime() - startNanos;
-      return String.join("; ", e.lines())
-          + "; allow the nodes on both servers and repeat the import, or use --no-compare if the primary server has no views";
+      problems.addAll(e.lines());
+      return false;
     }
+    reply.getFailuresList().forEach(failure -> fail(failure.getSubject(), failure.getMessage()));
+    var invalid = new HashSet<>();
+    for (var error : reply.getErrorsList()) {
+      var field = Declarations.getDescriptor().findFieldByName(error.getList());
+      var item = field == null ? settings : settings.getRepeatedField(field, error.getIndex());
+      fail(
+          item instanceof DeclaredZone zone
+              ? zone.getName()
+              : field == null ? "settings" : error.getList(),
+          error.getMessage());
+      invalid.add(item);
+    }
+    if (invalid.isEmpty() || !invalid.stream().allMatch(MigrationExecutor::canBeSkipped)) {
+      return invalid.isEmpty();
+    }
+    var rest = Declarations.newBuilder();
+    settings
+        .getAllFields()
+        .forEach((field, items) ->
+            ((List<?>) items)
+                .stream()
+                    .filter(item -> !invalid.contains(item))
+                    .forEach(item -> rest.addRepeatedField(field, item)));
+    return apply(rest.build());
+  }
+
+  private static boolean canBeSkipped(Object item) {
+    return switch (item) {
+      case DeclaredKey _, SecondarySetting _ -> true;
+      case DeclaredZone zone -> zone.hasPrimaries();
+      case Grant grant -> !grant.getException();
+      default -> false;
+    };
   }
 
   /// Waits until the first transfer attempt of each zone has finished, or until `--timeout`
@@ -145,7 +147,7 @@ final class MigrationExecutor {
       now = session.cluster().call(admin -> admin.getPrimaries(request));
     } catch (CommandFailure e) {
       e.rethrowIfUnreachable();
-      return true; // the cluster rejected the zone, and execute() has already recorded the error
+      return true; // the cluster rejected the zone, and apply() has already recorded the error
     }
     if (now.getContact().getAnswered() < now.getSource().getAsked()) {
       return false;

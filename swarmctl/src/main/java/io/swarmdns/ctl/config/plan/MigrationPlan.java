@@ -2,6 +2,8 @@ package io.swarmdns.ctl.config.plan;
 
 import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.config.LegacyServer.Software;
+import io.swarmdns.proto.Declarations;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -24,4 +26,17 @@ record MigrationPlan(
     List<String> inaccessibleZones,
     List<String> newZones,
     Map<String, String> pendingZones,
-    String unboundConfig) {}
+    String unboundConfig) {
+  Declarations settings() {
+    var all = Declarations.newBuilder();
+    steps.forEach(step -> all.mergeFrom(step.settings()));
+    return all.build();
+  }
+
+  /// The zones that the settings omit, each with the reason.
+  Map<String, String> problems() {
+    var all = new LinkedHashMap<String, String>();
+    steps.forEach(step -> all.putAll(step.problems()));
+    return all;
+  }
+}

@@ -10,6 +10,8 @@ import io.swarmdns.ctl.config.ListenCheck;
 import io.swarmdns.ctl.config.RemoteServer;
 import io.swarmdns.ctl.config.UnsupportedSetting.Effect;
 import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.proto.Declarations;
+import io.swarmdns.proto.DeclaredZone;
 import io.swarmdns.proto.SecondarySetting;
 import io.swarmdns.proto.ZonePrivacyRequest;
 import java.util.ArrayList;
@@ -79,8 +81,10 @@ record MigrationPlanner(
         new LegacyConfigSnippet(server.program(), cluster.nodes(), key),
         zonePlan.inaccessibleZones(zones),
         arriving.stream()
-            .flatMap(step -> step.tasks().stream())
-            .map(MigrationStep.Task::subject)
+            .flatMap(step ->
+                Stream.concat(
+                    step.settings().getZonesList().stream().map(DeclaredZone::getName),
+                    step.problems().keySet().stream()))
             .toList(),
         cluster.pendingZones(zones),
         server.isResolver() && !zones.isEmpty() ? UnboundConfig.text(zones, cluster.nodes()) : "");
@@ -197,14 +201,11 @@ record MigrationPlanner(
   }
 
   private static MigrationStep makePrivate(LegacyZone zone) {
-    var request = ZonePrivacyRequest.newBuilder().setOrigin(zone.origin()).setPrivate(true).build();
+
     return MigrationStep.of(
-            "make the existing zone " + zone.origin() + " private",
-            admin -> {
-              admin.setZonePrivacy(request);
-              return "";
-            })
-        .asPrerequisite();
+        "make the existing zone " + zone.origin() + " private",
+        Declarations.newBuilder()
+            .addZones(DeclaredZone.newBuilder().setName(zone.origin()).setPrivate(true)));
   }
 
   private void skip(LegacyZone zone, String reason) {
@@ -255,11 +256,7 @@ record MigrationPlanner(
 
   private static MigrationStep step(SecondarySetting setting) {
     return MigrationStep.of(
-        NotifyPlan.text(setting),
-        admin -> {
-          admin.addSecondary(setting);
-          return "";
-        });
+        NotifyPlan.text(setting), Declarations.newBuilder().addSecondaries(setting));
   }
 
   private static void noteSignatures(LegacyZone zone, ImportNotes remarks) {

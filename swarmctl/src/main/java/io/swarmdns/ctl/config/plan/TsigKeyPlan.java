@@ -3,12 +3,13 @@ package io.swarmdns.ctl.config.plan;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.config.LegacyTsigKey;
+import io.swarmdns.proto.Declarations;
 import io.swarmdns.proto.PutKeysReply.Outcome;
 import io.swarmdns.proto.PutKeysRequest;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /// Plans the import of TSIG keys.
 record TsigKeyPlan(CommandSession session, Set<String> existing, ImportNotes remarks) {
@@ -19,14 +20,19 @@ record TsigKeyPlan(CommandSession session, Set<String> existing, ImportNotes rem
       return List.of();
     }
     var names = missing.stream().map(LegacyTsigKey::name).toList();
+    var settings = Declarations.newBuilder();
+    for (var each : missing) {
+      settings
+          .addKeysBuilder()
+          .setName(each.name())
+          .setAlgorithm(each.key().getAlgorithm())
+          .getSecretBuilder()
+          .setValue(Base64.getEncoder().encodeToString(each.key().getSecret().toByteArray()));
+    }
     return List.of(
         MigrationStep.of(
             "add the TSIG key" + (names.size() == 1 ? " " : "s ") + ZoneHierarchy.abbreviate(names),
-            admin ->
-                admin.putKeys(request(missing)).getOutcomesList().stream()
-                    .filter(outcome -> !outcome.getRefused().isEmpty())
-                    .map(outcome -> outcome.getKey().getName() + " " + outcome.getRefused())
-                    .collect(Collectors.joining("; "))));
+            settings));
   }
 
   private static PutKeysRequest request(List<LegacyTsigKey> keys) {

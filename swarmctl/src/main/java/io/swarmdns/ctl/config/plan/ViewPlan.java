@@ -7,7 +7,9 @@ import io.swarmdns.ctl.config.LegacyView;
 import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.config.UnsupportedSetting;
 import io.swarmdns.ctl.config.UnsupportedSetting.Effect;
+import io.swarmdns.ctl.typed.MatchText;
 import io.swarmdns.ctl.typed.ZoneOrigins;
+import io.swarmdns.proto.Declarations;
 import io.swarmdns.proto.ListViewsRequest;
 import io.swarmdns.proto.PutViewRequest;
 import io.swarmdns.proto.View;
@@ -70,6 +72,9 @@ record ViewPlan(LegacyServer server, ExistingClusterState cluster) {
         .forEach(info -> existing.put(info.getView().getName(), info.getView()));
     var order = new ArrayList<>(existing.keySet());
     var steps = new ArrayList<MigrationStep>();
+    // The first step declares all views, because the list defines their order.
+    var all = Declarations.newBuilder();
+    views.forEach(view -> all.addViews(definition(view, keys)));
     for (int i = 0; i < views.size(); i++) {
       var view = views.get(i);
       var old = Optional.ofNullable(existing.get(view.name()));
@@ -81,7 +86,9 @@ record ViewPlan(LegacyServer server, ExistingClusterState cluster) {
               .equals(Optional.of(request.getView()));
       if (!isSame || request.hasAfter()) {
         old.ifPresent(it -> requireNoOtherZones(view, it));
-        steps.add(step(request.build()));
+        steps.add(
+            MigrationStep.of(
+                text(request.build()), steps.isEmpty() ? all : Declarations.newBuilder()));
       }
       noteDifferences(view);
     }
@@ -192,35 +199,19 @@ record ViewPlan(LegacyServer server, ExistingClusterState cluster) {
     return ViewMatch.newBuilder().setNetwork(network).setKey(key);
   }
 
-  private static MigrationStep step(PutViewRequest request) {
+  private static String text(PutViewRequest request) {
     var view = request.getView();
-    var text =
-        (request.getMustBeNew() ? "create view " : "replace view ")
-            + view.getName()
-            + " for "
-            + (view.getClientsCount() == 0 ? "no client" : text(view.getClientsList()))
-            + (view.getLocalAddressesCount() == 0
-                ? ""
-                : " at " + text(view.getLocalAddressesList()))
-            + (view.getReferencesCount() == 0
-                ? ""
-                : ", also serving " + ZoneHierarchy.abbreviate(view.getReferencesList()));
-    return MigrationStep.of(
-            text,
-            admin -> {
-              admin.putView(request);
-              return "";
-            })
-        .asPrerequisite();
+    return (request.getMustBeNew() ? "create view " : "replace view ")
+        + view.getName()
+        + " for "
+        + (view.getClientsCount() == 0 ? "no client" : text(view.getClientsList()))
+        + (view.getLocalAddressesCount() == 0 ? "" : " at " + text(view.getLocalAddressesList()))
+        + (view.getReferencesCount() == 0
+            ? ""
+            : ", also serving " + ZoneHierarchy.abbreviate(view.getReferencesList()));
   }
 
   private static String text(List<ViewMatch> matches) {
-    return ZoneHierarchy.abbreviate(matches.stream().map(ViewPlan::text).toList());
-  }
-
-  private static String text(ViewMatch match) {
-    var conditions =
-        (match.getNetwork() + (match.getKey().isEmpty() ? "" : " key " + match.getKey())).strip();
-    return (match.getNegated() ? "!" : "") + (conditions.isEmpty() ? "any" : conditions);
+    return ZoneHierarchy.abbreviate(MatchText.format(matches));
   }
 }

@@ -4,8 +4,8 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.config.RemoteServer;
-import io.swarmdns.proto.CompareZoneRequest;
-import io.swarmdns.proto.FollowCatalogRequest;
+import io.swarmdns.proto.Declarations;
+import io.swarmdns.proto.DeclaredZone;
 import io.swarmdns.proto.FollowPrimariesRequest;
 import io.swarmdns.proto.PrimarySource.Trust;
 import java.util.ArrayList;
@@ -96,63 +96,49 @@ record ZoneTransferPlan(
   private MigrationStep step(ZonePrimaries source, List<LegacyZone> zones) {
     var names =
         zones.stream().map(zone -> zone.origin() + (zone.isPrivate() ? " (private)" : "")).toList();
-    var tasks = zones.stream().map(zone -> task(zone, source)).toList();
-    return new MigrationStep(
-        "transfer from " + source.text() + ": " + ZoneHierarchy.abbreviate(names), tasks);
+    return step(
+        "transfer from " + source.text() + ": " + ZoneHierarchy.abbreviate(names), source, zones);
   }
 
   private MigrationStep catalog(LegacyZone zone, ZonePrimaries source) {
-    var request =
-        FollowCatalogRequest.newBuilder()
-            .setSource(FollowPrimariesRequest.newBuilder(source.request(zone)).setMustBeNew(false))
-            .build();
-    var text = "transfer all member zones of catalog " + zone.origin() + " from " + source.text();
-    return new MigrationStep(
-        text,
-        List.of(
-            new MigrationStep.Task(
-                text,
-                admin -> {
-                  admin.followCatalog(request);
-                  return "";
-                },
-                comparison(zone, source))));
+    return step(
+        "transfer all member zones of catalog " + zone.origin() + " from " + source.text(),
+        source,
+        List.of(zone));
   }
 
-  private MigrationStep.Task task(LegacyZone zone, ZonePrimaries source) {
-    var request =
-        source.request(zone).toBuilder()
-            .addAllUpdateKeys(new UpdateForwardingPlan(access, zone).keys())
-            .build();
-    return new MigrationStep.Task(
-        zone.origin(),
-        admin -> {
-          admin.followPrimaries(request);
-          return "";
-        },
-        comparison(zone, source));
-  }
-
-  /// A third server may have views, and give the nodes other data than the old server. The request
-  /// has no address if the old server's copy is unreachable.
-  private Optional<CompareZoneRequest> comparison(LegacyZone zone, ZonePrimaries source) {
-    if (zone.primaries().isEmpty() || !comparesSources) {
-      return Optional.empty();
+  private MigrationStep step(String text, ZonePrimaries source, List<LegacyZone> zones) {
+    var settings = Declarations.newBuilder();
+    var problems = new LinkedHashMap<String, String>();
+    for (var zone : zones) {
+      var declared = DeclaredZone.newBuilder().setName(zone.origin());
+      var primaries =
+          declared
+              .getPrimariesBuilder()
+              .setCatalog(zone.isCatalog())
+              .setSource(
+                  source
+                      .request()
+                      .addAllUpdateKeys(
+                          zone.isCatalog()
+                              ? List.of()
+                              : new UpdateForwardingPlan(access, zone).keys()));
+      // A third server may have views, and give the nodes other data than the old server.
+      if (!zone.primaries().isEmpty() && comparesSources) {
+        var route = access.route(zone);
+        if (route.isEmpty()) {
+          remarks.warn(
+              zone.place(), "these secondary zones will not be imported, because " + NO_ROUTE);
+          problems.put(
+              zone.origin(),
+              "not imported: it cannot be compared with the old server; see the warnings of the plan");
+          continue;
+        }
+        primaries.setCompareWith(route.get().address().address()).setCompareKey(route.get().key());
+      }
+      settings.addZones(zone.isPrivate() ? declared.setPrivate(true) : declared);
     }
-    var request =
-        CompareZoneRequest.newBuilder()
-            .setOrigin(zone.origin())
-            .setSource(source.request(zone))
-            .setMembers(zone.isCatalog());
-    access
-        .route(zone)
-        .ifPresentOrElse(
-            route -> request.setAddress(route.address().address()).setKey(route.key()),
-            () ->
-                remarks.warn(
-                    zone.place(),
-                    "these secondary zones will not be imported, because " + NO_ROUTE));
-    return Optional.of(request.build());
+    return new MigrationStep(text, settings.build(), problems);
   }
 
   /// Returns the zones for which the old server does not yet allow transfers to the nodes, or does
@@ -188,16 +174,10 @@ record ZoneTransferPlan(
       return other.key().equals(first.key()) && other.trust().equals(first.trust());
     }
 
-    FollowPrimariesRequest request(LegacyZone zone) {
-      var request =
-          FollowPrimariesRequest.newBuilder()
-              .setOrigin(zone.origin())
-              .setPrivate(zone.isPrivate())
-              .addAllAddresses(addresses)
-              .setKey(key)
-              .setMustBeNew(true);
+    FollowPrimariesRequest.Builder request() {
+      var request = FollowPrimariesRequest.newBuilder().addAllAddresses(addresses).setKey(key);
       trust.ifPresent(request::setTrust);
-      return request.build();
+      return request;
     }
 
     /// Describes the primary servers for display.

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Generates the OpenAPI 3.1 document from the routes and their protobuf messages. Each instance
@@ -57,7 +58,9 @@ public final class OpenApi {
     var failure =
         Json.object("description", "Error, with the reason in the body", "content", content(error));
     var responses = Json.object(Integer.toString(route.status()), success, "default", failure);
-    var operation = Json.object("summary", route.summary(), "responses", responses);
+    var operation =
+        Json.object(
+            "operationId", operationId(route), "summary", route.summary(), "responses", responses);
     operation.put("parameters", parameters.toList());
     boolean needsKey = route.requiredScope() != NONE;
     operation.put("security", needsKey ? List.of(Json.object("key", List.of())) : List.of());
@@ -67,6 +70,19 @@ public final class OpenApi {
       operation.put("requestBody", Json.object("content", body.orElse(anyBody)));
     }
     return operation;
+  }
+
+  /// Returns the name of the method in generated clients, such as `putKeysByName`.
+  private static String operationId(Route route) {
+    var path =
+        ("/" + String.join("/", route.path()))
+            .replace(Route.SERVER + "/", "/")
+            .replace("{", "by-")
+            .replace("}", "");
+    return route.method().toLowerCase(Locale.ROOT)
+        + Pattern.compile("[^a-z0-9]+(.)")
+            .matcher(path)
+            .replaceAll(start -> start.group(1).toUpperCase(Locale.ROOT));
   }
 
   private static Object parameter(String name, String place) {
@@ -101,6 +117,8 @@ public final class OpenApi {
       case BYTE_STRING -> Json.object("type", "string", "contentEncoding", "base64");
       case ENUM ->
           Json.object(
+              "type",
+              "string",
               "enum",
               field.getEnumType().getValues().stream().map(EnumValueDescriptor::getName).toList());
       case MESSAGE -> reference(field.getMessageType());

@@ -2,6 +2,7 @@ package io.swarmdns.admin.http.own;
 
 import static io.swarmdns.admin.http.Route.RequiredScope.ZONES;
 
+import com.google.gson.JsonObject;
 import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -166,7 +167,16 @@ public final class SteeringRoutes {
   }
 
   private static PoolInfo putPool(ApiCall call) throws IOException, InterruptedException {
-    var request = read(call, PutPoolRequest.newBuilder());
+    var request = PutPoolRequest.newBuilder();
+    var body = call.readJson().object();
+    // A misplaced list of targets must not pass as the status that a GET returns.
+    boolean isFromGet = body.get("pool") instanceof JsonObject spec && spec.has("targets");
+    AdminRoutes.read(
+        isFromGet
+            ? AdminRoutes.withoutStatus(
+                body, PoolInfo.getDescriptor(), PutPoolRequest.getDescriptor())
+            : body,
+        request);
     var pool = request.getPoolBuilder();
     var name = sameName(call, pool.getName(), pool.getZone());
     pool.setName(name.getName()).setZone(name.getZone());
@@ -175,7 +185,9 @@ public final class SteeringRoutes {
 
   private static SteeringPolicySpec putPolicy(ApiCall call)
       throws IOException, InterruptedException {
-    var request = read(call, PutSteeringPolicyRequest.newBuilder());
+    var request = PutSteeringPolicyRequest.newBuilder();
+    var body = call.readJson().object();
+    AdminRoutes.read(body, body.has("policy") ? request : request.getPolicyBuilder());
     var policy = request.getPolicyBuilder();
     var name = sameName(call, policy.getName(), policy.getZone());
     policy.setName(name.getName()).setZone(name.getZone());

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// Routes for zone metadata. Kinds of metadata that SwarmDNS does not implement are rejected rather
 /// than ignored, because the client relies on their effect. The error names the SwarmDNS
 /// equivalent, if there is one.
-final class MetadataRoutes {
+public final class MetadataRoutes {
 
   /// The kinds that a client can set. FORWARD-DNSUPDATE and the kinds after it request behaviour
   /// that SwarmDNS always has.
@@ -181,5 +181,10 @@ final class MetadataRoutes {
 
   private static Object json(String kind, List<String> values) {
     return Json.object("kind", kind, "metadata", values, "type", "Metadata");
+  }
+
+  /// Whether a kind is neither supported, nor a client's own, nor a field of the zone object.
+  public static boolean isIneffective(String kind) {
+    return !SUPPORTED_KINDS.contains(kind) && !kind.matches("(?i:X-).*|[a-z0-9_]+");
   }
 }

@@ -1,4 +1,4 @@
-package io.swarmdns.admin.http;
+package io.swarmdns.admin.rpc;
 
 import io.grpc.BindableService;
 import io.grpc.ClientInterceptors;
@@ -15,10 +15,12 @@ import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.swarmdns.gossip.channel.CallExecutors;
 import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.ApiKey;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /// An in-process gRPC channel on which the HTTP API calls this node's admin service on behalf of an
 /// API key. HTTP requests therefore get the same permission checks, limits and forwarding to other
@@ -33,32 +35,53 @@ public final class AdminChannel implements AutoCloseable {
 
   /// @param workers the executor for blocking calls
   public AdminChannel(BindableService service, Executor workers) throws IOException {
+    this(
+        service,
+        workers,
+        headers -> new Caller.KeyHolder(Objects.requireNonNull(headers.get(KEY))));
+  }
+
+  /// Opens a channel on which a handler calls other operations on behalf of its own caller.
+  public static AdminChannel ofCurrentCaller(BindableService service, Executor workers)
+      throws IOException {
+    var caller = Caller.current();
+    return new AdminChannel(service, workers, _ -> caller);
+  }
+
+  private AdminChannel(
+      BindableService service, Executor workers, Function<Metadata, Caller> callers)
+      throws IOException {
     var address = new AnonymousInProcessSocketAddress();
     server =
         InProcessServerBuilder.forAddress(address)
             .directExecutor()
             .callExecutor(new CallExecutors(workers))
-            .intercept(new ApiKeyInterceptor())
+            .intercept(new CallerInterceptor(callers))
             .addService(service)
             .build()
             .start();
     channel = InProcessChannelBuilder.forAddress(address).directExecutor().disableRetry().build();
   }
 
-  io.grpc.Channel forKey(ApiKey key) {
+  public AdminGrpc.AdminBlockingStub stub() {
+    return AdminGrpc.newBlockingStub(channel);
+  }
+
+  public io.grpc.Channel forKey(ApiKey key) {
     var headers = new Metadata();
     headers.put(KEY, key.getName());
     return ClientInterceptors.intercept(
         channel, MetadataUtils.newAttachHeadersInterceptor(headers));
   }
 
-  private static final class ApiKeyInterceptor implements ServerInterceptor {
+  private record CallerInterceptor(Function<Metadata, Caller> callers)
+      implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
         ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-      var holder = new Caller.KeyHolder(Objects.requireNonNull(headers.get(KEY)));
+
       return Contexts.interceptCall(
-          Context.current().withValue(Caller.KEY, holder), call, headers, next);
+          Context.current().withValue(Caller.KEY, callers.apply(headers)), call, headers, next);
     }
   }
 

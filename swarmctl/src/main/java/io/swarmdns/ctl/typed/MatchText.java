@@ -1,8 +1,6 @@
-package io.swarmdns.ctl.view;
+package io.swarmdns.ctl.typed;
 
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.output.Printable;
-import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.ViewMatch;
 import io.swarmdns.zone.text.Prefix;
 import java.util.List;
@@ -11,7 +9,7 @@ import java.util.regex.Pattern;
 
 /// The text of one element of a view's match list: `NETWORK`, `any`, `key KEY` or `NETWORK key
 /// KEY`, optionally after `!`.
-final class MatchText {
+public final class MatchText {
   private static final String ANY = "any";
   private static final Pattern ELEMENT =
       Pattern.compile(
@@ -20,31 +18,39 @@ final class MatchText {
   private MatchText() {}
 
   /// @param source the option or the line of a file, for the error message
-  static ViewMatch parse(String text, String source) {
+  public static ViewMatch parse(String text, String source) {
+    try {
+      return parse(text);
+    } catch (IllegalArgumentException e) {
+      throw CommandFailure.usage(source + ": " + e.getMessage());
+    }
+  }
+
+  /// @throws IllegalArgumentException if the text is invalid
+  public static ViewMatch parse(String text) {
     var parts = ELEMENT.matcher(text.strip());
     if (!parts.matches() || parts.group("network") == null && parts.group("key") == null) {
-      throw CommandFailure.usage(
-          "%s: '%s' is not valid; write NETWORK, any, key KEY or NETWORK key KEY, optionally after !"
-              .formatted(source, Printable.of(text)));
+      throw new IllegalArgumentException(
+          "'%s' is not valid; write NETWORK, any, key KEY or NETWORK key KEY, optionally after !"
+              .formatted(text));
     }
     var match = ViewMatch.newBuilder().setNegated(parts.group("not") != null);
     var network = Objects.requireNonNullElse(parts.group("network"), ANY);
     try {
       match.setNetwork(network.equals(ANY) ? "" : Prefix.parse(network).toString());
     } catch (IllegalArgumentException e) {
-      throw CommandFailure.usage(
-          "%s: '%s' %s".formatted(source, Printable.of(network), e.getMessage()));
+      throw new IllegalArgumentException("'" + network + "' " + e.getMessage(), e);
     }
     return match
         .setKey(parts.group("key") == null ? "" : ZoneOrigins.absolute(parts.group("key")))
         .build();
   }
 
-  static List<String> format(List<ViewMatch> matches) {
+  public static List<String> format(List<ViewMatch> matches) {
     return matches.stream().map(MatchText::format).toList();
   }
 
-  private static String format(ViewMatch match) {
+  public static String format(ViewMatch match) {
     var text =
         (match.getNetwork() + (match.getKey().isEmpty() ? "" : " key " + match.getKey())).strip();
     return (match.getNegated() ? "!" : "") + (text.isEmpty() ? ANY : text);

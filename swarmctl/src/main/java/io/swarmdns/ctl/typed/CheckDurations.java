@@ -1,15 +1,15 @@
-package io.swarmdns.ctl.steer;
+package io.swarmdns.ctl.typed;
 
 import java.util.Locale;
 import java.util.regex.Pattern;
 
 /// The text form of the durations in health checks, which can be shorter than a second.
-final class CheckDurations {
+public final class CheckDurations {
   private static final Pattern DURATION = Pattern.compile("([1-9][0-9]{0,8})(ms|s|m|)");
 
   private CheckDurations() {}
 
-  static int parseMillis(String text) {
+  public static int parseMillis(String text) {
     var parts = DURATION.matcher(text.toLowerCase(Locale.ROOT));
     if (!parts.matches()) {
       throw new IllegalArgumentException(
@@ -24,7 +24,7 @@ final class CheckDurations {
     return (int) Math.min(Integer.MAX_VALUE, Long.parseLong(parts.group(1)) * unit);
   }
 
-  static String ofMillis(int millis) {
+  public static String ofMillis(int millis) {
     return millis % 1_000 == 0 ? millis / 1_000 + "s" : millis + "ms";
   }
 }

@@ -1,0 +1,111 @@
+package io.swarmdns.ctl.settings;
+
+import io.swarmdns.ctl.command.TextFileDecoder;
+import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.yaml.YamlReader;
+import io.swarmdns.ctl.yaml.YamlWriter;
+import io.swarmdns.proto.Declarations;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/// The declarations of several settings files.
+public final class SettingsFiles {
+  /// Leaves room for the rest of a request of 4 MiB.
+  static final int REQUEST_BYTES_MAX = 4_000_000;
+
+  private static final Pattern VERSION =
+      Pattern.compile(
+          "(?im)^(?:\\{\\s*+|[ ]*+(?=\"))?[\"']?version[\"']?\\h*+:\\h*+[\"']?swarmdns/");
+  private static final Pattern TYPICAL_KEY =
+      Pattern.compile(
+          "(?m)^(?:keys|views|grants|api-keys|secondaries|signing-policies|zone-defaults):");
+
+  private final Declarations.Builder all = Declarations.newBuilder();
+  private final Map<String, List<String>> positions = new TreeMap<>();
+
+  /// @throws CommandFailure with the first error of each invalid file
+  SettingsFiles(List<Path> files) throws IOException {
+    var failures = new ArrayList<CommandFailure>();
+    for (var file : files) {
+      try {
+        add(file);
+      } catch (CommandFailure e) {
+        failures.add(e);
+      }
+    }
+    CommandFailure.throwIfAny(failures);
+  }
+
+  /// Whether a YAML file has the version line of a settings file.
+  public static boolean isMarked(Path file) throws IOException {
+    return contains(file, VERSION);
+  }
+
+  /// Returns advice if a YAML file without the version line appears to contain settings.
+  public static Optional<String> missingVersion(Path file) throws IOException {
+    return contains(file, TYPICAL_KEY)
+        ? Optional.of(
+            "%s looks like a settings file, but lacks the line 'version: %s'"
+                .formatted(file, YamlWriter.VERSION))
+        : Optional.empty();
+  }
+
+  private static boolean contains(Path file, Pattern line) throws IOException {
+    return file.toString().matches("(?i).*\\.ya?ml")
+        && Files.isRegularFile(file)
+        && Files.isReadable(file)
+        && line.matcher(text(file)).find();
+  }
+
+  private static String text(Path file) throws IOException {
+    try (var in = Files.newInputStream(file)) {
+      return TextFileDecoder.decode(in.readNBytes(YamlReader.BYTES_MAX));
+    }
+  }
+
+  private void add(Path file) throws IOException {
+    if (Files.size(file) > YamlReader.BYTES_MAX) {
+      throw CommandFailure.refused(file + ": the file is larger than the limit of 8 MiB");
+    }
+    var reader = new YamlReader(file.toString());
+    all.mergeFrom(reader.read(text(file), Declarations.newBuilder()).build());
+    reader
+        .positions()
+        .forEach((name, places) -> {
+          var earlier = positions.computeIfAbsent(name, _ -> new ArrayList<>());
+          // The order of the views must not depend on file names.
+          boolean isSingle =
+              name.equals("views")
+                  || !Declarations.getDescriptor().findFieldByName(name).isRepeated();
+          if (isSingle && !earlier.isEmpty() && !places.isEmpty()) {
+            throw CommandFailure.refused(
+                "%s: only one file can have '%s', but see %s"
+                    .formatted(places.getFirst(), name.replace('_', '-'), earlier.getFirst()));
+          }
+          earlier.addAll(places);
+        });
+  }
+
+  Declarations.Builder declarations() {
+    return all;
+  }
+
+  /// The names of the fields that the files have, even as empty lists.
+  Set<String> lists() {
+    return positions.keySet();
+  }
+
+  /// Returns a message with the file and line of a declaration.
+  String at(String list, int index, String message) {
+    var places = positions.getOrDefault(list, List.of());
+    return index < places.size() ? places.get(index) + ": " + message : message;
+  }
+}

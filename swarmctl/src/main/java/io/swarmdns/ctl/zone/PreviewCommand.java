@@ -1,0 +1,307 @@
+package io.swarmdns.ctl.zone;
+
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.swarmdns.ctl.bulk.BatchRunner;
+import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.command.ViewOption;
+import io.swarmdns.ctl.convert.Conversion;
+import io.swarmdns.ctl.convert.ZoneFileConverter;
+import io.swarmdns.ctl.convert.ZoneFileConverter.ZoneFile;
+import io.swarmdns.ctl.convert.ZoneFileOptions;
+import io.swarmdns.ctl.edit.ZoneChangePlan;
+import io.swarmdns.ctl.edit.ZoneFilePlan;
+import io.swarmdns.ctl.edit.ZoneFileUpload;
+import io.swarmdns.ctl.edit.ZoneImportCall;
+import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.output.JsonOutput;
+import io.swarmdns.ctl.output.Printable;
+import io.swarmdns.ctl.settings.SecretsOption;
+import io.swarmdns.ctl.settings.SettingsFiles;
+import io.swarmdns.ctl.settings.SettingsPlan;
+import io.swarmdns.ctl.steer.ChangeTypesOption;
+import io.swarmdns.ctl.steer.SteeringFiles;
+import io.swarmdns.ctl.typed.ZoneOrigins;
+import io.swarmdns.ctl.zone.ZoneFileArguments.Selection;
+import io.swarmdns.ctl.zone.ZoneFileArguments.Skipped;
+import io.swarmdns.proto.ApplySettingsRequest;
+import io.swarmdns.proto.BatchItem;
+import io.swarmdns.proto.CatalogInfo;
+import io.swarmdns.proto.ImportHeader;
+import io.swarmdns.proto.ListCatalogsRequest;
+import io.swarmdns.proto.PlanSummary;
+import io.swarmdns.proto.WholeImport;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// The part that `swarmctl apply` and `swarmctl diff` share: reads zone files and settings files,
+/// and prints the changes that they would make.
+abstract class PreviewCommand extends SwarmCommand {
+  @Mixin private ZoneFileOptions fileOptions = new ZoneFileOptions();
+  @Mixin private ChangeTypesOption changeTypes = new ChangeTypesOption();
+  @Mixin SecretsOption secrets = new SecretsOption();
+  @Mixin ViewOption view = new ViewOption();
+
+  @Option(
+      names = "--suffix",
+      paramLabel = "SUFFIX",
+      defaultValue = ZoneFileArguments.SUFFIX,
+      description =
+          "File name suffix of zone files, like the setting zones.suffix. '*' also accepts names"
+              + " such as db.example.org. Default: ${DEFAULT-VALUE}.")
+  String suffix = ZoneFileArguments.SUFFIX;
+
+  final List<ZoneFilePlan> plans = new ArrayList<>();
+  SteeringFiles steering = SteeringFiles.NONE;
+  Optional<SettingsPlan> settings = Optional.empty();
+
+  /// The directory entries that are neither applied nor included.
+  private List<Skipped> skipped = List.of();
+
+  abstract ImportHeader.Builder header(ZoneFile file);
+
+  abstract ApplySettingsRequest.Builder settingsRequest();
+
+  abstract boolean prunes();
+
+  /// Completes the command after a preview without errors.
+  abstract ExitCode finish(CommandSession session) throws InterruptedException;
+
+  @Override
+  protected void checkArguments() {
+    if (suffix.isEmpty()) {
+      throw CommandFailure.usage("--suffix must not be empty; use '*' for files without a suffix");
+    }
+  }
+
+  final ExitCode previewAndFinish(CommandSession session, Selection selection)
+      throws InterruptedException, IOException {
+    readSettings(session, selection);
+    try (var converter = fileOptions.converter()) {
+      planZones(session, selection, converter);
+      reportSkipped(session);
+      long broken = plans.stream().filter(each -> each.plan().refused() != null).count();
+      if (broken > 0) {
+        writeJson(session, (_, _) -> {});
+        String of =
+            plans.size() == 1
+                ? ""
+                : " (%d of %d files were rejected)".formatted(broken, plans.size());
+        throw CommandFailure.refused("nothing was changed" + of);
+      }
+      if (settings.isPresent()) {
+        settings.get().preview(plans);
+      }
+      return finish(session);
+    }
+  }
+
+  private void readSettings(CommandSession session, Selection selection) throws IOException {
+    var files =
+        Stream.concat(selection.settings().stream(), selection.steering().stream()).toList();
+    if (view.isGiven() && !files.isEmpty()) {
+      throw CommandFailure.usage(
+          "--view does not apply to %s, which names its own zones; apply that file without --view"
+              .formatted(files.getFirst()));
+    }
+    for (var file : selection.skipped()) {
+      SettingsFiles.missingVersion(file.path())
+          .ifPresent(advice -> {
+            if (prunes() && !selection.settings().isEmpty()) {
+              throw CommandFailure.refused(
+                  advice
+                      + "; add the line, or move the file, because pruning would delete its objects");
+            }
+            session.terminal().err().println("swarmctl: " + Printable.of(advice));
+          });
+    }
+    if (!selection.settings().isEmpty()) {
+      var plan =
+          new SettingsPlan(
+              session, files, secrets, settingsRequest().setChangeTypes(changeTypes.given()));
+      if (prunes()) {
+        plan.prune();
+      }
+
+      settings = Optional.of(plan);
+    }
+  }
+
+  private void planZones(CommandSession session, Selection selection, ZoneFileConverter converter)
+      throws InterruptedException, IOException {
+    var catalogs = selection.files().size() > 1 ? producedCatalogs(session) : Set.<String>of();
+    var calls = new ArrayList<ZoneImportCall>();
+    var zones = selection.files().stream().map(ZoneFile::zone).collect(Collectors.toSet());
+    var omitted = new ArrayList<>(selection.skipped());
+    var texts = new ArrayList<Map.Entry<ZoneFile, Conversion<ZoneFileUpload>>>();
+    for (var file : selection.files()) {
+      if (catalogs.contains(file.zone())) {
+        omitted.add(new Skipped(file.path(), "the cluster maintains this catalog zone", false));
+      } else {
+        texts.add(Map.entry(file, converter.convert(file)));
+      }
+    }
+    steering =
+        SteeringFiles.plan(
+            session,
+            settings.isPresent() ? List.of() : selection.steering(),
+            converter.steering(),
+            changeTypes);
+    for (var each : texts) {
+      var file = each.getKey();
+      var text = each.getValue();
+      var header =
+          header(file)
+              .setPlannedBase(
+                  !ZoneOrigins.view(file.zone()).isEmpty()
+                      && zones.contains(ZoneOrigins.origin(file.zone())))
+              .addAllPlannedSteering(steering.plannedRecords(file.zone()));
+      settings.ifPresent(plan -> plan.prepare(header));
+      var refused = text.report(session, file.zone(), file.name());
+      if (refused.isEmpty()) {
+        calls.add(new ZoneImportCall(header.build(), text.content()));
+      } else {
+        var plan = new ZoneChangePlan(PlanSummary.getDefaultInstance(), refused.get(), List.of());
+        plan.printRefusal(session, file.name());
+        plans.add(new ZoneFilePlan(header.build(), text.content(), plan));
+      }
+    }
+    skipped = omitted.stream().filter(each -> !converter.isIncluded(each.path())).toList();
+    requestPlans(session, calls);
+  }
+
+  private static Set<String> producedCatalogs(CommandSession session) throws InterruptedException {
+    return session
+        .cluster()
+        .call(admin -> {
+          try {
+            return admin
+                .listCatalogs(ListCatalogsRequest.getDefaultInstance())
+                .getCatalogsList()
+                .stream()
+                .filter(CatalogInfo::hasOffered)
+                .map(CatalogInfo::getOrigin)
+                .collect(Collectors.toSet());
+          } catch (StatusException e) {
+            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+              return Set.of();
+            }
+            throw e;
+          }
+        });
+  }
+
+  private void reportSkipped(CommandSession session) {
+    session.terminal().out().flush();
+    for (var file : skipped) {
+      var line = "skipped " + file.path() + ": " + file.reason();
+      if (file.isZoneLost()) {
+        session.warn(line);
+      } else {
+        session.terminal().err().println("swarmctl: " + Printable.of(line));
+      }
+    }
+  }
+
+  private void requestPlans(CommandSession session, List<ZoneImportCall> calls)
+      throws InterruptedException {
+
+    BatchRunner.run(
+        session,
+        "planned",
+        calls.size(),
+        calls.iterator(),
+        call -> item(session, call, BatchItem.Builder::setPlanImport),
+        (call, result) -> {
+          var name = call.text().name();
+          // The preview of a whole cluster omits the unchanged zones.
+          boolean isSilent =
+              settings.isPresent()
+                  && result.stream()
+                      .flatMap(batch -> batch.getPlanList().stream())
+                      .noneMatch(piece -> piece.hasLines() || piece.getSummary().getZoneIsNew());
+          var plan =
+              result.isPresent()
+                  ? ZoneChangePlan.show(
+                      isSilent ? session.withoutText() : session,
+                      call.text().withSourceLines(result.get()),
+                      name)
+                  : call.plan(session);
+          plan.printRefusal(session, name);
+          plans.add(new ZoneFilePlan(call.header(), call.text(), plan));
+          return true;
+        });
+  }
+
+  static BatchItem item(
+      CommandSession session, ZoneImportCall call, BiConsumer<BatchItem.Builder, WholeImport> as) {
+    var item = BatchItem.newBuilder();
+    call.toBatchImport(session.cluster().timeout().dividedBy(2))
+        .ifPresent(whole -> as.accept(item, whole));
+    return item.build();
+  }
+
+  final List<ZoneFilePlan> changedZones() {
+    return plans.stream().filter(each -> !each.plan().changesNothing()).toList();
+  }
+
+  /// Prints the number of changed zones, and returns whether anything would change.
+  final boolean summarize(CommandSession session) {
+    int zones = changedZones().size();
+    printSummary(session, "%,d of %,d zones would change".formatted(zones, plans.size()));
+    boolean differs =
+        zones > 0
+            || !steering.changes().isEmpty()
+            || settings.filter(SettingsPlan::hasChanges).isPresent();
+    settings.filter(_ -> differs).ifPresent(plan -> session.print("plan ID: " + plan.id()));
+    return differs;
+  }
+
+  /// Prints a summary, so that a few changed zones among thousands are not overlooked. The summary
+  /// goes to standard error because scripts parse standard output.
+  final void printSummary(CommandSession session, String sum) {
+    if (plans.size() > 1 && !session.isJson()) {
+      session.terminal().out().flush();
+      session.terminal().err().println("swarmctl: " + sum);
+    }
+  }
+
+  /// @param result adds the result of a zone's import
+  final void writeJson(CommandSession session, BiConsumer<String, JsonOutput> result) {
+    if (!session.isJson()) {
+      return;
+    }
+    var json = session.json().object().array("zones");
+    for (ZoneFilePlan plan : plans) {
+      json.object().field("file", plan.text().name());
+      json.object("plan");
+      plan.plan().fields(json);
+      json.endObject();
+      result.accept(plan.header().getOrigin(), json);
+      json.endObject();
+    }
+    json.endArray();
+    steering.fields(json);
+    settings.ifPresent(plan -> plan.fields(json));
+    if (!skipped.isEmpty()) {
+      json.array("skipped");
+      for (var file : skipped) {
+        json.object().field("file", file.path().toString()).field("reason", file.reason());
+        json.endObject();
+      }
+      json.endArray();
+    }
+    json.endObject().end();
+  }
+}

@@ -1,0 +1,119 @@
+package io.swarmdns.admin.declare;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.authority.settings.SettingKind;
+import io.swarmdns.authority.settings.SettingKinds;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.proto.Declarations;
+import io.swarmdns.proto.DeclaredZone;
+import io.swarmdns.proto.ExportSettingsReply;
+import io.swarmdns.proto.Grant;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SignedZone;
+import io.swarmdns.proto.TargetSpec;
+import io.swarmdns.proto.ZoneInfo;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// The declarations that describe the present state of a cluster.
+///
+/// @param zones all zones, by ID
+record ClusterExport(Settings settings, Map<String, ZoneInfo> zones) {
+  private static final List<Kind> KINDS = SettingKinds.where(SettingKind::isExported);
+
+  /// Grants have no names, and their numbers differ between clusters.
+  private static final Comparator<Grant> GRANT_ORDER =
+      Comparator.<Grant, String>comparing(
+              grant -> grant.getZonesCount() == 0 ? "" : grant.getZones(0))
+          .thenComparing(Grant::toByteString, ByteString.unsignedLexicographicalComparator());
+
+  static Declarations of(Setting setting) {
+    return SettingKinds.of(setting.getKey().getKind()).export(setting);
+  }
+
+  static Stream<Setting> exported(Settings settings) {
+    return KINDS.stream().flatMap(kind -> settings.all(kind).stream());
+  }
+
+  static String owningZone(SettingKey key) {
+    return SettingKinds.of(key.getKind()).owningZone(key);
+  }
+
+  ExportSettingsReply.Builder reply() {
+    var reply = ExportSettingsReply.newBuilder();
+    var all = reply.getSettingsBuilder();
+    exported(settings)
+        .sorted(Comparator.comparingInt(setting -> setting.getView().getPosition()))
+        .map(ClusterExport::of)
+        .forEach(all::mergeFrom);
+    var grants = all.getGrantsList().stream().distinct().sorted(GRANT_ORDER).toList();
+    all.clearGrants().addAllGrants(grants).setZoneDefaults(settings.zoneDefaults()).clearZones();
+    all.getPoolsBuilderList()
+        .forEach(pool ->
+            pool.getPoolBuilder().getTargetsBuilderList().forEach(TargetSpec.Builder::clearState));
+    for (var id : zones.keySet()) {
+      var zone = zone(id);
+      if (zone.getAllFields().size() > 1) {
+        all.addZones(zone);
+      }
+      if (hasOwnRecords(id)) {
+        reply.addPrimaryZones(id);
+      }
+      settings
+          .get(Kind.SIGNED_ZONE, id)
+          .map(Setting::getSignedZone)
+          .filter(ClusterExport::hasOwnParameters)
+          .ifPresent(_ ->
+              reply.addWarnings(
+                  id
+                      + " has DNSSEC parameters or keys outside any policy; only a backup contains them"));
+    }
+    return reply;
+  }
+
+  private static boolean hasOwnParameters(SignedZone zone) {
+    return zone.hasOwnPolicy()
+        || zone.hasNsec3()
+        || zone.hasOffline()
+        || zone.getManual()
+        || zone.getForeignKeysCount() > 0;
+  }
+
+  /// Whether the operator supplies the zone's records, as opposed to a primary server or the
+  /// cluster.
+  boolean hasOwnRecords(String id) {
+    return settings.get(Kind.PRIMARY_SOURCE, id).isEmpty()
+        && settings.get(Kind.OFFERED_CATALOG, id).isEmpty();
+  }
+
+  /// Returns the settings of a zone. A deleted zone has none.
+  DeclaredZone zone(String id) {
+    var zone = DeclaredZone.newBuilder().setName(id);
+    var info = zones.get(id);
+    if (info == null) {
+      return zone.build();
+    }
+    for (var kind : KINDS) {
+      settings
+          .get(kind, id)
+          .ifPresent(setting -> of(setting).getZonesList().forEach(zone::mergeFrom));
+    }
+    if (!zone.getPrimaries().hasSource()) {
+      zone.clearPrimaries();
+    }
+    if (info.getPrivate()) {
+      zone.setPrivate(true);
+    }
+    if (info.getPtrSourcesCount() > 0) {
+      zone.getPtrBuilder()
+          .addAllZones(new TreeSet<>(info.getPtrSourcesList()))
+          .setNetwork(info.getPtrNetwork());
+    }
+    return zone.build();
+  }
+}

@@ -1,0 +1,216 @@
+package io.swarmdns.admin.declare;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.authority.settings.SettingKinds;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.settings.SettingsValidator;
+import io.swarmdns.authority.submit.FeatureLevelTooLow;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
+import io.swarmdns.proto.ApplySettingsReply;
+import io.swarmdns.proto.ApplySettingsRequest;
+import io.swarmdns.proto.Declarations;
+import io.swarmdns.proto.PlanSummary;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.zone.name.ZoneId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/// The settings that a request would produce, and the calls that complete them. Confined to one
+/// thread.
+final class Draft {
+  private static final int ERRORS_MAX = 10_000;
+
+  final AdminContext context;
+  final Actor actor;
+  final ApplySettingsRequest request;
+  final Settings before;
+  final ApplySettingsReply.Builder reply = ApplySettingsReply.newBuilder();
+  final List<Call> calls = new ArrayList<>();
+
+  /// The zones that the request or its zone files create, and whether each is private.
+  final Map<ZoneId, Boolean> newZones = new HashMap<>();
+
+  private final Set<SettingKey> written = new LinkedHashSet<>();
+  private final Set<SettingKey> declared = new HashSet<>();
+  private Settings now;
+
+  /// The order of the calls.
+  enum Phase {
+    BEFORE_IMPORTS,
+    CREATE,
+    CONFIGURE,
+    PUBLISH,
+    CLEAN_UP
+  }
+
+  /// A change that another admin operation makes, because it involves a zone's placement group.
+  ///
+  /// @param action returns warnings
+  record Call(Phase phase, String subject, Function<AdminBlockingStub, List<String>> action) {}
+
+  Draft(AdminContext context, Actor actor, ApplySettingsRequest request) {
+    this.context = context;
+    this.actor = actor;
+    this.request = request;
+    before = context.clusterSettings();
+    now = before;
+  }
+
+  Settings now() {
+    return now;
+  }
+
+  Declarations wanted() {
+    return request.getSettings();
+  }
+
+  static boolean changesRecords(PlanSummary file) {
+    return file.getZoneIsNew() || file.getRecordsAdded() + file.getRecordsRemoved() > 0;
+  }
+
+  /// Whether the client will import zone files after this request.
+  boolean precedesImports() {
+    return request.getZoneFilesList().stream().anyMatch(Draft::changesRecords);
+  }
+
+  void apply(SettingsChange.Builder change) {
+    var built = change.build();
+    built
+        .getSetList()
+        .forEach(setting ->
+            SettingsWriter.requireLevel(
+                now, SettingKinds.of(setting.getKey().getKind()).featureLevel()));
+    SettingsValidator.rejection(now, built)
+        .ifPresent(reason -> {
+          throw Arguments.invalid(reason);
+        });
+    now = now.with(built);
+    Settings.keys(built).forEach(written::add);
+  }
+
+  void set(Setting.Builder setting) {
+    apply(SettingsChange.newBuilder().addSet(setting));
+  }
+
+  void remove(Setting setting) {
+    apply(SettingsChange.newBuilder().addRemove(setting.getKey()));
+  }
+
+  /// Protects a setting from pruning.
+  void keep(SettingKey key) {
+    declared.add(key);
+  }
+
+  boolean isDeclared(SettingKey key) {
+    return declared.contains(key);
+  }
+
+  /// Like [#keep], but rejects a second declaration. Returns the stored setting.
+  Optional<Setting> claim(SettingKey key) {
+    if (!declared.add(key)) {
+      throw Arguments.invalid(SettingDifference.subject(key) + " is declared more than once");
+    }
+    return Optional.ofNullable(before.byKey().get(key));
+  }
+
+  void declare(Setting.Builder setting) {
+    claim(setting.getKey());
+    set(setting);
+  }
+
+  /// Processes a list of the declarations, and records each error with its position.
+  <T> void each(String list, List<T> items, Consumer<T> action) {
+    for (int i = 0; i < items.size(); i++) {
+      var item = items.get(i);
+      check(list, i, () -> action.accept(item));
+    }
+  }
+
+  /// Like [#each], but skips the declarations that equal an export. These stay valid even after the
+  /// forced deletion of a key or view that they name.
+  <T> void eachChanged(
+      String list, Kind kind, Function<Declarations, List<T>> items, Consumer<T> action) {
+    var stored = new HashMap<T, SettingKey>();
+    for (var setting : before.all(kind)) {
+      items.apply(ClusterExport.of(setting)).forEach(item -> stored.put(item, setting.getKey()));
+    }
+    each(
+        list,
+        items.apply(wanted()),
+        item -> {
+          var key = stored.get(item);
+          if (key == null || !declared.add(key)) {
+            action.accept(item);
+          }
+        });
+  }
+
+  void check(String list, int index, Runnable validation) {
+    try {
+      validation.run();
+    } catch (StatusRuntimeException e) {
+      if (e instanceof FeatureLevelTooLow
+          || e.getStatus().getCode() == Status.Code.UNAVAILABLE
+          || e.getStatus().getCode() == Status.Code.PERMISSION_DENIED) {
+        throw e;
+      }
+      error(list, index, String.valueOf(e.getStatus().getDescription()));
+    }
+  }
+
+  void error(String list, int index, String message) {
+    if (reply.getErrorsCount() < ERRORS_MAX) {
+      reply.addErrorsBuilder().setList(list).setIndex(index).setMessage(message);
+    }
+  }
+
+  void error(String message) {
+    error("", 0, message);
+  }
+
+  boolean prunes(String list) {
+    return request.getPruneList().contains(list);
+  }
+
+  /// Returns the settings that pruning selects. After an error there are none, because the invalid
+  /// declaration might have named one.
+  List<Setting> undeclared(String list, Kind kind) {
+    if (!prunes(list) || reply.getErrorsCount() > 0) {
+      return List.of();
+    }
+    return before.all(kind).stream()
+        .filter(setting ->
+            !declared.contains(setting.getKey())
+                && ClusterExport.of(setting).getSerializedSize() > 0)
+        .toList();
+  }
+
+  void requireAtMost(int limit, Kind kind, String plural) {
+    if (now.all(kind).size() > limit) {
+      error("the cluster would exceed the limit of " + limit + " " + plural);
+    }
+  }
+
+  List<SettingDifference> differences() {
+    return written.stream()
+        .map(key -> SettingDifference.of(key, before, now))
+        .filter(each -> !each.before().equals(each.after()))
+        .toList();
+  }
+}

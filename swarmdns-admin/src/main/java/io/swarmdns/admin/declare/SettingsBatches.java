@@ -1,0 +1,84 @@
+package io.swarmdns.admin.declare;
+
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// Divides changes of settings into log entries. One entry is atomic. If the changes need several
+/// entries, they first remove access, then move clients, and then add access, so that no
+/// intermediate state grants more than the old or the new one.
+final class SettingsBatches {
+  private SettingsBatches() {}
+
+  private enum Order {
+    REVOKE,
+    PREPARE,
+    RESTRICT,
+    REPLACE,
+    GRANT,
+    CLEAN_UP
+  }
+
+  /// @throws io.grpc.StatusRuntimeException if changes that belong together exceed a log entry
+  static List<SettingsChange> of(AdminContext context, List<SettingDifference> differences) {
+    int entryBytes = context.log().entryBytesMax() * 3 / 4;
+    int batchBytes = Math.min(entryBytes, 3 * context.state().thresholds().inlineBytes());
+    var batches = new ArrayList<SettingsChange.Builder>();
+    long bytes = Integer.MAX_VALUE;
+    for (var unit : units(differences)) {
+      if (unit.getSerializedSize() > entryBytes) {
+        throw Arguments.failedPrecondition(
+            "the changes of views and existing settings exceed %d kB, but must take effect together; apply the views and the secrets separately"
+                .formatted(entryBytes / 1000));
+      }
+      bytes += unit.getSerializedSize();
+      if (bytes > batchBytes) {
+        batches.add(SettingsChange.newBuilder());
+        bytes = unit.getSerializedSize();
+      }
+      batches.getLast().mergeFrom(unit);
+    }
+    return batches.stream().map(batch -> batch.setRemovesOnlyUnused(true).build()).toList();
+  }
+
+  private static List<SettingsChange> units(List<SettingDifference> differences) {
+    var units = new ArrayList<SettingsChange>();
+    for (var group :
+        differences.stream()
+            .collect(
+                Collectors.groupingBy(SettingsBatches::order, TreeMap::new, Collectors.toList()))
+            .values()) {
+      // Views and secrets decide to whom the other settings apply.
+      if (group.stream().anyMatch(each -> each.kind() == Kind.VIEW || each.replacesSecret())) {
+        var unit = SettingsChange.newBuilder();
+        group.forEach(each -> unit.mergeFrom(each.change()));
+        units.add(unit.build());
+      } else {
+        group.forEach(each -> units.add(each.change()));
+      }
+    }
+    return units;
+  }
+
+  private static Order order(SettingDifference change) {
+    if (change.kind() == Kind.VIEW || !(change.isCreation() || change.isRemoval())) {
+      return Order.REPLACE;
+    }
+    if (change.kind() == Kind.TSIG_KEY) {
+      return change.isCreation() ? Order.PREPARE : Order.CLEAN_UP;
+    }
+    if (change.kind() == Kind.PRIVATE_ZONE || change.after().getGrant().getException()) {
+      return change.isCreation() ? Order.RESTRICT : Order.GRANT;
+    }
+    // An exception may name a deleted view, and a catalog's setting protects its zone.
+    if (change.before().getGrant().getException() || change.before().hasOfferedCatalog()) {
+      return Order.REPLACE;
+    }
+    return change.isCreation() ? Order.GRANT : Order.REVOKE;
+  }
+}

@@ -1,0 +1,158 @@
+package io.swarmdns.admin.declare;
+
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.steer.SteeringChange;
+import io.swarmdns.admin.steer.SteeringHandler;
+import io.swarmdns.admin.steer.SteeringUsesHandler;
+import io.swarmdns.authority.settings.SteeringSettings;
+import io.swarmdns.authority.settings.SteeringSpecs;
+import io.swarmdns.proto.ApplySteeringRequest;
+import io.swarmdns.proto.PoolSpec;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SteeringName;
+import io.swarmdns.proto.SteeringPolicySpec;
+import io.swarmdns.proto.SteeringSetting;
+import io.swarmdns.proto.TargetSpec;
+import io.swarmdns.zone.steer.Target;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Adds the declared pools and steering policies to a draft.
+record SteeringDeclarations(Draft draft, SteeringUsesHandler uses) {
+  /// See `DeclaredPool.pool`.
+  private static final int EXPLICIT_AUTO = -1;
+
+  void add() {
+    var all = ApplySteeringRequest.newBuilder().setChangeTypes(draft.request.getChangeTypes());
+    draft.each(
+        "pools",
+        draft.wanted().getPoolsList(),
+        wanted -> {
+          var pool = withForcedStates(wanted.getPool());
+          if (wanted.getRestricted()) {
+            all.getRestrictedBuilder().addPools(pool);
+          } else {
+            all.addPools(pool);
+          }
+        });
+    var pools =
+        Stream.concat(all.getPoolsList().stream(), all.getRestricted().getPoolsList().stream())
+            .map(pool -> SteeringHandler.key(Kind.POOL, pool.getZone(), pool.getName()))
+            .collect(Collectors.toCollection(HashSet::new));
+    if (!draft.prunes("pools")) {
+      new SteeringSettings(draft.before).all(Kind.POOL).forEach(pool -> pools.add(pool.getKey()));
+    }
+    draft.each(
+        "policies",
+        draft.wanted().getPoliciesList(),
+        wanted -> {
+          var policy = wanted.getPolicy();
+          draft.claim(
+              SteeringHandler.key(Kind.STEERING_POLICY, policy.getZone(), policy.getName()));
+          SteeringHandler.parse(() -> SteeringSpecs.rules(policy));
+          requirePools(policy, pools);
+          if (wanted.getRestricted()) {
+            all.getRestrictedBuilder().addPolicies(policy);
+          } else {
+            all.addPolicies(policy);
+          }
+        });
+    if (draft.reply.getErrorsCount() == 0) {
+      // Pools and policies can depend on each other's changes, so they are validated together.
+      draft.check(
+          "",
+          0,
+          () -> {
+            var change = new SteeringChange(draft.actor, draft.now(), uses, all.build());
+            change.change().ifPresent(draft::apply);
+            draft.reply.addAllWarnings(change.reply().getWarningsList());
+          });
+    }
+    draft.undeclared("policies", Kind.STEERING_POLICY).forEach(this::prune);
+    var pruned = draft.undeclared("pools", Kind.POOL);
+    pruned.forEach(this::prune);
+    if (!pruned.isEmpty() && !draft.prunes("policies")) {
+      draft.each(
+          "",
+          new SteeringSettings(draft.now()).all(Kind.STEERING_POLICY),
+          policy -> requirePools(policy.getSteering().getPolicy(), pools));
+    }
+  }
+
+  private static void requirePools(SteeringPolicySpec policy, Set<SettingKey> pools) {
+    for (var name : SteeringSettings.poolNames(policy)) {
+      if (Stream.of(policy.getZone(), "")
+          .noneMatch(zone -> pools.contains(SteeringHandler.key(Kind.POOL, zone, name)))) {
+        throw Arguments.invalid(
+            "steering policy %s names pool %s, which has no valid declaration"
+                .formatted(policy.getName(), name));
+      }
+    }
+  }
+
+  /// Validates a pool, and gives each target its current forced state unless the pool sets one.
+  private PoolSpec withForcedStates(PoolSpec wanted) {
+    var states = new HashMap<String, TargetSpec.State>();
+    draft
+        .claim(SteeringHandler.key(Kind.POOL, wanted.getZone(), wanted.getName()))
+        .filter(SteeringSettings::isLive)
+        .ifPresent(old ->
+            old.getSteering()
+                .getPool()
+                .getTargetsList()
+                .forEach(target -> states.put(target.getAddress(), target.getState())));
+    var pool = wanted.toBuilder();
+    for (var target : pool.getTargetsBuilderList()) {
+      if (target.getStateValue() == EXPLICIT_AUTO) {
+        target.clearState();
+      } else if (target.getState() == TargetSpec.State.AUTO) {
+        target.setState(
+            states.getOrDefault(
+                SteeringHandler.parse(() -> new Target(target.getAddress()).host()),
+                TargetSpec.State.AUTO));
+      }
+    }
+    SteeringHandler.parse(
+        () -> SteeringSpecs.pool(SteeringSetting.newBuilder().setPool(pool).build()));
+    return pool.build();
+  }
+
+  /// Deletes a pool or policy after the imports, which may remove the records that use it.
+  private void prune(Setting setting) {
+    var key = setting.getKey();
+    var change = new SettingDifference(key, setting, SettingDifference.ABSENT).preview();
+    var found = uses.find(key);
+    if (found.getCount() > 0 && draft.precedesImports()) {
+      change.setNote(
+          "the deletion fails unless the zone files stop using it at "
+              + SteeringUsesHandler.owners(found));
+    } else if (found.getCount() > 0) {
+      draft.error(
+          "%s is not declared, but is still used by %s"
+              .formatted(change.getSubject(), SteeringUsesHandler.owners(found)));
+    }
+    draft.reply.addChanges(change);
+    var name =
+        SteeringName.newBuilder()
+            .setName(SteeringSettings.name(key))
+            .setZone(SteeringSettings.zone(key))
+            .build();
+    draft.calls.add(
+        new Draft.Call(
+            Draft.Phase.CLEAN_UP,
+            change.getSubject(),
+            admin -> {
+              var _ =
+                  key.getKind() == Kind.POOL
+                      ? admin.deletePool(name)
+                      : admin.deleteSteeringPolicy(name);
+              return List.of();
+            }));
+  }
+}

@@ -1,0 +1,377 @@
+package io.swarmdns.admin.declare;
+
+import io.swarmdns.admin.declare.Draft.Phase;
+import io.swarmdns.admin.http.pdns.MetadataRoutes;
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.rpc.GrantValidator;
+import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.admin.rpc.ZoneListCheck;
+import io.swarmdns.admin.xfr.CatalogHandler;
+import io.swarmdns.admin.xfr.PrimaryServerHandler;
+import io.swarmdns.admin.zone.MetadataHandler;
+import io.swarmdns.authority.dnssec.CdsMetadata;
+import io.swarmdns.authority.dnssec.operator.SigningPolicyCheck;
+import io.swarmdns.authority.settings.MetadataEntries;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.submit.ZonePrivacy;
+import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
+import io.swarmdns.proto.ApplySettingsReply.Change;
+import io.swarmdns.proto.Declarations;
+import io.swarmdns.proto.DeclaredZone;
+import io.swarmdns.proto.EndSigningRequest;
+import io.swarmdns.proto.FollowedCatalog;
+import io.swarmdns.proto.MetadataChange;
+import io.swarmdns.proto.PlanSummary;
+import io.swarmdns.proto.PtrSources;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SignZoneRequest;
+import io.swarmdns.proto.ZoneInfo;
+import io.swarmdns.proto.ZoneMetadata;
+import io.swarmdns.proto.ZonePrivacyRequest;
+import io.swarmdns.zone.input.ReverseNames;
+import io.swarmdns.zone.name.ZoneId;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Compares one zone with its declaration, and adds the changes to the draft.
+final class ZoneDeclaration {
+  private final ZoneDeclarations all;
+  private final Draft draft;
+  private final ZoneId id;
+  private final DeclaredZone wanted;
+  private final DeclaredZone present;
+  private final ZoneInfo info;
+  private final PlanSummary file;
+  private final boolean exists;
+  private final boolean isOverlay;
+
+  ZoneDeclaration(ZoneDeclarations all, ZoneId id, DeclaredZone wanted) {
+    this.all = all;
+    this.id = id;
+    this.wanted = wanted;
+    draft = all.draft;
+    present = all.cluster.zone(id.toString());
+    info = all.info(id);
+    file = all.file(id);
+    exists = !info.getOrigin().isEmpty();
+    isOverlay = info.getOverlay() || file.getOverlay();
+  }
+
+  void add() {
+    checkSource();
+    if (!exists) {
+      ZoneListCheck.requireViews(draft.now(), List.of(id.toString()));
+      draft.newZones.put(id, all.willBePrivate(id));
+    }
+    if (wanted.hasPrivate() && wanted.getPrivate() != present.getPrivate()) {
+      changePrivacy();
+    }
+    if (wanted.hasPrimaries() && !wanted.getPrimaries().equals(present.getPrimaries())) {
+      changePrimaries();
+    }
+    rejectIf(
+        !wanted.getSigned() && !wanted.getSigningPolicy().isEmpty(),
+        "signing-policy requires signed: true");
+    if (wanted.getSigned()) {
+      sign();
+    } else if (wanted.hasSigned() && present.getSigned()) {
+      call(
+          Phase.CONFIGURE,
+          admin ->
+              admin
+                  .endSigning(EndSigningRequest.newBuilder().setOrigin(id.toString()).build())
+                  .getWarningsList());
+      preview(zone().setSigned(true), zone().setSigned(false))
+          .setNote("signing continues until the parent zone has no DS record");
+    }
+    boolean prunes = draft.prunes("zones");
+    if ((prunes || wanted.hasPtr()) && !wanted.getPtr().equals(present.getPtr())) {
+      changePtr();
+    }
+    if ((prunes || wanted.getMetadataCount() > 0)
+        && !wanted.getMetadataList().equals(present.getMetadataList())) {
+      changeMetadata();
+    }
+    if (prunes && present.getSigned() && !wanted.hasSigned()) {
+      draft.reply.addKept("the signing of " + id);
+    }
+    if (prunes && present.getPrivate() && !wanted.hasPrivate()) {
+      draft.reply.addKept("the privacy of " + id);
+    }
+  }
+
+  private void checkSource() {
+    boolean isCatalog = draft.now().get(Kind.OFFERED_CATALOG, id.toString()).isPresent();
+    boolean hasFile = !file.getOrigin().isEmpty();
+    rejectIf(
+        !exists && !hasFile && !isCatalog && !wanted.hasPrimaries() && !all.awaitsMembers,
+        "the zone does not exist; add its zone file, or declare its primaries");
+    rejectIf(
+        Stream.of(hasFile, isCatalog, wanted.hasPrimaries()).filter(Boolean::booleanValue).count()
+            > 1,
+        "the records can have only one source: a zone file, primaries, or an entry in catalogs");
+    rejectIf(
+        Draft.changesRecords(file)
+            && (info.getPrimariesCount() > 0 || !info.getFollowsNode().isEmpty()),
+        "the zone follows a primary server or a file on a node; first run swarmctl zone release "
+            + id);
+    rejectIf(
+        (wanted.getPrivate() || wanted.getSigned() || wanted.hasPtr())
+            && !present.getPrivate()
+            && draft.context.state().isFromFile(id),
+        "the zone is served directly from a file on the node; first run swarmctl zone release "
+            + id);
+    rejectIf(
+        isOverlay
+            && wanted.hasPrivate()
+            && !wanted.getPrivate()
+            && all.willBePrivate(ZoneId.of(id.origin())),
+        "the overlay of a private zone cannot be public");
+  }
+
+  private void changePrivacy() {
+    if (!wanted.getPrivate()) {
+      call(Phase.PUBLISH, this::setPrivacy);
+      preview(zone().setPrivate(true), zone().setPrivate(false)).setWidensAccess(true);
+    } else if (!exists && (file.getZoneIsNew() || wanted.hasPrimaries())) {
+      preview(
+          zone(),
+          zone().setPrivate(true)); // The request that creates the zone also makes it private.
+    } else {
+      // The settings take effect together with the grants. The marks in the zones follow.
+      draft.set(ZonePrivacy.setting(id).toBuilder());
+      draft.before.views().stream()
+          .map(view -> new ZoneId(id.origin(), view.getName()))
+          .filter(twin -> id.isInDefaultView() && all.info(twin).getOverlay())
+          .forEach(overlay -> draft.set(ZonePrivacy.setting(overlay).toBuilder()));
+      if (exists) {
+        call(Phase.BEFORE_IMPORTS, this::setPrivacy);
+      }
+    }
+  }
+
+  private List<String> setPrivacy(AdminBlockingStub admin) {
+    var reply =
+        admin.setZonePrivacy(
+            ZonePrivacyRequest.newBuilder()
+                .setOrigin(id.toString())
+                .setPrivate(wanted.getPrivate())
+                .build());
+    return Stream.concat(
+            reply.getWarningsList().stream(),
+            reply.getSecondariesList().stream()
+                .map(server ->
+                    "secondary server %s may still serve a copy of %s; delete or restrict the zone there"
+                        .formatted(server, id)))
+        .toList();
+  }
+
+  private void changePrimaries() {
+    var primaries = wanted.getPrimaries();
+    rejectIf(
+        primaries.getSource().getPrivate(),
+        "declare the privacy in the zone's own field 'private'");
+    var source = new PrimaryServerHandler(draft.context).source(draft.now(), primaries.getSource());
+    if (!exists) {
+      follow();
+      preview(zone(), zone().setPrimaries(primaries))
+          .setNote("the zone is created as a secondary zone")
+          .setWidensAccess(!wanted.getPrivate());
+      return;
+    }
+    rejectIf(
+        !present.hasPrimaries(),
+        "transfers would replace the records of a primary zone or a catalog member; remove primaries, or first run swarmctl zone follow "
+            + id
+            + " --from ADDRESS");
+    var old = draft.before.get(Kind.PRIMARY_SOURCE, id.toString()).orElseThrow();
+    long asked = old.getPrimarySource().getAsked() + 1;
+    var next =
+        old.toBuilder()
+            .setPrimarySource(
+                source.setGroup(old.getPrimarySource().getGroup()).setAsked(asked).setGiven(asked));
+    if (!ClusterExport.of(next.build()).equals(ClusterExport.of(old))) {
+      draft.set(next);
+    }
+    if (primaries.getCatalog() != present.getPrimaries().getCatalog()) {
+      draft.apply(
+          primaries.getCatalog()
+              ? SettingsChanges.create(
+                  SettingsChanges.setting(Kind.FOLLOWED_CATALOG, id.toString())
+                      .setFollowedCatalog(FollowedCatalog.getDefaultInstance()))
+              : CatalogHandler.release(draft.now(), id));
+    }
+  }
+
+  private void follow() {
+    var zone = wanted.toBuilder();
+    if (draft.request.hasGroup()) {
+      zone.getPrimariesBuilder().getSourceBuilder().setGroup(draft.request.getGroup());
+    }
+    boolean isBase =
+        id.isInDefaultView()
+            && draft.now().views().stream()
+                .anyMatch(view -> all.file(new ZoneId(id.origin(), view.getName())).getOverlay());
+    call(
+        isBase ? Phase.BEFORE_IMPORTS : Phase.CREATE,
+        admin -> {
+          all.calls.follow(admin, zone.build());
+          if (isBase) {
+            all.calls.whenPresent(admin, id);
+          }
+          return List.of();
+        });
+  }
+
+  private void sign() {
+    var name = wanted.getSigningPolicy();
+    boolean isDefault =
+        name.equals(Settings.DEFAULT_POLICY) && present.getSigningPolicy().isEmpty();
+    var policy = isDefault ? "" : name;
+    if (present.getSigned() && (policy.isEmpty() || policy.equals(present.getSigningPolicy()))) {
+      return;
+    }
+    boolean hasKeys = exists && draft.before.zoneKeys(id).isPresent();
+    rejectIf(
+        isOverlay,
+        "an overlay is signed with the keys of its base zone; declare the signing there");
+    rejectIf(
+        !hasKeys && (file.getOrigin().isEmpty() ? info.getIsSigned() : file.getIsSigned()),
+        "the zone is signed with keys that the cluster does not have; import them with swarmctl dnssec import");
+    if (!policy.isEmpty()) {
+      Arguments.existing(
+          draft.now(), Kind.SIGNING_POLICY, policy, "signing policy", "dnssec policy");
+    }
+    SigningPolicyCheck.problem(id, draft.now().signingPolicy(policy))
+        .ifPresent(problem -> {
+          throw Arguments.invalid(problem);
+        });
+    call(
+        Phase.CONFIGURE,
+        admin ->
+            all.calls
+                .whenPresent(admin, id)
+                .signZone(
+                    SignZoneRequest.newBuilder().setOrigin(id.toString()).setPolicy(policy).build())
+                .getWarningsList());
+    preview(
+            present.getSigned()
+                ? zone().setSigned(true).setSigningPolicy(present.getSigningPolicy())
+                : zone(),
+            zone().setSigned(true).setSigningPolicy(policy))
+        .setNote(
+            hasKeys
+                ? ""
+                : "the zone gets new DNSSEC keys, because settings files contain no keys; if the parent zone already has a DS record, restore a backup or run swarmctl dnssec import instead");
+  }
+
+  private void changePtr() {
+    var sources = wanted.getPtr().getZonesList().stream().map(Arguments::zone).toList();
+    var network = wanted.getPtr().getNetwork();
+    var ptr =
+        PtrSources.newBuilder()
+            .addAllZones(sources.stream().map(ZoneId::toString).distinct().sorted().toList())
+            .setNetwork(network.isEmpty() ? "" : GrantValidator.network(network))
+            .build();
+    if (ptr.equals(present.getPtr())) {
+      return;
+    }
+    rejectIf(
+        sources.isEmpty() && !network.isEmpty(),
+        "a network for PTR records requires forward zones");
+    rejectIf(
+        isOverlay || wanted.hasPrimaries() || info.getPrimariesCount() > 0,
+        "an overlay or a secondary zone cannot have automatic PTR records of its own");
+    rejectIf(
+        !ReverseNames.isReverse("0." + id.origin()),
+        "only a zone below in-addr.arpa or ip6.arpa can have automatic PTR records");
+    for (var source : sources) {
+      rejectIf(
+          !source.isInDefaultView() && !source.view().equals(id.view()),
+          "the names of " + source + " can only appear in a reverse zone of the same view");
+      rejectIf(
+          all.willBePrivate(source) && !all.willBePrivate(id),
+          source + " is private, so its names can only appear in a private reverse zone");
+      if (!all.willExist(source)) {
+        draft.reply.addWarnings(
+            "%s follows the addresses of %s, which does not exist".formatted(id, source));
+      }
+    }
+    call(Phase.CLEAN_UP, admin -> all.calls.setPtr(admin, id, ptr));
+    preview(
+            present.hasPtr() ? zone().setPtr(present.getPtr()) : zone(),
+            sources.isEmpty() ? zone() : zone().setPtr(ptr))
+        .setWidensAccess(!present.getPtr().getZonesList().containsAll(ptr.getZonesList()));
+  }
+
+  private void changeMetadata() {
+    var entries = wanted.getMetadataList();
+    rejectIf(
+        entries.stream()
+                .map(ZoneMetadata.Entry::getKind)
+                .filter(kind -> !kind.isEmpty())
+                .distinct()
+                .count()
+            < entries.size(),
+        "each metadata entry needs a kind of its own");
+    var request =
+        MetadataChange.newBuilder()
+            .setOrigin(id.toString())
+            .addAllEntries(entries)
+            .setWhole(true)
+            .build();
+    var setting = new MetadataHandler(draft.context).validate(draft.now(), id, request);
+    var before = ZoneMetadata.newBuilder().addAllEntries(present.getMetadataList()).build();
+    var after = setting.getZoneMetadata();
+    entries.stream()
+        .map(ZoneMetadata.Entry::getKind)
+        .filter(MetadataRoutes::isIneffective)
+        .forEach(kind ->
+            draft.reply.addWarnings(
+                "zone %s: the metadata kind %s has no effect; check its spelling, or start it with X-"
+                    .formatted(id, kind)));
+    var cds = CdsMetadata.of(new MetadataEntries(after).all());
+    if (!cds.equals(CdsMetadata.of(new MetadataEntries(before).all()))) {
+      cds.requireValid(draft.now(), id);
+    }
+    if (!exists) {
+      call(
+          Phase.CONFIGURE,
+          admin -> {
+            (wanted.hasPrimaries() ? admin : all.calls.whenPresent(admin, id))
+                .changeMetadata(request);
+            return List.of();
+          });
+      preview(zone(), zone().addAllMetadata(after.getEntriesList()))
+          .setWidensAccess(AccessWidening.widens(before, after));
+    } else if (after.getEntriesCount() == 0) {
+      draft.remove(setting);
+    } else {
+      draft.set(setting.toBuilder());
+    }
+  }
+
+  private DeclaredZone.Builder zone() {
+    return DeclaredZone.newBuilder().setName(id.toString());
+  }
+
+  private Change.Builder preview(DeclaredZone.Builder before, DeclaredZone.Builder after) {
+    return draft
+        .reply
+        .addChangesBuilder()
+        .setSubject("zone " + id)
+        .setBefore(Declarations.newBuilder().addZones(before))
+        .setAfter(Declarations.newBuilder().addZones(after));
+  }
+
+  private void call(Phase phase, Function<AdminBlockingStub, List<String>> action) {
+    draft.calls.add(new Draft.Call(phase, id.toString(), action));
+  }
+
+  private void rejectIf(boolean condition, String reason) {
+    if (condition) {
+      throw Arguments.invalid("zone " + id + ": " + reason);
+    }
+  }
+}

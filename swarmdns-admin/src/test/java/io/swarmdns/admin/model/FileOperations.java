@@ -1,0 +1,127 @@
+package io.swarmdns.admin.model;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.swarmdns.admin.model.ModelRRset.RRsetKey;
+import io.swarmdns.proto.SettingKey.Kind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
+
+/// The export of the whole cluster to files.
+final class FileOperations {
+  private FileOperations() {}
+
+  /// An empty cluster that applies an export has the same files and answers, and a second run
+  /// changes nothing.
+  static void exportAndApply(Step step) throws Exception {
+    var home = Files.createTempDirectory(step.cluster.directory, "export");
+    var files = home.resolve("first/dns");
+    var secrets = "--secrets=" + home.resolve("first/secrets");
+    var keys = step.cluster.settings().all(Kind.TSIG_KEY);
+    try (var original = new ModelCommandLine(step.cluster)) {
+      original.expect(0, "export", files, secrets);
+      original.expect(0, "diff", files, secrets);
+    }
+    // The model does not know the time of the disclosure.
+    for (var key : keys) {
+      step.at.set(key);
+    }
+    // A public reverse zone can keep a forward zone that became private, but cannot start to follow
+    // one.
+    step.skipIf(step.model.hasHiddenPtrSource(Model.REVERSE));
+    try (var twin = step.cluster.emptyTwin();
+        var copy = new ModelCommandLine(twin)) {
+      copy.expect(
+          0,
+          "apply",
+          files,
+          secrets,
+          "--prune",
+          "--yes",
+          "--group",
+          step.random.nextInt(ModelCluster.LAST_GROUP + 1));
+      twin.settle(step.model.downTarget);
+      long entries = twin.entryCount();
+      copy.expect(0, "apply", files, secrets, "--prune", "--yes");
+      assertEquals(entries, twin.entryCount(), "the second run has changed the cluster");
+      copy.expect(
+          0, "export", home.resolve("second/dns"), "--secrets", home.resolve("second/secrets"));
+      var second = contents(home.resolve("second"));
+      contents(home.resolve("first"))
+          .forEach((name, text) -> assertEquals(text, second.remove(name), name));
+      assertEquals(Map.of(), second);
+      compareAnswers(step, twin);
+    }
+  }
+
+  private static Map<String, String> contents(Path directory) throws IOException {
+    var texts = new TreeMap<String, String>();
+    try (var files = Files.walk(directory)) {
+      for (var file : files.filter(Files::isRegularFile).toList()) {
+        texts.put(directory.relativize(file).toString(), Files.readString(file));
+      }
+    }
+    return texts;
+  }
+
+  private static void compareAnswers(Step step, ModelCluster twin) throws IOException {
+    for (var origin : List.of(Model.BASE, Model.OTHER, Model.REVERSE)) {
+      for (var client : Model.Client.values()) {
+        for (var key : Model.keys(origin)) {
+          if (!key.isSource()
+              && step.model
+                  .visibleZone(origin, client)
+                  .filter(id -> dependsOnStatus(step.model, id, key))
+                  .isEmpty()) {
+            assertEquals(
+                answer(step.cluster, origin, key, client),
+                answer(twin, origin, key, client),
+                key + " in " + origin + " for " + client);
+          }
+        }
+      }
+    }
+  }
+
+  /// An export has no drains, no records from UPDATEs or transfers, and no former results of ALIAS
+  /// lookups.
+  private static boolean dependsOnStatus(Model model, String id, RRsetKey key) {
+    boolean isDerived =
+        key.type().equals("PTR")
+            || (key.type().equals("A")
+                && (model.source(id, key.owner()).isPresent() || model.isFixed(id, key.owner())));
+    if (isDerived) {
+      return !model.drains.isEmpty()
+          || model.hasUnresolvedAlias(id)
+          || model.zones.values().stream()
+              .anyMatch(zone ->
+                  zone.isSecondary
+                      || !zone.drains.isEmpty()
+                      || zone.rrsets.values().stream().anyMatch(ModelRRset::byUpdate));
+    }
+    return Stream.of(id, Model.origin(id))
+        .filter(model.zones::containsKey)
+        .map(model::zone)
+        .anyMatch(zone -> zone.isSecondary || zone.get(key).byUpdate());
+  }
+
+  private static List<String> answer(
+      ModelCluster cluster, String origin, RRsetKey key, Model.Client client) throws IOException {
+    var response =
+        cluster.holder().query(key.owner() + "." + origin, Type.value(key.type()), client);
+    return response.getRcode() == Rcode.REFUSED
+        ? List.of("refused")
+        : response.getSection(Section.ANSWER).stream()
+            .map(each -> each.getType() == Type.RRSIG ? "signed" : each.toString())
+            .sorted()
+            .toList();
+  }
+}

@@ -1,0 +1,185 @@
+package io.swarmdns.admin.model;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.swarmdns.admin.TestNode;
+import io.swarmdns.authority.acl.Acl;
+import io.swarmdns.authority.acl.Requester;
+import io.swarmdns.authority.settings.ViewSettings;
+import io.swarmdns.authority.state.SizeThresholds;
+import io.swarmdns.cluster.request.UpdateTarget;
+import io.swarmdns.cluster.request.ZoneResolver;
+import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.proto.Grant.Verb;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.text.Prefix;
+import io.swarmdns.zone.view.Views;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiPredicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Changes a cluster from one random set of files to the next, interrupts the run, and repeats it.
+/// After every change of the settings and before every call, nobody may have more access than
+/// before or afterwards.
+class InterruptedApplyTest {
+  private static final int ROUNDS = 5;
+  private static final List<String> NETWORKS =
+      List.of("10.0.0.0/8", "10.1.0.0/16", "172.16.0.0/16", "any");
+  private static final List<String> CLIENTS = List.of("10.0.0.1", "10.1.0.1", "172.16.0.1");
+  private static final List<String> ORIGINS = List.of("a.test.", "in.a.test.", "b.test.");
+
+  private final Random random = new Random();
+  private final Set<String> zones = new TreeSet<>();
+  private final Set<String> views = new TreeSet<>();
+
+  static LongStream seeds() {
+    long first = Long.getLong("model.first", 0);
+    return LongStream.range(first, first + Integer.getInteger("model.seeds", 4));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void noStepGrantsMoreThanTheOldOrTheNewState(long seed, @TempDir Path directory)
+      throws Exception {
+    random.setSeed(new SplittableRandom(seed).nextLong());
+    // With the lowered threshold, each setting takes its own log entry.
+    var thresholds = seed % 2 == 0 ? SizeThresholds.DEFAULT : new SizeThresholds(0, 1, 0, 0);
+    try (var cluster =
+            new ModelCluster(
+                directory, ClusterCa.found(InstantSource.system()).authority(), thresholds);
+        var command = new ModelCommandLine(cluster)) {
+      var node = cluster.node("n1").node;
+      Set<String> seen = ConcurrentHashMap.newKeySet();
+      node.state.subscribeSettings((_, _) -> seen.addAll(access(node)));
+      for (int round = 0; round < ROUNDS; round++) {
+        var files = draw(Files.createDirectory(directory.resolve("round" + round)));
+        var before = access(node);
+        seen.clear();
+        var calls = new AtomicInteger(4 + random.nextInt(6));
+        command.gate =
+            _ -> {
+              seen.addAll(access(node));
+              return calls.decrementAndGet() >= 0;
+            };
+        command.run("apply", files, "--prune", "--yes");
+        calls.set(Integer.MAX_VALUE);
+        command.expect(0, "apply", files, "--prune", "--yes");
+        command.expect(0, "diff", files);
+        seen.removeAll(before);
+        seen.removeAll(access(node));
+        assertEquals(Set.of(), seen, "seed " + seed + ", round " + round);
+      }
+    }
+  }
+
+  private <T> T pick(Collection<T> all) {
+    return List.copyOf(all).get(random.nextInt(all.size()));
+  }
+
+  private Path draw(Path directory) throws IOException {
+    views.add(pick(List.of("office", "lab")));
+    zones.add(pick(ORIGINS));
+    zones.add(pick(ORIGINS) + "." + pick(views));
+    var key = pick(List.of("one", "two"));
+    var text = new StringBuilder("version: swarmdns/1\nkeys: [{name: " + key + "}]\nviews:\n");
+    var order = new ArrayList<>(views);
+    Collections.shuffle(order, random);
+    order.forEach(view ->
+        text.append(
+            "- {name: %s, from: ['%skey %s', %s]}\n"
+                .formatted(view, pick(List.of("", "!")), key, pick(NETWORKS))));
+    text.append("grants:\n- {allow: update, zones: all, from: 10.0.0.0/8}\n");
+    for (int i = 0; i < 8; i++) {
+      text.append(
+          "- {%s: %s, zones: [%s, %s], from: %s%s}\n"
+              .formatted(
+                  pick(List.of("allow", "allow", "deny")),
+                  pick(List.of("query", "transfer", "update")),
+                  pick(zones),
+                  pick(zones),
+                  pick(NETWORKS),
+                  pick(List.of("", "", ", keys: " + key))));
+    }
+    text.append("zones:\n");
+    for (var zone : zones) {
+      text.append("- {name: %s, private: %s}\n".formatted(zone, random.nextBoolean()));
+      Files.writeString(
+          directory.resolve(zone.replaceFirst("\\.$", "") + ".zone"), ZoneOperations.apex(1));
+    }
+    Files.writeString(directory.resolve("settings.yaml"), text);
+    return directory;
+  }
+
+  /// Returns everything that the clients may do.
+  private static Set<String> access(TestNode node) {
+    var allowed = new TreeSet<String>();
+    for (var client : CLIENTS) {
+      for (var key : List.of("", "one.", "two.")) {
+        // The holder of an unknown key can send unsigned requests.
+        var known =
+            Optional.of(key)
+                .filter(name -> node.state.settings().get(Kind.TSIG_KEY, name).isPresent())
+                .map(DomainName::parse);
+        for (var used : List.of(known, Optional.<DomainName>empty())) {
+          access(node, new Requester(Prefix.address(client), used))
+              .forEach(text -> allowed.add(client + " " + key + ": " + text));
+        }
+      }
+    }
+    return allowed;
+  }
+
+  private static List<String> access(TestNode node, Requester requester) {
+    var settings = node.state.settings();
+    var served = node.context.served();
+    var acl = new Acl(settings, served::isPrivate, _ -> List.of());
+    var view =
+        ViewSettings.views(settings)
+            .match(requester.address(), Views.UNKNOWN_ADDRESS, requester.key());
+    var resolver = new ZoneResolver(served, settings, acl, requester, view);
+    BiPredicate<Verb, ZoneId> may =
+        (verb, id) ->
+            node.context.locator().groupOf(id).isPresent()
+                && acl.decide(verb, id, requester).allowed();
+    var allowed = new ArrayList<String>();
+    for (var origin : ORIGINS.stream().map(DomainName::parse).toList()) {
+      Stream.of(ZoneId.of(origin), new ZoneId(origin, view))
+          .filter(id -> may.test(Verb.QUERY, id))
+          .forEach(id -> allowed.add("query " + id));
+      if (node.state.thresholds().inlineBytes() == 0
+          && may.test(Verb.TRANSFER, ZoneId.of(origin))) {
+        // Between two log entries, a client can lack the grant for the private zone in its view,
+        // and then gets this one.
+        allowed.add(Verb.TRANSFER + " " + ZoneId.of(origin));
+      }
+      for (var verb : List.of(Verb.TRANSFER, Verb.UPDATE)) {
+        var zone = resolver.find(verb, origin);
+        if (may.test(verb, zone.id())
+            && (verb == Verb.TRANSFER || new UpdateTarget(zone).obstacle().isEmpty())) {
+          allowed.add(verb + " " + zone.id());
+        }
+      }
+    }
+    return allowed;
+  }
+}
