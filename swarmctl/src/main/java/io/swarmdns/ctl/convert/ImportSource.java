@@ -31,10 +31,10 @@ public final class ImportSource {
   private static final long BYTES_MAX = 2L << 30;
   private static final String UTF8_BOM = "\u00ef\u00bb\u00bf";
 
-  /// The header of Azure DNS, or an SOA record that names the server of a well-known provider.
+  /// An SOA record that names the server of a well-known provider.
   private static final Pattern PROVIDER =
       Pattern.compile(
-          "Exported zone file from Azure DNS|SOA\\s[\\s(]*\\S*(\\.awsdns-|\\.azure-dns\\."
+          "SOA\\s[\\s(]*\\S*(\\.awsdns-|\\.azure-dns\\."
               + "|\\.ns\\.cloudflare\\.com|\\.domaincontrol\\.com|\\.googledomains\\.com"
               + "|\\.digitalocean\\.com|\\.registrar-servers\\.com)");
 
@@ -87,7 +87,20 @@ public final class ImportSource {
   }
 
   boolean isFromProvider() {
-    return format == TextFormat.ROUTE_53 || isFromCloudflare() || PROVIDER.matcher(head).find();
+    return format == TextFormat.ROUTE_53
+        || isFromCloudflare()
+        || head.contains("Exported zone file from Azure DNS")
+        || hasProviderSoa();
+  }
+
+  /// `indexOf` is much faster than `Matcher.find`, which matters for thousands of files.
+  private boolean hasProviderSoa() {
+    for (int at = head.indexOf("SOA"); at >= 0; at = head.indexOf("SOA", at + 1)) {
+      if (PROVIDER.matcher(head).region(at, head.length()).lookingAt()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /// Returns whether a node can read the file without conversion.

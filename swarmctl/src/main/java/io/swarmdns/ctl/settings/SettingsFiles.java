@@ -26,7 +26,7 @@ public final class SettingsFiles {
           "(?im)^(?:\\{\\s*+|[ ]*+(?=\"))?[\"']?version[\"']?\\h*+:\\h*+[\"']?swarmdns/");
   private static final Pattern TYPICAL_KEY =
       Pattern.compile(
-          "(?m)^(?:keys|views|grants|api-keys|secondaries|signing-policies|zone-defaults):");
+          "(?m)^(?:keys|views|grants|api-keys|secondaries|signing-policies|zone-defaults):|^zones:(?:\\s|#.*+)*+[-\\[]");
 
   private final Declarations.Builder all = Declarations.newBuilder();
   private final Map<String, List<String>> positions = new TreeMap<>();

@@ -127,16 +127,19 @@ public final class SettingsPlan {
   /// Adds the settings that will exist before a zone is imported.
   public void prepare(ImportHeader.Builder header) {
     var zone = canonical(header.getOrigin());
-    if (secondaryZones.contains(ZoneOrigins.origin(zone))) {
-      header.setPlannedBase(true);
-    }
-    header.setPlannedView(views.contains(ZoneOrigins.view(zone)));
+    var origin = ZoneOrigins.origin(zone);
     Optional.ofNullable(privacy.get(zone))
         .ifPresent(isPrivate -> header.setPlannedPrivate(isPrivate).setPrivate(isPrivate));
-    Stream.of("", zone, ZoneOrigins.origin(zone))
-        .distinct()
-        .forEach(
-            scope -> header.addAllPlannedSteering(steeringRecords.getOrDefault(scope, List.of())));
+    header
+        .setOmitsUpdates(true)
+        .addAllPlannedSteering(recordsOf(""))
+        .addAllPlannedSteering(steeringRecords.getOrDefault(zone, List.of()));
+    if (!origin.equals(zone)) {
+      header
+          .setPlannedView(views.contains(ZoneOrigins.view(zone)))
+          .setPlannedBase(header.getPlannedBase() || secondaryZones.contains(origin))
+          .addAllPlannedSteering(recordsOf(origin));
+    }
   }
 
   /// Validates the settings together with the zone files, and prints the changes.
@@ -149,7 +152,7 @@ public final class SettingsPlan {
       }
       file.setIsSigned(summary.getIsSigned())
           .setOverlay(summary.getOverlay())
-          .setPrivate(summary.getPrivate() || zone.header().getPrivate());
+          .setPrivate(summary.getPrivate());
     }
     plan = call(session, request.clone().setDryRun(true).build());
     requireValid(plan, "nothing was changed");
@@ -190,6 +193,12 @@ public final class SettingsPlan {
                           .formatted(consequence, reply.getErrorsCount())))
               .toList());
     }
+  }
+
+  /// Whether a zone is private or signed although the files do not say so. `apply` keeps that
+  /// state.
+  public boolean hasUndeclaredState() {
+    return plan.getZonesDiffer();
   }
 
   public boolean hasChanges() {

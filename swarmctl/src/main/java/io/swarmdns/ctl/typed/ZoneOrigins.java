@@ -45,12 +45,12 @@ public final class ZoneOrigins {
   /// Returns the domain name in a zone ID.
   public static String origin(String id) {
     var parts = IN_VIEW.matcher(id);
-    return parts.matches() ? parts.group(1) : id;
+    return id.contains("..") && parts.matches() ? parts.group(1) : id;
   }
 
   /// Returns the view in a zone ID, or an empty string for the default view.
   public static String view(String id) {
     var parts = IN_VIEW.matcher(id);
-    return parts.matches() ? parts.group(2) : ZoneId.DEFAULT_VIEW;
+    return id.contains("..") && parts.matches() ? parts.group(2) : ZoneId.DEFAULT_VIEW;
   }
 }

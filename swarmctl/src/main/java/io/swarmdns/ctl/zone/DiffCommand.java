@@ -3,6 +3,7 @@ package io.swarmdns.ctl.zone;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.convert.ZoneFileConverter.ZoneFile;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.settings.SettingsPlan;
 import io.swarmdns.proto.ApplySettingsRequest;
 import io.swarmdns.proto.ImportHeader;
 import java.io.IOException;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Parameters;
     description = "Compares the cluster with zone files and settings files, and changes nothing.",
     footer = {
       "",
-      "Shows the changes of swarmctl apply --prune. Exits with 0 if there are none, and with 6 if there are some. Secrets are compared only with --secrets. To compare two versions of a zone, use swarmctl zone diff.",
+      "Shows the changes of swarmctl apply --prune. Exits with 0 if there are none, and with 6 if there are some, or if the files omit that a zone is private or signed. Secrets are compared only with --secrets. To compare two versions of a zone, use swarmctl zone diff.",
       "",
       "Examples:",
       "  swarmctl diff dns/",
@@ -60,7 +61,8 @@ public final class DiffCommand extends PreviewCommand {
 
   @Override
   ExitCode finish(CommandSession session) {
-    boolean differs = summarize(session);
+    boolean differs =
+        summarize(session) || settings.filter(SettingsPlan::hasUndeclaredState).isPresent();
     writeJson(session, (_, _) -> {});
     return differs ? ExitCode.DIFFERENT : ExitCode.DONE;
   }

@@ -60,6 +60,7 @@ public final class ExportCommand extends SwarmCommand {
     new SettingsDirectory(directory, secrets).writeAll(reply.getSettings());
     session.print(
         "settings written to " + directory + (secrets.isGiven() ? "" : ", without secrets"));
+    session.print("RRsets that dynamic updates have written or changed are omitted");
     reply.getWarningsList().forEach(session::warn);
     var options =
         ExportRequest.newBuilder()

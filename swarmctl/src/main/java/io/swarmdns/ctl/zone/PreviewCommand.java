@@ -118,10 +118,9 @@ abstract class PreviewCommand extends SwarmCommand {
     for (var file : selection.skipped()) {
       SettingsFiles.missingVersion(file.path())
           .ifPresent(advice -> {
-            if (prunes() && !selection.settings().isEmpty()) {
+            if (prunes() || !selection.settings().isEmpty()) {
               throw CommandFailure.refused(
-                  advice
-                      + "; add the line, or move the file, because pruning would delete its objects");
+                  advice + "; add the line, or move the file out of the directory");
             }
             session.terminal().err().println("swarmctl: " + Printable.of(advice));
           });

@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Adds the declared views and grants to a draft.
 final class AccessDeclarations {
@@ -123,16 +123,23 @@ final class AccessDeclarations {
         differences.stream()
             .filter(SettingDifference::isRemoval)
             .map(SettingDifference::key)
-            .toList();
-    Map<SettingKey, Set<String>> users =
-        removed.isEmpty() ? Map.of() : new SettingReferences(draft.now()).users();
-    for (var key : removed) {
-      users.getOrDefault(key, Set.of()).stream()
+            .filter(key -> key.getKind() == Kind.TSIG_KEY || key.getKind() == Kind.VIEW)
+            .collect(Collectors.toSet());
+    for (var user : removed.isEmpty() ? List.<Setting>of() : draft.now().all()) {
+      SettingReferences.of(user)
+          .filter(removed::contains)
           .findFirst()
-          .ifPresent(user ->
+          .ifPresent(key ->
               draft.error(
+                  user.getKey(),
                   "%s is not declared, but %s still uses it"
-                      .formatted(SettingDifference.subject(key), user)));
+                      .formatted(
+                          SettingDifference.subject(key),
+                          user.hasGrant()
+                              ? "grant " + user.getKey().getName()
+                              : SettingDifference.subject(user.getKey()))));
+    }
+    for (var key : removed) {
       if (key.getKind() == Kind.VIEW) {
         draft.check(
             "", 0, () -> new ViewHandler(draft.context).requireEmpty(draft.now(), key.getName()));

@@ -5,6 +5,7 @@ import io.swarmdns.admin.zone.MetadataHandler;
 import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.ZoneMetadata;
+import io.swarmdns.zone.text.Prefix;
 import java.util.List;
 import java.util.Set;
 
@@ -15,7 +16,7 @@ final class AccessWidening {
 
   /// In these lists, each element adds access, but an empty list means no restriction.
   private static final Set<String> ALTERNATIVES =
-      Set.of("verbs", "keys", "networks", "zones", "names", "trees", "types");
+      Set.of("verbs", "keys", "zones", "names", "trees", "types");
 
   private final List<Grant> removedGrants;
 
@@ -36,7 +37,7 @@ final class AccessWidening {
               ? before.getGrant().getException()
               : !after.getGrant().getException()
                   && removedGrants.stream()
-                      .noneMatch(old -> isWithin(ClusterExport.of(after).getGrants(0), old));
+                      .noneMatch(old -> narrows(ClusterExport.of(after).getGrants(0), old));
       case VIEW -> true; // Clients that leave a view enter another one.
       case PRIVATE_ZONE -> change.isRemoval();
       case TSIG_KEY -> change.replacesSecret();
@@ -56,6 +57,22 @@ final class AccessWidening {
             || !before
                 .values(MetadataEntries.CATALOG)
                 .containsAll(after.values(MetadataEntries.CATALOG)));
+  }
+
+  private static boolean narrows(Grant next, Grant old) {
+    if (!isWithin(
+        next.toBuilder().clearNetworks().build(), old.toBuilder().clearNetworks().build())) {
+      return false;
+    }
+    var networks = old.getNetworksList().stream().map(Prefix::parse).toList();
+    return networks.isEmpty()
+        || (next.getNetworksCount() > 0
+            && next.getNetworksList().stream()
+                .map(Prefix::parse)
+                .allMatch(inner ->
+                    networks.stream()
+                        .anyMatch(outer ->
+                            outer.length() <= inner.length() && outer.contains(inner.address()))));
   }
 
   private static boolean isWithin(Message inner, Message outer) {

@@ -18,12 +18,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The declarations that describe the present state of a cluster.
 ///
 /// @param zones all zones, by ID
-record ClusterExport(Settings settings, Map<String, ZoneInfo> zones) {
+/// @param ofZones the parts of each zone's declaration that come from the settings
+record ClusterExport(
+    Settings settings, Map<String, ZoneInfo> zones, Map<String, List<DeclaredZone>> ofZones) {
   private static final List<Kind> KINDS = SettingKinds.where(SettingKind::isExported);
 
   /// Grants have no names, and their numbers differ between clusters.
@@ -31,6 +34,16 @@ record ClusterExport(Settings settings, Map<String, ZoneInfo> zones) {
       Comparator.<Grant, String>comparing(
               grant -> grant.getZonesCount() == 0 ? "" : grant.getZones(0))
           .thenComparing(Grant::toByteString, ByteString.unsignedLexicographicalComparator());
+
+  ClusterExport(Settings settings, Map<String, ZoneInfo> zones) {
+    this(
+        settings,
+        zones,
+        exported(settings)
+            .filter(setting -> zones.containsKey(setting.getKey().getName()))
+            .flatMap(setting -> of(setting).getZonesList().stream())
+            .collect(Collectors.groupingBy(DeclaredZone::getName)));
+  }
 
   static Declarations of(Setting setting) {
     return SettingKinds.of(setting.getKey().getKind()).export(setting);
@@ -98,11 +111,7 @@ record ClusterExport(Settings settings, Map<String, ZoneInfo> zones) {
     if (info == null) {
       return zone.build();
     }
-    for (var kind : KINDS) {
-      settings
-          .get(kind, id)
-          .ifPresent(setting -> of(setting).getZonesList().forEach(zone::mergeFrom));
-    }
+    ofZones.getOrDefault(id, List.of()).forEach(zone::mergeFrom);
     if (!zone.getPrimaries().hasSource()) {
       zone.clearPrimaries();
     }

@@ -22,7 +22,6 @@ import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -47,8 +46,11 @@ final class Draft {
   final Map<ZoneId, Boolean> newZones = new HashMap<>();
 
   private final Set<SettingKey> written = new LinkedHashSet<>();
-  private final Set<SettingKey> declared = new HashSet<>();
+  private final Map<SettingKey, Position> declared = new HashMap<>();
+  private Position position = new Position("", 0);
   private Settings now;
+
+  private record Position(String list, int index) {}
 
   /// The order of the calls.
   enum Phase {
@@ -114,16 +116,16 @@ final class Draft {
 
   /// Protects a setting from pruning.
   void keep(SettingKey key) {
-    declared.add(key);
+    declared.put(key, position);
   }
 
   boolean isDeclared(SettingKey key) {
-    return declared.contains(key);
+    return declared.containsKey(key);
   }
 
   /// Like [#keep], but rejects a second declaration. Returns the stored setting.
   Optional<Setting> claim(SettingKey key) {
-    if (!declared.add(key)) {
+    if (declared.putIfAbsent(key, position) != null) {
       throw Arguments.invalid(SettingDifference.subject(key) + " is declared more than once");
     }
     return Optional.ofNullable(before.byKey().get(key));
@@ -155,13 +157,14 @@ final class Draft {
         items.apply(wanted()),
         item -> {
           var key = stored.get(item);
-          if (key == null || !declared.add(key)) {
+          if (key == null || declared.putIfAbsent(key, position) != null) {
             action.accept(item);
           }
         });
   }
 
   void check(String list, int index, Runnable validation) {
+    position = new Position(list, index);
     try {
       validation.run();
     } catch (StatusRuntimeException e) {
@@ -170,7 +173,13 @@ final class Draft {
           || e.getStatus().getCode() == Status.Code.PERMISSION_DENIED) {
         throw e;
       }
-      error(list, index, String.valueOf(e.getStatus().getDescription()));
+      boolean mayBePruned =
+          e.getStatus().getCode() == Status.Code.NOT_FOUND && request.getPruneCount() > 0;
+      error(
+          list,
+          index,
+          e.getStatus().getDescription()
+              + (mayBePruned ? " (with pruning, the files must declare it)" : ""));
     }
   }
 
@@ -184,6 +193,12 @@ final class Draft {
     error("", 0, message);
   }
 
+  /// Reports an error at the declaration of a setting, if it has one.
+  void error(SettingKey key, String message) {
+    var at = declared.getOrDefault(key, new Position("", 0));
+    error(at.list, at.index, message);
+  }
+
   boolean prunes(String list) {
     return request.getPruneList().contains(list);
   }
@@ -191,14 +206,19 @@ final class Draft {
   /// Returns the settings that pruning selects. After an error there are none, because the invalid
   /// declaration might have named one.
   List<Setting> undeclared(String list, Kind kind) {
-    if (!prunes(list) || reply.getErrorsCount() > 0) {
+    if (request.getPruneCount() == 0 || reply.getErrorsCount() > 0) {
       return List.of();
     }
-    return before.all(kind).stream()
-        .filter(setting ->
-            !declared.contains(setting.getKey())
-                && ClusterExport.of(setting).getSerializedSize() > 0)
-        .toList();
+    var others =
+        before.all(kind).stream()
+            .filter(setting ->
+                !isDeclared(setting.getKey()) && ClusterExport.of(setting).getSerializedSize() > 0)
+            .toList();
+    if (!prunes(list) && !others.isEmpty()) {
+      reply.addKept(
+          "%s (%d), because no file has this key".formatted(list.replace('_', '-'), others.size()));
+    }
+    return prunes(list) ? others : List.of();
   }
 
   void requireAtMost(int limit, Kind kind, String plural) {

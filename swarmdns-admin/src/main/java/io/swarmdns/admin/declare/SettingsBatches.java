@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 /// entries, they first remove access, then move clients, and then add access, so that no
 /// intermediate state grants more than the old or the new one.
 final class SettingsBatches {
+  private static final int HEADER_BYTES_MAX = 4 << 10;
+
   private SettingsBatches() {}
 
   private enum Order {
@@ -26,8 +28,9 @@ final class SettingsBatches {
 
   /// @throws io.grpc.StatusRuntimeException if changes that belong together exceed a log entry
   static List<SettingsChange> of(AdminContext context, List<SettingDifference> differences) {
-    int entryBytes = context.log().entryBytesMax() * 3 / 4;
-    int batchBytes = Math.min(entryBytes, 3 * context.state().thresholds().inlineBytes());
+    // The leader accepts half an entry, including the author and the request ID.
+    int entryBytes = context.log().entryBytesMax() / 2 - HEADER_BYTES_MAX;
+    int batchBytes = Math.min(entryBytes, 2 * context.state().thresholds().inlineBytes());
     var batches = new ArrayList<SettingsChange.Builder>();
     long bytes = Integer.MAX_VALUE;
     for (var unit : units(differences)) {

@@ -30,6 +30,7 @@ import io.swarmdns.proto.ZoneMetadata;
 import io.swarmdns.proto.ZonePrivacyRequest;
 import io.swarmdns.zone.input.ReverseNames;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.SerialArithmetic;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -63,6 +64,9 @@ final class ZoneDeclaration {
     if (!exists) {
       ZoneListCheck.requireViews(draft.now(), List.of(id.toString()));
       draft.newZones.put(id, all.willBePrivate(id));
+      if (!all.willBePrivate(id)) {
+        reportPublicChild();
+      }
     }
     if (wanted.hasPrivate() && wanted.getPrivate() != present.getPrivate()) {
       changePrivacy();
@@ -93,16 +97,58 @@ final class ZoneDeclaration {
         && !wanted.getMetadataList().equals(present.getMetadataList())) {
       changeMetadata();
     }
-    if (prunes && present.getSigned() && !wanted.hasSigned()) {
-      draft.reply.addKept("the signing of " + id);
+    if (prunes) {
+      reportUndeclaredState();
     }
-    if (prunes && present.getPrivate() && !wanted.hasPrivate()) {
-      draft.reply.addKept("the privacy of " + id);
+  }
+
+  private void reportUndeclaredState() {
+    if (present.getSigned() && !wanted.hasSigned()) {
+      draft
+          .reply
+          .setZonesDiffer(true)
+          .addKept("the signing of " + id + "; declare signed: true or false");
     }
+    if (present.getPrivate()
+        && !wanted.hasPrivate()
+        && !file.getPrivate()
+        && !(isOverlay && all.willBePrivate(ZoneId.of(id.origin())))) {
+      draft
+          .reply
+          .setZonesDiffer(true)
+          .addKept("the privacy of " + id + "; declare private: true or false");
+    }
+  }
+
+  /// Privacy does not pass from a zone to the zones below it.
+  private void reportPublicChild() {
+    id.origin()
+        .upwards()
+        .flatMap(name -> Stream.of(id.withOrigin(name), ZoneId.of(name)))
+        .filter(all::willBePrivate)
+        .findFirst()
+        .ifPresent(parent -> {
+          preview(zone(), zone().setPrivate(false)).setWidensAccess(true);
+          if (!wanted.hasPrivate()) {
+            draft.reply.addWarnings(
+                "the new zone %s is public, although %s is private; declare private: true or false"
+                    .formatted(id, parent));
+          }
+        });
   }
 
   private void checkSource() {
     boolean isCatalog = draft.now().get(Kind.OFFERED_CATALOG, id.toString()).isPresent();
+    // The import checks the serial too, but only after the settings. Signing changes the serial
+    // harmlessly.
+    rejectIf(
+        Draft.changesRecords(file)
+            && (file.getZoneIsNew()
+                ? exists && !info.getAwaited()
+                : SerialArithmetic.isAbove(info.getSerial(), file.getFromSerial())
+                    && !info.getIsSigned())
+            && !draft.request.getDryRun(),
+        "the zone has changed since the preview; repeat the command");
     boolean hasFile = !file.getOrigin().isEmpty();
     rejectIf(
         !exists && !hasFile && !isCatalog && !wanted.hasPrimaries() && !all.awaitsMembers,

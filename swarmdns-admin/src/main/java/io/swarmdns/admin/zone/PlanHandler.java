@@ -219,7 +219,7 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster, ViewWa
     summary
         .setOrigin(version.id().toString())
         .setOverlay(version.isOverlay())
-        .setPrivate(version.isPrivate())
+        .setPrivate(loaded.isMarkedPrivate())
         .setIsSigned(version.isSigned());
     if (base.isNew()) {
       summary.setZoneIsNew(true).setToSerial(loaded.serial());

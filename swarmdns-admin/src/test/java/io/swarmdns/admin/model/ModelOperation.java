@@ -44,7 +44,8 @@ enum ModelOperation {
   TOGGLE_SETTINGS(2, ClusterOperations::toggleSettings),
   OFFER_CATALOG(1, ClusterOperations::offerCatalog),
   FOLLOW_CATALOG(1, ClusterOperations::followCatalog),
-  EXPORT_CLUSTER(1, FileOperations::exportAndApply),
+  /// Needs a second cluster, so it is not drawn, but ends some runs.
+  EXPORT_CLUSTER(0, FileOperations::exportAndApply),
   SNAPSHOT(2, ClusterOperations::snapshot),
   COMPACT(1, ClusterOperations::compact),
   RESTART(2, ClusterOperations::restart),
@@ -87,7 +88,7 @@ enum ModelOperation {
   /// meet more often (swarm testing, Groce et al. 2012).
   static List<ModelOperation> mixture(RandomGenerator random) {
     return Arrays.stream(values())
-        .filter(_ -> random.nextInt(3) > 0)
+        .filter(each -> each.weight > 0 && random.nextInt(3) > 0)
         .flatMap(each -> Collections.nCopies(each.weight, each).stream())
         .toList();
   }

@@ -18,6 +18,7 @@ import java.util.SplittableRandom;
 /// @param seen receives the kinds of notes and settings that occur, and the operations that succeed
 record ModelRun(long seed, Path directory, ClusterCa authority, Set<Enum<?>> seen) {
   private static final int STEPS = 26;
+  private static final int EXPORT_INTERVAL = Integer.getInteger("model.export-interval", 5);
 
   private record Draw(ModelOperation operation, long seed) {}
 
@@ -40,6 +41,9 @@ record ModelRun(long seed, Path directory, ClusterCa authority, Set<Enum<?>> see
     ModelOperation.PREAMBLE.forEach(operation -> draws.add(new Draw(operation, random.nextLong())));
     for (int i = 0; i < STEPS; i++) {
       draws.add(new Draw(mixture.get(random.nextInt(mixture.size())), random.nextLong()));
+    }
+    if (seed % EXPORT_INTERVAL == 0) {
+      draws.add(new Draw(ModelOperation.EXPORT_CLUSTER, random.nextLong()));
     }
     check(draws);
   }

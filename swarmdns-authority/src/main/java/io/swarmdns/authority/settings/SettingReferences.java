@@ -25,16 +25,21 @@ public record SettingReferences(Settings settings) {
             .flatMap(List::stream)
             .toList()) {
       var kind = SettingKinds.of(setting.getKey().getKind());
-      var views =
-          kind.namedZones.apply(setting).stream()
-              .map(zone -> Settings.key(Kind.VIEW, ZoneId.viewOf(zone)));
-      Stream.concat(tsigKeys(setting), views)
+      of(setting)
           .forEach(key ->
               users
                   .computeIfAbsent(key, _ -> new LinkedHashSet<>())
                   .add(kind.description.apply(setting)));
     }
     return users;
+  }
+
+  /// Returns the TSIG keys and views that a setting names.
+  public static Stream<SettingKey> of(Setting setting) {
+    return Stream.concat(
+        tsigKeys(setting),
+        SettingKinds.of(setting.getKey().getKind()).namedZones.apply(setting).stream()
+            .map(zone -> Settings.key(Kind.VIEW, ZoneId.viewOf(zone))));
   }
 
   public List<String> usersOf(SettingKey key) {

@@ -7,7 +7,9 @@ import io.swarmdns.authority.state.Resigning;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.canonical.AuthoredDiff;
+import io.swarmdns.zone.check.ZoneChecks;
 import io.swarmdns.zone.memory.Lease;
+import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.NoteKind;
@@ -18,6 +20,7 @@ import io.swarmdns.zone.store.TextBesideUpdates;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.ExportComments;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -38,6 +41,7 @@ public final class ImportBase implements AutoCloseable {
   private final boolean isZoneStream;
   private final boolean requestsPrivate;
   private final boolean isBasePlanned;
+  private final boolean omitsUpdates;
   private final Optional<Boolean> plannedPrivate;
   private final boolean requestsOverlay;
   private final GroupState state;
@@ -52,6 +56,7 @@ public final class ImportBase implements AutoCloseable {
     var keys = state.deletedZoneKeys(zone);
     requestsPrivate = header.getPrivate();
     isBasePlanned = header.getPlannedBase();
+    omitsUpdates = header.getOmitsUpdates();
     plannedPrivate =
         Optional.of(header.getPlannedPrivate()).filter(_ -> header.hasPlannedPrivate());
     requestsOverlay = header.getOverlay();
@@ -90,6 +95,31 @@ public final class ImportBase implements AutoCloseable {
 
   boolean requestsOverlay() {
     return requestsOverlay;
+  }
+
+  /// Selects the kept RRsets that deserve a warning. Those that contradict the file come first.
+  List<RRsetChange> reported(List<RRsetChange> kept) {
+    return kept.stream()
+        .filter(rrset -> !omitsUpdates || rrset.before() != null)
+        .sorted(Comparator.comparing(rrset -> rrset.before() == null))
+        .toList();
+  }
+
+  /// Returns a rejection if the file conflicts with an RRset from a dynamic update, as a CNAME
+  /// record can.
+  Optional<Refused> conflict(TextBesideUpdates merged) {
+    var names = merged.left().stream().map(RRsetChange::owner).distinct().toList();
+    return names.isEmpty()
+        ? Optional.empty()
+        : new ZoneChecks(store.hasher())
+            .errorsAt(merged.version(), names).stream()
+                .findFirst()
+                .map(error ->
+                    Refusals.of(
+                        Refused.Kind.INVALID,
+                        zone,
+                        error,
+                        "dynamic updates have written to this name; see swarmctl record list"));
   }
 
   boolean isBasePlanned() {
@@ -303,5 +333,9 @@ public final class ImportBase implements AutoCloseable {
   @Override
   public void close() {
     lease.ifPresent(Lease::close);
+  }
+
+  NameHash hasher() {
+    return store.hasher();
   }
 }

@@ -30,6 +30,7 @@ public final class LoadedZoneText implements AutoCloseable {
   private final Optional<ZoneVersion> version;
   private final Optional<Refused> refused;
   private final boolean serialRewritten;
+  private boolean isMarkedPrivate;
 
   private LoadedZoneText(
       Optional<ZoneVersion> version, Optional<Refused> refused, boolean serialRewritten) {
@@ -105,23 +106,31 @@ public final class LoadedZoneText implements AutoCloseable {
     if (merged.isPresent()) {
       var version = merged.get().version();
       stage.loaded(version.recordCount());
-      stage.warnings(warnings(loaded.problems(), merged.get().left()));
+      stage.warnings(warnings(loaded.problems(), base.reported(merged.get().left())));
       stage.warning(
           Stream.of(
                   warning(base, version),
                   base.predecessorWarning(),
                   base.lostUpdatesWarning(),
-                  annotations.warning(version),
+                  annotations.warning(version, base.hasher()),
                   privacyWarning)
               .filter(text -> !text.isEmpty())
               .collect(Collectors.joining("; ")));
     }
-    return new LoadedZoneText(
-        merged.map(TextBesideUpdates::version),
-        loaded.version().isPresent()
-            ? Optional.empty()
-            : Optional.of(ChangesetParser.refusedText(zone, loaded.problems())),
-        otherSerial[0]);
+    var result =
+        new LoadedZoneText(
+            merged.map(TextBesideUpdates::version),
+            merged.isPresent()
+                ? base.conflict(merged.get())
+                : Optional.of(ChangesetParser.refusedText(zone, loaded.problems())),
+            otherSerial[0]);
+    result.isMarkedPrivate = loaded.problems().isPrivate();
+    return result;
+  }
+
+  /// Whether the file has the directive `$PRIVATE`.
+  public boolean isMarkedPrivate() {
+    return isMarkedPrivate;
   }
 
   /// Collects the warnings about individual records.

@@ -9,7 +9,9 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.SavedZone;
@@ -22,6 +24,7 @@ import io.swarmdns.zone.text.RecordTexts;
 import io.swarmdns.zone.text.RecordTypes;
 import io.swarmdns.zone.text.TextRefused;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -225,8 +228,27 @@ public final class ZoneAnnotations {
     return changes;
   }
 
-  /// Returns a warning if the completed zone lacks a declared note, or else an empty string.
-  String warning(ZoneVersion result) {
+  /// Returns a warning if a line has no effect on the completed zone, or else an empty string.
+  String warning(ZoneVersion result, NameHash hasher) {
+    var disabled =
+        notes.entrySet().stream()
+            .filter(note -> NoteKind.DISABLED.has(note.getKey().type()))
+            .toList();
+    if (!disabled.isEmpty()) {
+      var lookup = new OwnerLookup(hasher);
+      for (var note : disabled) {
+        int type = NoteKind.recordType(note.getKey().type());
+        var served = DerivedData.authored(result, note.getKey().owner(), lookup).get(type);
+        if (served != null
+            && served.records().stream()
+                .anyMatch(data ->
+                    note.getValue().records().stream()
+                        .anyMatch(other -> Arrays.equals(data, other)))) {
+          return "a disabled %s record of %s is still served; delete its other line"
+              .formatted(RecordTypes.name(type), note.getKey().owner());
+        }
+      }
+    }
     return missingIn(result).stream()
         .findFirst()
         .map(note ->

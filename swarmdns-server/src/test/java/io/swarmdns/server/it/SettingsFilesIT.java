@@ -19,7 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
+import org.xbill.DNS.SimpleResolver;
+import org.xbill.DNS.Type;
+import org.xbill.DNS.Update;
 
 /// Settings files and the HTTP routes of the admin operations, against a standalone node.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -113,6 +117,7 @@ final class SettingsFilesIT {
         ctl(0, "apply ~/dns --prune --yes"),
         "kept: the privacy of corp.example.",
         "kept: the signing of example.org.");
+    ctl(6, "diff ~/dns");
     ctl(0, "export ~/out --secrets ~/out-secrets");
     assertHas(Files.readString(home.resolve("out/example.org.zone")), notes);
     assertEquals("c2VjcmV0IG9uZQ==\n", Files.readString(home.resolve("out-secrets/dhcp.tsig")));
@@ -190,6 +195,48 @@ final class SettingsFilesIT {
     new ApiClient(api.url(), SECRET).expect(401, "GET keys");
     assertHas(api.expect(200, "GET api-keys"), "'LINK'");
     assertFalse(api.expect(200, "GET settings?secrets").contains("link-"));
+  }
+
+  @Test
+  void leasesAreNoDriftButAConflictWithOneFailsThePreview() throws Exception {
+    write("a.yaml", VERSION + "grants: [{allow: update, zones: dhcp.test, from: 127.0.0.0/8}]");
+    write("dhcp.test.zone", APEX);
+    ctl(0, "apply ~ --yes");
+    var update = new Update(Name.fromString("dhcp.test."));
+    update.add(Name.fromString("pc.dhcp.test."), Type.A, 60, "192.0.2.7");
+    assertEquals(Rcode.NOERROR, new SimpleResolver(node.dns()).send(update).getRcode());
+    assertFalse(ctl(0, "diff ~ --no-prune").contains("warning"));
+    write("dhcp.test.zone", APEX + "pc A 192.0.2.8\n");
+    assertHas(ctl(0, "diff ~ --no-prune"), "pc.dhcp.test. A was not changed");
+    write("dhcp.test.zone", APEX + "pc CNAME example.net.\n");
+    assertHas(ctl(3, "diff ~ --no-prune"), "dynamic updates have written");
+  }
+
+  @Test
+  void aZoneIsNotPublishedUnnoticed() throws Exception {
+    var privacy = "zones:\n- {name: hidden.test, private: true}";
+    write("a.yaml", VERSION);
+    write("b.yaml", privacy);
+    write("hidden.test.zone", APEX);
+    write("lab.hidden.test.zone", APEX);
+    assertHas(ctl(3, "apply ~ --yes"), "lacks the line");
+    write("b.yaml", VERSION + privacy);
+    assertHas(ctl(3, "apply ~ --yes --strict"), "zone lab.hidden.test.:  [WIDENS ACCESS]");
+  }
+
+  @Test
+  void aSuspendedZoneStaysSuspendedInAnExport() throws Exception {
+    api.expect(201, ApiClient.create("off.test."));
+    api.expect(
+        204,
+        "PATCH zones/off.test. {'rrsets':[{'name':'off.test.','type':'SOA','ttl':60,'changetype':'REPLACE','records':[{'content':'ns.example.net. kim.example.net. 5 7200 900 1209600 60','disabled':true}]}]}");
+    ctl(0, "export ~");
+    ctl(0, "diff ~");
+    ctl(0, "zone delete off.test --yes");
+    ctl(0, "apply ~ --yes");
+    ctl(0, "diff ~");
+    assertEquals(Rcode.REFUSED, node.rcode("off.test."));
+    assertHas(api.expect(200, "GET zones/off.test."), "'disabled': true", "'account': 'kim'");
   }
 
   @Test

@@ -297,7 +297,7 @@ final class SteeringCombinationsIT {
   private void restore() throws Exception {
     var first = nodes.getFirst();
     var definitions = run("steering export");
-    assertTrue(definitions.contains("state: down"), definitions);
+    assertFalse(definitions.contains("state:"), definitions);
     var keys = keys();
     var vault = Files.createDirectory(first.sharedVault());
     var alice = directory.resolve("alice");

@@ -28,7 +28,7 @@ public final class ExportComments {
       Pattern.compile("(?i)[\\s;]*+swarmdns:\\s*+((?:view|override|hidden|inherited)\\s.*)");
 
   private static final Pattern ANNOTATION =
-      Pattern.compile("(?is)[\\s;]*+swarmdns:\\s*+((?:comment|disabled)\\s.*|annotated\\s*)");
+      Pattern.compile("(?is)[\\s;]*+swarmdns:\\s*+((?:comment|disabl|annotat).*)");
 
   /// A line that declares a comment or a disabled record, without its prefix.
   public record Annotation(int line, String text) {

@@ -62,6 +62,17 @@ record NotifyPlan(ExistingClusterState cluster, ImportNotes remarks) {
               + peer.displayText()
               + " can have only one TSIG key for each view: the different key for this zone is not used");
     }
+    if (ZoneOrigins.view(zone.origin()).isEmpty()
+        && cluster.secondaries().stream()
+            .anyMatch(existing ->
+                existing.getAddress().equals(peer.address())
+                    && !existing.getKey().equals(peer.key()))) {
+      remarks.add(
+          zone.place(),
+          "NOTIFY target "
+              + peer.displayText()
+              + " keeps the TSIG key that it has in the cluster; to use another key for a zone, run: swarmctl secondary add --append");
+    }
     setting.addZones(zone.origin());
   }
 
