@@ -111,8 +111,11 @@ public final class ImportSource {
   /// Searches the whole file for the start of `$INCLUDE` and for GoDaddy's `.@`. A false match only
   /// costs the time of a conversion.
   private boolean hasMarker() throws IOException {
+    if (head.length() < HEAD_BYTES) {
+      return head.contains("$I") || head.contains("$i") || head.contains(".@");
+    }
     try (var in = Files.newInputStream(path)) {
-      byte[] chunk = new byte[head.length() < HEAD_BYTES ? head.length() + 1 : SCAN_BYTES];
+      byte[] chunk = new byte[SCAN_BYTES];
       byte previous = 0;
       for (int length = in.read(chunk); length > 0; length = in.read(chunk)) {
         for (int i = 0; i < length; i++) {

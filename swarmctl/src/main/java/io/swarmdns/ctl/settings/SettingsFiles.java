@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -59,7 +60,8 @@ public final class SettingsFiles {
   }
 
   private static boolean contains(Path file, Pattern line) throws IOException {
-    return file.toString().matches("(?i).*\\.ya?ml")
+    var name = file.toString().toLowerCase(Locale.ROOT);
+    return (name.endsWith(".yaml") || name.endsWith(".yml"))
         && Files.isRegularFile(file)
         && Files.isReadable(file)
         && line.matcher(text(file)).find();

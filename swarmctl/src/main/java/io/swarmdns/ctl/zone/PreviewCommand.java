@@ -34,14 +34,16 @@ import io.swarmdns.proto.ListCatalogsRequest;
 import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.WholeImport;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -87,9 +89,23 @@ abstract class PreviewCommand extends SwarmCommand {
 
   final ExitCode previewAndFinish(CommandSession session, Selection selection)
       throws InterruptedException, IOException {
-    readSettings(session, selection);
+    checkSelection(session, selection);
+    // In a large cluster, parsing the YAML files takes as long as examining the zone files.
+    var parsing = CompletableFuture.supplyAsync(() -> readSettings(session, selection));
     try (var converter = fileOptions.converter()) {
-      planZones(session, selection, converter);
+      var texts = convert(session, selection, converter);
+      try {
+        settings = parsing.join();
+      } catch (CompletionException e) {
+        throw e.getCause() instanceof RuntimeException cause ? cause : e;
+      }
+      steering =
+          SteeringFiles.plan(
+              session,
+              settings.isPresent() ? List.of() : selection.steering(),
+              converter.steering(),
+              changeTypes);
+      planZones(session, texts);
       reportSkipped(session);
       long broken = plans.stream().filter(each -> each.plan().refused() != null).count();
       if (broken > 0) {
@@ -107,9 +123,8 @@ abstract class PreviewCommand extends SwarmCommand {
     }
   }
 
-  private void readSettings(CommandSession session, Selection selection) throws IOException {
-    var files =
-        Stream.concat(selection.settings().stream(), selection.steering().stream()).toList();
+  private void checkSelection(CommandSession session, Selection selection) throws IOException {
+    var files = selection.yamlFiles();
     if (view.isGiven() && !files.isEmpty()) {
       throw CommandFailure.usage(
           "--view does not apply to %s, which names its own zones; apply that file without --view"
@@ -125,23 +140,33 @@ abstract class PreviewCommand extends SwarmCommand {
             session.terminal().err().println("swarmctl: " + Printable.of(advice));
           });
     }
-    if (!selection.settings().isEmpty()) {
+  }
+
+  private Optional<SettingsPlan> readSettings(CommandSession session, Selection selection) {
+    if (selection.settings().isEmpty()) {
+      return Optional.empty();
+    }
+    try {
       var plan =
           new SettingsPlan(
-              session, files, secrets, settingsRequest().setChangeTypes(changeTypes.given()));
+              session,
+              selection.yamlFiles(),
+              secrets,
+              settingsRequest().setChangeTypes(changeTypes.given()));
       if (prunes()) {
         plan.prune();
       }
-
-      settings = Optional.of(plan);
+      return Optional.of(plan);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
-  private void planZones(CommandSession session, Selection selection, ZoneFileConverter converter)
+  private List<Map.Entry<ZoneFile, Conversion<ZoneFileUpload>>> convert(
+      CommandSession session, Selection selection, ZoneFileConverter converter)
       throws InterruptedException, IOException {
     var catalogs = selection.files().size() > 1 ? producedCatalogs(session) : Set.<String>of();
-    var calls = new ArrayList<ZoneImportCall>();
-    var zones = selection.files().stream().map(ZoneFile::zone).collect(Collectors.toSet());
+
     var omitted = new ArrayList<>(selection.skipped());
     var texts = new ArrayList<Map.Entry<ZoneFile, Conversion<ZoneFileUpload>>>();
     for (var file : selection.files()) {
@@ -151,12 +176,15 @@ abstract class PreviewCommand extends SwarmCommand {
         texts.add(Map.entry(file, converter.convert(file)));
       }
     }
-    steering =
-        SteeringFiles.plan(
-            session,
-            settings.isPresent() ? List.of() : selection.steering(),
-            converter.steering(),
-            changeTypes);
+    skipped = omitted.stream().filter(each -> !converter.isIncluded(each.path())).toList();
+    return texts;
+  }
+
+  private void planZones(
+      CommandSession session, List<Map.Entry<ZoneFile, Conversion<ZoneFileUpload>>> texts)
+      throws InterruptedException {
+    var calls = new ArrayList<ZoneImportCall>();
+    var zones = texts.stream().map(each -> each.getKey().zone()).collect(Collectors.toSet());
     for (var each : texts) {
       var file = each.getKey();
       var text = each.getValue();
@@ -176,7 +204,7 @@ abstract class PreviewCommand extends SwarmCommand {
         plans.add(new ZoneFilePlan(header.build(), text.content(), plan));
       }
     }
-    skipped = omitted.stream().filter(each -> !converter.isIncluded(each.path())).toList();
+
     requestPlans(session, calls);
   }
 

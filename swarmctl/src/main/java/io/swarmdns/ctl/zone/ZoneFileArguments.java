@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Maps file and directory arguments to zones. In a directory, the file name determines the zone,
@@ -32,7 +33,11 @@ final class ZoneFileArguments {
   /// @param steering the YAML files with pools and steering policies
   /// @param settings the YAML files with a version line
   record Selection(
-      List<ZoneFile> files, List<Path> steering, List<Path> settings, List<Skipped> skipped) {}
+      List<ZoneFile> files, List<Path> steering, List<Path> settings, List<Skipped> skipped) {
+    List<Path> yamlFiles() {
+      return Stream.concat(settings.stream(), steering.stream()).toList();
+    }
+  }
 
   /// @param isZoneLost whether the file appears to contain a zone that is not applied
   record Skipped(Path path, String reason, boolean isZoneLost) {}
