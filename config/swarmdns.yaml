@@ -729,6 +729,32 @@ query-log:
   # [whole number from 1 to 1000000] SWARMDNS_QUERY_LOG_LINES_PER_SECOND_MAX
   #lines-per-second-max: 10000
 
+# Sends the DNS messages of this node's clients to a dnstap collector.
+dnstap:
+  # The collector's socket, or a file. TCP is not encrypted. Empty: dnstap is off.
+  # [unix:PATH, tcp:ADDRESS:PORT, file:PATH, or empty] SWARMDNS_DNSTAP_SINK
+  #sink: ""
+
+  # Whether queries and other requests are sent.
+  # [true or false] SWARMDNS_DNSTAP_QUERIES
+  #queries: true
+
+  # Whether responses are sent, including zone transfers.
+  # [true or false] SWARMDNS_DNSTAP_RESPONSES
+  #responses: true
+
+  # The server's name in each message. Empty: the node's name.
+  # [text of at most 255 characters] SWARMDNS_DNSTAP_IDENTITY
+  #identity: ""
+
+  # Size after which a file is rotated. It is also rotated at each start.
+  # [size in bytes, KiB, MiB or GiB, from 4KiB to 1024MiB] SWARMDNS_DNSTAP_FILE_SIZE_MAX
+  #file-size-max: 64MiB
+
+  # Number of rotated files to keep. The suffix .1 marks the most recent one.
+  # [whole number from 0 to 1000] SWARMDNS_DNSTAP_FILES_KEPT
+  #files-kept: 4
+
 # The node's log output, written to standard error.
 log:
   # Minimum severity of the messages that are logged.

@@ -14,6 +14,7 @@ import io.swarmdns.transport.core.IoTransport;
 import io.swarmdns.transport.core.LinuxUdpSocket;
 import io.swarmdns.transport.core.Listener;
 import io.swarmdns.transport.core.LocalAddresses;
+import io.swarmdns.transport.core.MessageTap;
 import io.swarmdns.transport.core.NettyChannels;
 import io.swarmdns.transport.core.OpenFileLimit;
 import io.swarmdns.transport.core.Relay;
@@ -116,11 +117,22 @@ public final class Frontends implements AutoCloseable {
   public static Frontends start(
       FrontendOptions options, Supplier<Responder> responders, Relay relay, Runnable onLoopFailure)
       throws IOException {
+    return start(options, responders, () -> MessageTap.NONE, relay, onLoopFailure);
+  }
+
+  /// Like [#start(FrontendOptions, Supplier, Relay, Runnable)], with a tap for each event loop.
+  public static Frontends start(
+      FrontendOptions options,
+      Supplier<Responder> responders,
+      Supplier<MessageTap> taps,
+      Relay relay,
+      Runnable onLoopFailure)
+      throws IOException {
     boolean isAnyPort = options.listen().stream().anyMatch(address -> address.getPort() == 0);
     for (int attempt = 1; ; attempt++) {
       Frontends frontends = new Frontends(options, relay, onLoopFailure);
       try {
-        frontends.open(responders);
+        frontends.open(responders, taps);
         return frontends;
       } catch (IOException | RuntimeException e) {
         frontends.close();
@@ -138,12 +150,12 @@ public final class Frontends implements AutoCloseable {
     var _ = new TlsIdentity(tls, Runnable::run);
   }
 
-  private void open(Supplier<Responder> responders) throws IOException {
+  private void open(Supplier<Responder> responders, Supplier<MessageTap> taps) throws IOException {
     ConnectionLimits limits = new ConnectionLimits(options.streams());
     for (EventExecutor executor : group) {
       IoEventLoop eventLoop = (IoEventLoop) executor;
       Responder responder = eventLoop.submit(responders::get).syncUninterruptibly().getNow();
-      DnsEventLoop loop = new DnsEventLoop(eventLoop, responder, relay);
+      DnsEventLoop loop = new DnsEventLoop(eventLoop, responder, relay, taps.get());
       loops.add(loop);
       tables.add(new ConnectionTable(loop, limits, options.streams(), options.eventLoops()));
       var _ = eventLoop.terminationFuture().addListener(_ -> onLoopTerminated());

@@ -139,6 +139,11 @@ public enum Metric {
       "swarmdns_query_log_lines",
       "Query log lines that were written or dropped, by outcome.",
       "outcome"),
+  DNSTAP(
+      Kind.COUNTER,
+      "swarmdns_dnstap_messages",
+      "dnstap messages that were written or dropped, by outcome.",
+      "outcome"),
   SWARM_ROLE(
       Kind.GAUGE,
       "swarmdns_swarm_role",

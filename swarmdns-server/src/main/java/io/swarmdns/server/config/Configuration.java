@@ -40,6 +40,7 @@ public record Configuration(
     RateLimitSection rateLimit,
     MetricsSection metrics,
     QueryLogSection queryLog,
+    DnstapSection dnstap,
     LogSection log) {
 
   /// All sections, in the order of the sample file.
@@ -71,6 +72,7 @@ public record Configuration(
           RateLimitSection.SECTION,
           MetricsSection.SECTION,
           QueryLogSection.SECTION,
+          DnstapSection.SECTION,
           LogSection.SECTION);
 
   /// Environment variables that the launcher or a command reads, and that do not set a
@@ -142,7 +144,7 @@ public record Configuration(
     return List.of(
         node, listen, proxy, xdp, tcp, tls, doh, doq, api, openId, dyndns, zones, cluster,
         bootstrap, relay, transfers, signing, backup, answers, health, geo, alias, cookies,
-        rateLimit, metrics, queryLog, log);
+        rateLimit, metrics, queryLog, dnstap, log);
   }
 
   private static String nearest(String name, Set<String> known) {
@@ -177,6 +179,7 @@ public record Configuration(
         RateLimitSection.of(values),
         MetricsSection.of(values),
         QueryLogSection.of(values),
+        DnstapSection.of(values),
         LogSection.of(values));
   }
 }

@@ -8,6 +8,7 @@ import io.swarmdns.backup.vault.VaultPlace;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.gossip.identity.BootstrapSecret;
 import io.swarmdns.server.config.Configuration;
+import io.swarmdns.server.config.DnstapSection;
 import io.swarmdns.server.geo.GeoCache;
 import io.swarmdns.system.pki.TrustStore;
 import io.swarmdns.transport.Frontends;
@@ -75,6 +76,9 @@ public final class ConfigFileChecks {
                 "geo.database",
                 problems,
                 () -> GeoCache.in(configuration.node().dataDirectory()).check(file)));
+    if (configuration.dnstap().sink().orElse(null) instanceof DnstapSection.LogFile(var file)) {
+      check("dnstap.sink", problems, () -> requireDirectory(file.resolveSibling("")));
+    }
     var queries = configuration.queryLog();
     if (queries.enabled()) {
       check("query-log.file", problems, () -> requireDirectory(queries.file().resolveSibling("")));

@@ -73,7 +73,7 @@ public final class Node implements AutoCloseable {
   public static final int EXIT_DUPLICATE = 6;
 
   private static final Set<String> RELOADABLE_SECTIONS =
-      Set.of("log", "answers", "cookies", "rate-limit", "query-log", "geo");
+      Set.of("log", "answers", "cookies", "rate-limit", "query-log", "dnstap", "geo");
 
   private final Configuration startupConfig;
   private volatile Configuration configuration;

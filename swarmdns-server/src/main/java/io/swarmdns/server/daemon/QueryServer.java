@@ -5,6 +5,7 @@ import io.swarmdns.cluster.request.RequestDispatcher.Handlers;
 import io.swarmdns.cluster.request.RequestMetrics;
 import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.server.config.Configuration;
+import io.swarmdns.server.dnstap.Dnstap;
 import io.swarmdns.server.observe.EngineCounters;
 import io.swarmdns.server.observe.EngineMetrics;
 import io.swarmdns.server.observe.FrontendMetrics;
@@ -13,6 +14,7 @@ import io.swarmdns.server.observe.TopQueries;
 import io.swarmdns.server.warning.TrafficWarnings;
 import io.swarmdns.transport.Frontends;
 import io.swarmdns.transport.core.FrontendCounters;
+import io.swarmdns.transport.core.MessageTap.Protocol;
 import io.swarmdns.transport.core.Relay;
 import io.swarmdns.zone.answer.Responder;
 import io.swarmdns.zone.cookie.CookieSecrets;
@@ -21,6 +23,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -43,6 +46,7 @@ final class QueryServer implements AutoCloseable {
   private final ResponderSettingsFactory settingsFactory;
   private final Responders responders;
   private final TopQueries topQueries;
+  private final Dnstap dnstap;
   private Configuration configuration;
   private boolean expectsHandlers;
   private final RequestMetrics requestCounts = new RequestMetrics();
@@ -56,6 +60,21 @@ final class QueryServer implements AutoCloseable {
     this.configuration = configuration;
     settingsFactory = new ResponderSettingsFactory(configuration);
     topQueries = new TopQueries(served);
+    var plain = configuration.listen().addresses();
+    dnstap =
+        new Dnstap(
+            new NodeOptions(configuration).nodeName(),
+            Map.of(
+                Protocol.UDP,
+                plain,
+                Protocol.TCP,
+                plain,
+                Protocol.TLS,
+                configuration.tls().addresses(),
+                Protocol.HTTPS,
+                configuration.doh().addresses(),
+                Protocol.QUIC,
+                configuration.doq().addresses()));
     responders =
         new Responders(
             served,
@@ -69,6 +88,7 @@ final class QueryServer implements AutoCloseable {
         new EngineMetrics(counters),
         new FrontendMetrics(this::frontendCounters),
         queryLog,
+        dnstap,
         requestCounts);
   }
 
@@ -106,12 +126,15 @@ final class QueryServer implements AutoCloseable {
   /// @throws IOException if an address cannot be bound
   synchronized void start(Relay relay) throws IOException {
     queryLog.apply(configuration.queryLog());
+    dnstap.apply(configuration.dnstap());
     var options = new NodeOptions(configuration).frontends();
     var dispatcher = new RequestDispatcher(relay);
     if (expectsHandlers) {
       dispatcher.holdRequests();
     }
-    frontends = Frontends.start(options, responders, dispatcher, QueryServer::exitOnLoopFailure);
+    frontends =
+        Frontends.start(
+            options, responders, dnstap::tap, dispatcher, QueryServer::exitOnLoopFailure);
     requests = dispatcher;
     var ready = handlers;
     if (ready != null) {
@@ -162,6 +185,7 @@ final class QueryServer implements AutoCloseable {
     configuration = changed;
     applySettings();
     queryLog.apply(changed.queryLog());
+    dnstap.apply(changed.dnstap());
     var running = frontends;
     if (running != null) {
       try {
@@ -192,9 +216,10 @@ final class QueryServer implements AutoCloseable {
     }
   }
 
-  /// Closes the query log. Call this after [#drain].
+  /// Closes the query log and dnstap. Call this after [#drain].
   @Override
   public void close() {
     queryLog.close();
+    dnstap.close();
   }
 }

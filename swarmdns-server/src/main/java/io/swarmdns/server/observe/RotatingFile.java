@@ -14,14 +14,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// An append-only file that is rotated when it reaches a maximum size. Not thread-safe.
-final class RotatingFile implements AutoCloseable {
+public final class RotatingFile implements AutoCloseable {
   private final Path path;
   private final long sizeMaxBytes;
   private final int kept;
   private @Nullable FileChannel channel;
 
   /// @param kept the number of rotated files to keep, with the suffixes .1, .2 and so on; may be 0
-  RotatingFile(Path path, long sizeMaxBytes, int kept) {
+  public RotatingFile(Path path, long sizeMaxBytes, int kept) {
     this.path = path;
     this.sizeMaxBytes = sizeMaxBytes;
     this.kept = kept;
@@ -74,6 +74,15 @@ final class RotatingFile implements AutoCloseable {
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----"))
         }
         : new FileAttribute<?>[0];
+  }
+
+  /// Rotates the file unless it is empty, and opens it for a format that cannot be appended to. The
+  /// caller closes the channel.
+  public FileChannel openEmpty() throws IOException {
+    if (Files.isRegularFile(path) && Files.size(path) > 0) {
+      rotate();
+    }
+    return open();
   }
 
   private void rotate() throws IOException {

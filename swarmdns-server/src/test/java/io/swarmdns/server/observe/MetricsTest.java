@@ -24,6 +24,7 @@ import io.swarmdns.cluster.status.RelayMetrics;
 import io.swarmdns.gossip.relay.PeerPheromone;
 import io.swarmdns.gossip.relay.RelayCounters;
 import io.swarmdns.gossip.relay.RelayServiceCounters;
+import io.swarmdns.server.dnstap.Dnstap;
 import io.swarmdns.server.geo.GeoCache;
 import io.swarmdns.server.geo.GeoDatabase;
 import io.swarmdns.testkit.geo.MmdbWriter;
@@ -149,6 +150,7 @@ class MetricsTest {
               poolWithOneTarget(),
               oneDrain(),
               loadedGeoDatabase(),
+              new Dnstap("n1", Map.of()),
               new QueryLog()));
 
   private static GeoDatabase loadedGeoDatabase() {

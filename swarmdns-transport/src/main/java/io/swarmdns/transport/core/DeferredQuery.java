@@ -94,7 +94,7 @@ public final class DeferredQuery implements RelayReply {
     }
     dispatcher.execute(() -> {
       awaitingPermit = true;
-      dispatcher.write(returnPath, message);
+      dispatcher.write(this, message);
     });
     return true;
   }

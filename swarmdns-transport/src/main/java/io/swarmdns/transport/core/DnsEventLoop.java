@@ -27,6 +27,7 @@ public final class DnsEventLoop {
   private final IoEventLoop eventLoop;
   private final Responder responder;
   private final Relay relay;
+  private final MessageTap tap;
   private final FrontendCounters counters = new FrontendCounters();
 
   private final List<Runnable> udpListeners = new ArrayList<>();
@@ -34,7 +35,8 @@ public final class DnsEventLoop {
   private int relayed;
   private int connectionsServed;
 
-  public DnsEventLoop(IoEventLoop eventLoop, Responder responder, Relay relay) {
+  public DnsEventLoop(IoEventLoop eventLoop, Responder responder, Relay relay, MessageTap tap) {
+    this.tap = tap;
     this.eventLoop = eventLoop;
     this.responder = responder;
     this.relay = relay;
@@ -46,6 +48,10 @@ public final class DnsEventLoop {
 
   public FrontendCounters counters() {
     return counters;
+  }
+
+  MessageTap tap() {
+    return tap;
   }
 
   Relay relay() {

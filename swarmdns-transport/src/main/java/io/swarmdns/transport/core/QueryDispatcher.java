@@ -33,6 +33,7 @@ public final class QueryDispatcher {
 
   private final DnsEventLoop loop;
   private final Batch.Transport transport;
+  private final MessageTap.Protocol protocol;
   private final IntFunction<ReturnPath> returnPaths;
   private final boolean relays;
   private final int answerBytesMax;
@@ -51,10 +52,12 @@ public final class QueryDispatcher {
   public QueryDispatcher(
       DnsEventLoop loop,
       Batch.Transport transport,
+      MessageTap.Protocol protocol,
       IntFunction<ReturnPath> returnPaths,
       int answerBytesMax) {
     this.loop = loop;
     this.transport = transport;
+    this.protocol = protocol;
     this.returnPaths = returnPaths;
     this.relays = loop.relay().relaysQueries();
     this.answerBytesMax = answerBytesMax;
@@ -68,7 +71,9 @@ public final class QueryDispatcher {
     if (loop.relay().acceptsRequests()) {
       batch.offerRequests();
     }
+    loop.tap().received(protocol, batch);
     loop.answer(batch);
+    loop.tap().answered(protocol, batch);
     if (batch.relayed() > 0) {
       deferRelayed(batch);
     }
@@ -143,7 +148,9 @@ public final class QueryDispatcher {
 
   /// Writes a message, which is flushed at the end of the current run of tasks. This method and the
   /// following three must run on the event loop, through [#execute].
-  void write(ReturnPath to, byte[] message) {
+  void write(DeferredQuery exchange, byte[] message) {
+    loop.tap().answeredLater(protocol, exchange.client(), message);
+    var to = exchange.returnPath();
     to.write(message);
     unflushed.add(to);
   }
@@ -152,7 +159,7 @@ public final class QueryDispatcher {
     if (message.length > answerBytesMax) {
       failed(exchange);
     } else {
-      write(exchange.returnPath(), message);
+      write(exchange, message);
       ended(exchange, Counter.RELAY_ANSWERED);
     }
   }
@@ -160,7 +167,7 @@ public final class QueryDispatcher {
   void failed(DeferredQuery exchange) {
     byte[] answer = answerLocally(exchange);
     if (answer.length > 0) {
-      write(exchange.returnPath(), answer);
+      write(exchange, answer);
     }
     ended(exchange, Counter.RELAY_FAILED);
   }

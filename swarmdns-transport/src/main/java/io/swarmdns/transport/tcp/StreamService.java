@@ -6,6 +6,7 @@ import io.swarmdns.transport.core.ClientPrefix;
 import io.swarmdns.transport.core.DnsEventLoop;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.transport.core.MessageLimits;
+import io.swarmdns.transport.core.MessageTap;
 import io.swarmdns.transport.core.QueryDispatcher;
 import io.swarmdns.transport.core.ReturnPath;
 import io.swarmdns.transport.core.StagedBatch;
@@ -58,7 +59,12 @@ public final class StreamService {
     this.staged =
         new StagedBatch(transport, SLOTS, QUERY_AREA_BYTES, MessageLimits.MESSAGE_BYTES_MAX);
     this.dispatcher =
-        new QueryDispatcher(loop, transport, _ -> returnPath, MessageLimits.MESSAGE_BYTES_MAX);
+        new QueryDispatcher(
+            loop,
+            transport,
+            MessageTap.Protocol.valueOf(protocol.name()),
+            _ -> returnPath,
+            MessageLimits.MESSAGE_BYTES_MAX);
   }
 
   /// Returns the service for queries that a proxy received over UDP and forwards on a connection.

@@ -10,6 +10,7 @@ import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.transport.core.LinuxSyscalls;
 import io.swarmdns.transport.core.LinuxUdpSocket;
+import io.swarmdns.transport.core.MessageTap;
 import io.swarmdns.transport.core.NativeListener;
 import io.swarmdns.transport.core.QueryDispatcher;
 import io.swarmdns.transport.core.ReturnPath;
@@ -63,6 +64,7 @@ public final class NativeUdpListener extends NativeListener {
         new QueryDispatcher(
             loop,
             Batch.Transport.UDP,
+            MessageTap.Protocol.UDP,
             slot -> new UdpReturnPath(ring.returnPath(slot)),
             DatagramRing.ANSWER_BYTES);
   }

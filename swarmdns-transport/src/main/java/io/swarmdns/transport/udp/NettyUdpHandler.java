@@ -14,6 +14,7 @@ import io.swarmdns.transport.core.DnsEventLoop;
 import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.transport.core.Listener;
+import io.swarmdns.transport.core.MessageTap;
 import io.swarmdns.transport.core.NettyChannels;
 import io.swarmdns.transport.core.ProxyHeader;
 import io.swarmdns.transport.core.QueryDispatcher;
@@ -62,6 +63,7 @@ public final class NettyUdpHandler extends ChannelInboundHandlerAdapter {
         new QueryDispatcher(
             loop,
             Batch.Transport.UDP,
+            MessageTap.Protocol.UDP,
             slot -> new UdpReturnPath(clients[slot]),
             DatagramRing.ANSWER_BYTES);
     int queryArea = SLOTS * StagedBatch.stride(DatagramRing.QUERY_BYTES);

@@ -10,6 +10,7 @@ import io.swarmdns.transport.core.DnsEventLoop;
 import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.transport.core.MessageLimits;
+import io.swarmdns.transport.core.MessageTap;
 import io.swarmdns.transport.core.QueryDispatcher;
 import io.swarmdns.transport.core.ReturnPath;
 import io.swarmdns.transport.udp.DatagramRing;
@@ -65,6 +66,7 @@ final class XdpQueue implements EpollIoHandle {
         new QueryDispatcher(
             loop,
             Batch.Transport.UDP,
+            MessageTap.Protocol.UDP,
             slot -> new UnbufferedPath(listenerOf(slot).returnPath(batch, slot)),
             DatagramRing.ANSWER_BYTES);
   }

@@ -74,6 +74,9 @@ final class ResponseWriter {
       opt.nsid(settings.nsid());
     }
     opt.expire(pending.expireSeconds);
+    if (query.asksZoneVersion() && pending.zone != null && pending.relayGroup == QueryState.LOCAL) {
+      opt.zoneVersion(pending.zone.origin().labelCount(), pending.zone.serial());
+    }
     if (query.asksKeepalive() && transport != Transport.UDP) {
       opt.keepalive(settings.keepaliveTenths());
     }

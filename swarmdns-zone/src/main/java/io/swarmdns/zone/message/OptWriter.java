@@ -1,5 +1,6 @@
 package io.swarmdns.zone.message;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.RrType;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,8 @@ public final class OptWriter {
 
   private static final int FIXED_BYTES = 11;
   private static final int OPTION_BYTES = 4;
+  private static final int ZONE_VERSION_BYTES = 6;
+  private static final int NO_ZONE = -1;
   private static final byte[] EMPTY = {};
 
   private final int payloadBytes;
@@ -34,6 +37,8 @@ public final class OptWriter {
   private int keepaliveTenths;
   private long expireSeconds;
   private int errorInfo;
+  private int zoneLabels;
+  private int zoneSerial;
   private long cookie;
   private @Nullable ClientSubnet subnet;
   private int scopeBits;
@@ -54,6 +59,7 @@ public final class OptWriter {
     keepalive = false;
     expireSeconds = NO_EXPIRE;
     errorInfo = NO_ERROR_INFO;
+    zoneLabels = NO_ZONE;
     cookie = 0;
     subnet = null;
     scopeBits = 0;
@@ -81,6 +87,16 @@ public final class OptWriter {
       expireSeconds = seconds;
       size += OPTION_BYTES + 4;
     }
+  }
+
+  /// Adds the ZONEVERSION option (RFC 9660).
+  ///
+  /// @param labels the number of labels in the zone's name, without the root
+  @Internal
+  public void zoneVersion(int labels, int serial) {
+    zoneLabels = labels;
+    zoneSerial = serial;
+    size += OPTION_BYTES + ZONE_VERSION_BYTES;
   }
 
   /// Adds the cookie option (RFC 7873). The [#COOKIE_BYTES] bytes of the cookie are at the given
@@ -164,6 +180,13 @@ public final class OptWriter {
       header(at, 9, 4);
       Memory.putInt(at + OPTION_BYTES, (int) expireSeconds);
       at += OPTION_BYTES + 4;
+    }
+    if (zoneLabels != NO_ZONE) {
+      header(at, 19, ZONE_VERSION_BYTES);
+      Memory.putByte(at + OPTION_BYTES, zoneLabels);
+      Memory.putByte(at + OPTION_BYTES + 1, 0); // the type SOA-SERIAL
+      Memory.putInt(at + OPTION_BYTES + 2, zoneSerial);
+      at += OPTION_BYTES + ZONE_VERSION_BYTES;
     }
     if (keepalive) {
       header(at, 11, 2);

@@ -1,5 +1,6 @@
 package io.swarmdns.zone.message;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ParsedName;
@@ -44,6 +45,7 @@ public final class Query {
   private static final int OPTION_COOKIE = 10;
   private static final int OPTION_KEEPALIVE = 11;
   private static final int OPTION_PADDING = 12;
+  private static final int OPTION_ZONE_VERSION = 19;
   private static final int RR_FIXED_BYTES = 10; // type, class, TTL and RDLENGTH
   private static final int COOKIE_MIN_BYTES = 16;
   private static final int COOKIE_MAX_BYTES = 40;
@@ -66,9 +68,10 @@ public final class Query {
   private int cookieLength;
   private long cookieAddress;
   private boolean cookieMalformed;
-  private boolean subnetMalformed;
+  private boolean optionMalformed;
   private boolean nsid;
   private boolean expire;
+  private boolean zoneVersion;
   private boolean keepalive;
   private boolean padding;
   private boolean tsig;
@@ -89,9 +92,10 @@ public final class Query {
     cookieLength = 0;
     cookieMalformed = false;
     subnet.clear();
-    subnetMalformed = false;
+    optionMalformed = false;
     nsid = false;
     expire = false;
+    zoneVersion = false;
     keepalive = false;
     padding = false;
     tsig = false;
@@ -151,7 +155,7 @@ public final class Query {
     if (edns && ednsVersion > 0) {
       return Verdict.BADVERS;
     }
-    if (cookieMalformed || subnetMalformed) {
+    if (cookieMalformed || optionMalformed) {
       return Verdict.FORMERR;
     }
     return tsig ? Verdict.SIGNED : Verdict.WELL_FORMED;
@@ -211,8 +215,13 @@ public final class Query {
       switch (option) {
         case OPTION_NSID -> nsid = true;
         case OPTION_CLIENT_SUBNET ->
-            subnetMalformed |= subnet.isPresent() || !subnet.parse(message + at, size);
+            optionMalformed |= subnet.isPresent() || !subnet.parse(message + at, size);
         case OPTION_EXPIRE -> expire = true;
+        case OPTION_ZONE_VERSION -> {
+          // RFC 9660 §3.2.1: a query has at most one such option, which is empty.
+          optionMalformed |= zoneVersion || size != 0;
+          zoneVersion = true;
+        }
         case OPTION_COOKIE -> cookie(at, size);
         case OPTION_KEEPALIVE -> keepalive = true;
         case OPTION_PADDING -> padding = true;
@@ -340,6 +349,12 @@ public final class Query {
   /// Returns whether the client requests the time until the zone expires (RFC 7314).
   public boolean asksExpire() {
     return expire;
+  }
+
+  /// Returns whether the client requests the version of the zone that answers (RFC 9660).
+  @Internal
+  public boolean asksZoneVersion() {
+    return zoneVersion;
   }
 
   /// Returns whether the client requests the connection's idle timeout (RFC 7828).

@@ -18,7 +18,10 @@ public final class Nearest {
     }
     return candidates.stream()
         .filter(candidate -> distance(written, candidate) <= 1 + written.length() / 3)
-        .min(Comparator.comparingInt(candidate -> distance(written, candidate)));
+        .min(
+            Comparator.<String>comparingInt(candidate -> distance(written, candidate))
+                // The first letter is rarely the mistyped one.
+                .thenComparing(candidate -> !candidate.regionMatches(0, written, 0, 1)));
   }
 
   /// Computes the Levenshtein distance, keeping only one row of the matrix in memory.
