@@ -17,6 +17,7 @@ import io.swarmdns.proto.ZoneInfo;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -74,6 +75,12 @@ record ClusterExport(
       if (zone.getAllFields().size() > 1) {
         all.addZones(zone);
       }
+      Objects.requireNonNull(zones.get(id))
+          .getPtrWithheldList()
+          .forEach(source ->
+              reply.addWarnings(
+                  "the ptr setting of %s omits %s, which has become private"
+                      .formatted(id, source)));
       if (hasOwnRecords(id)) {
         reply.addPrimaryZones(id);
       }
@@ -118,10 +125,11 @@ record ClusterExport(
     if (info.getPrivate()) {
       zone.setPrivate(true);
     }
-    if (info.getPtrSourcesCount() > 0) {
-      zone.getPtrBuilder()
-          .addAllZones(new TreeSet<>(info.getPtrSourcesList()))
-          .setNetwork(info.getPtrNetwork());
+    // Declared by an owner, a withheld forward zone could reveal its names.
+    var sources = new TreeSet<>(info.getPtrSourcesList());
+    info.getPtrWithheldList().forEach(sources::remove);
+    if (!sources.isEmpty()) {
+      zone.getPtrBuilder().addAllZones(sources).setNetwork(info.getPtrNetwork());
     }
     return zone.build();
   }

@@ -360,7 +360,7 @@ final class ZoneDeclaration {
                 .distinct()
                 .count()
             < entries.size(),
-        "each metadata entry needs a kind of its own");
+        "each metadata entry needs a unique kind");
     var request =
         MetadataChange.newBuilder()
             .setOrigin(id.toString())

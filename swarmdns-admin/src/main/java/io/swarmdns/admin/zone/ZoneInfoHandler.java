@@ -131,6 +131,9 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
                 AutomaticPtrs.sources(version).stream().map(ZoneId::toString).toList())
             .setPrivate(version.isPrivate() || settings.isPrivate(zone))
             .setGroup(group.number());
+    AutomaticPtrs.sources(version).stream()
+        .filter(source -> !AutomaticPtrs.accepts(version, source, settings.isPrivate(source)))
+        .forEach(source -> info.addPtrWithheld(source.toString()));
     if (withDigest) {
       info.setDigest(ByteString.copyFrom(version.digest().bytes()));
     }

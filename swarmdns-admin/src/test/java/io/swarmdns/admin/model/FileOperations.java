@@ -34,9 +34,7 @@ final class FileOperations {
     for (var key : keys) {
       step.at.set(key);
     }
-    // A public reverse zone can keep a forward zone that became private, but cannot start to follow
-    // one.
-    step.skipIf(step.model.hasHiddenPtrSource(Model.REVERSE));
+
     try (var twin = step.cluster.emptyTwin();
         var copy = new ModelCommandLine(twin)) {
       copy.expect(

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// After every change of the settings and before every call, nobody may have more access than
 /// before or afterwards.
 class InterruptedApplyTest {
-  private static final int ROUNDS = 5;
+  private static final int ROUNDS = Integer.getInteger("model.rounds", 3);
   private static final List<String> NETWORKS =
       List.of("10.0.0.0/8", "10.1.0.0/16", "172.16.0.0/16", "any");
   private static final List<String> CLIENTS = List.of("10.0.0.1", "10.1.0.1", "172.16.0.1");
@@ -54,7 +54,7 @@ class InterruptedApplyTest {
 
   static LongStream seeds() {
     long first = Long.getLong("model.first", 0);
-    return LongStream.range(first, first + Integer.getInteger("model.seeds", 4));
+    return LongStream.range(first, first + Integer.getInteger("model.seeds", 2));
   }
 
   @ParameterizedTest

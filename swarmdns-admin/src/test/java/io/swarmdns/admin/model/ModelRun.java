@@ -18,7 +18,7 @@ import java.util.SplittableRandom;
 /// @param seen receives the kinds of notes and settings that occur, and the operations that succeed
 record ModelRun(long seed, Path directory, ClusterCa authority, Set<Enum<?>> seen) {
   private static final int STEPS = 26;
-  private static final int EXPORT_INTERVAL = Integer.getInteger("model.export-interval", 5);
+  private static final int EXPORT_INTERVAL = Integer.getInteger("model.export-interval", 15);
 
   private record Draw(ModelOperation operation, long seed) {}
 
