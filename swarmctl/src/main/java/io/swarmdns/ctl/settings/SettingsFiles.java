@@ -59,12 +59,22 @@ public final class SettingsFiles {
         : Optional.empty();
   }
 
-  private static boolean contains(Path file, Pattern line) throws IOException {
+  /// Whether a YAML file cannot be read, so that it is unknown whether it contains settings.
+  public static boolean isUnreadable(Path file) {
+    return hasYamlName(file) && !Files.isDirectory(file) && !isReadableFile(file);
+  }
+
+  private static boolean hasYamlName(Path file) {
     var name = file.toString().toLowerCase(Locale.ROOT);
-    return (name.endsWith(".yaml") || name.endsWith(".yml"))
-        && Files.isRegularFile(file)
-        && Files.isReadable(file)
-        && line.matcher(text(file)).find();
+    return name.endsWith(".yaml") || name.endsWith(".yml");
+  }
+
+  private static boolean isReadableFile(Path file) {
+    return Files.isRegularFile(file) && Files.isReadable(file);
+  }
+
+  private static boolean contains(Path file, Pattern line) throws IOException {
+    return hasYamlName(file) && isReadableFile(file) && line.matcher(text(file)).find();
   }
 
   private static String text(Path file) throws IOException {

@@ -6,6 +6,7 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.NameArguments;
 import io.swarmdns.proto.Declarations;
 import io.swarmdns.proto.DeclaredApiKey;
+import io.swarmdns.proto.FieldAnnotations;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.PoolSpec;
 import io.swarmdns.proto.TargetSpec;
@@ -276,6 +277,12 @@ public final class YamlReader {
       return fill(message.newBuilderForField(field), node);
     }
     var text = scalar(node);
+    if (text.equals(GrantWords.ALL_ZONES)
+        && field.isRepeated()
+        && field.getOptions().getExtension(FieldAnnotations.zoneId)
+        && !(message instanceof Grant.Builder)) {
+      throw error(node, word + ": only a grant accepts 'all'; list the zones, or remove the key");
+    }
     try {
       return form.get().parser().apply(text);
     } catch (IllegalArgumentException | InvalidInputException | CommandFailure e) {

@@ -130,10 +130,17 @@ abstract class PreviewCommand extends SwarmCommand {
           "--view does not apply to %s, which names its own zones; apply that file without --view"
               .formatted(files.getFirst()));
     }
+    // A skipped file could declare a zone private, or declare an object that pruning would delete.
+    boolean needsAllSettings = prunes() || !selection.settings().isEmpty();
     for (var file : selection.skipped()) {
+      if (needsAllSettings && SettingsFiles.isUnreadable(file.path())) {
+        throw CommandFailure.refused(
+            file.path()
+                + " may contain settings, but cannot be read; check its permissions or link target");
+      }
       SettingsFiles.missingVersion(file.path())
           .ifPresent(advice -> {
-            if (prunes() || !selection.settings().isEmpty()) {
+            if (needsAllSettings) {
               throw CommandFailure.refused(
                   advice + "; add the line, or move the file out of the directory");
             }

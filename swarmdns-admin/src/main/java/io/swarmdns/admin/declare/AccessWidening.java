@@ -9,7 +9,7 @@ import io.swarmdns.zone.text.Prefix;
 import java.util.List;
 import java.util.Set;
 
-/// Decides whether a change may give somebody more access. In case of doubt, it does.
+/// Decides whether a change may widen access. An uncertain case counts as widening.
 final class AccessWidening {
   /// Bounds the search for the grant that a new grant replaces.
   private static final int REPLACED_MAX = 100;

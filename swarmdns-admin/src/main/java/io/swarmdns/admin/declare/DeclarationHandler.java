@@ -87,10 +87,10 @@ public record DeclarationHandler(
       throws InterruptedException, IOException {
     var draft = draft(actor, request);
     var reply = draft.reply;
-    reply.setState(clusterState(draft.before) + planState(draft));
+    var clusterState = clusterState(draft.before);
+    reply.setState(clusterState + planState(draft));
     if (!request.getExpectedState().isEmpty()
-        && !List.of(reply.getState(), clusterState(draft.before))
-            .contains(request.getExpectedState())) {
+        && !List.of(reply.getState(), clusterState).contains(request.getExpectedState())) {
       throw GrpcError.of(
           Status.ABORTED,
           "the cluster's settings have changed since the preview; repeat the command and review the new preview");
@@ -209,7 +209,11 @@ public record DeclarationHandler(
             .filter(change -> !change.getBefore().equals(change.getAfter()))
             .flatMap(change -> Stream.<Message>of(change.getBefore(), change.getAfter()));
     return digest(
-        Stream.of(ofZones, changes, draft.request.getZoneFilesList().stream())
+        Stream.of(
+                ofZones,
+                changes,
+                draft.now().views().stream(),
+                draft.request.getZoneFilesList().stream())
             .flatMap(part -> part));
   }
 

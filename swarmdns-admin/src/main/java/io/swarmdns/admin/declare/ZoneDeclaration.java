@@ -328,7 +328,7 @@ final class ZoneDeclaration {
         "a network for PTR records requires forward zones");
     rejectIf(
         isOverlay || wanted.hasPrimaries() || info.getPrimariesCount() > 0,
-        "an overlay or a secondary zone cannot have automatic PTR records of its own");
+        "automatic PTR records cannot be configured for an overlay or a secondary zone");
     rejectIf(
         !ReverseNames.isReverse("0." + id.origin()),
         "only a zone below in-addr.arpa or ip6.arpa can have automatic PTR records");

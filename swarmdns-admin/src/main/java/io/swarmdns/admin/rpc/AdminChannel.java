@@ -41,7 +41,7 @@ public final class AdminChannel implements AutoCloseable {
         headers -> new Caller.KeyHolder(Objects.requireNonNull(headers.get(KEY))));
   }
 
-  /// Opens a channel on which a handler calls other operations on behalf of its own caller.
+  /// Opens a channel on which a handler calls other operations with its caller's identity.
   public static AdminChannel ofCurrentCaller(BindableService service, Executor workers)
       throws IOException {
     var caller = Caller.current();

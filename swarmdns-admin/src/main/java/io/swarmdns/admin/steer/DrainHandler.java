@@ -255,7 +255,7 @@ public record DrainHandler(AdminContext context) {
             reply.addWarnings(
                 "node "
                     + node
-                    + " has drains of its own, which only --this-node ends there; see swarmctl status"));
+                    + " has local drains; to end them, use --this-node on that node; see swarmctl status"));
     return finish(request, reply);
   }
 

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Changes a cluster from one random set of files to the next, interrupts the run, and repeats it.
-/// After every change of the settings and before every call, nobody may have more access than
+/// After every change of the settings and before every call, no client may have more access than
 /// before or afterwards.
 class InterruptedApplyTest {
   private static final int ROUNDS = Integer.getInteger("model.rounds", 3);

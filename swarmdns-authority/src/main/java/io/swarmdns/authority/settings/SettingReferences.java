@@ -58,7 +58,8 @@ public record SettingReferences(Settings settings) {
   /// concurrent changes.
   public Optional<String> violation(SettingsChange change) {
     var added = change.getSetList().stream().flatMap(this::addedKeys).toList();
-    if (added.isEmpty() && !change.getRemovesOnlyUnused()) {
+    boolean checksRemovals = change.getRemovesOnlyUnused() && change.getRemoveCount() > 0;
+    if (added.isEmpty() && !checksRemovals) {
       return Optional.empty();
     }
     var next = new SettingReferences(settings.with(change));
@@ -66,7 +67,7 @@ public record SettingReferences(Settings settings) {
         added.stream()
             .filter(key -> !next.settings.byKey().containsKey(key))
             .map(key -> "TSIG key " + key.getName() + " does not exist; see swarmctl key list");
-    Map<SettingKey, Set<String>> users = change.getRemovesOnlyUnused() ? next.users() : Map.of();
+    Map<SettingKey, Set<String>> users = checksRemovals ? next.users() : Map.of();
     var used =
         change.getRemoveList().stream()
             .flatMap(key ->

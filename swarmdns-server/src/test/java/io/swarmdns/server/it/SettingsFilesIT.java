@@ -144,6 +144,7 @@ final class SettingsFilesIT {
           grants: [{allow: query, zones: all, keys: absent}]     | absent. not found
           grants: [{allow: query, zones: a..absent, from: any}]  | view absent not found
           grants:                                                | must be a list
+          secondaries: [{address: 127.0.0.78, zones: all}]       | only a grant accepts 'all'
           views: [{name: a, from: !10.0.0.0/8 any}]              | in quotes
           views: [{name: a, from: &x [*x]}]                      | nested more than 32
           views: [{name: a, name: b}]                            | occurs twice
@@ -220,6 +221,10 @@ final class SettingsFilesIT {
     write("hidden.test.zone", APEX);
     write("lab.hidden.test.zone", APEX);
     assertHas(ctl(3, "apply ~ --yes"), "lacks the line");
+    Files.delete(home.resolve("b.yaml"));
+    Files.createSymbolicLink(home.resolve("b.yaml"), home.resolve("absent"));
+    assertHas(ctl(3, "apply ~ --yes"), "b.yaml may contain settings, but cannot be read");
+    Files.delete(home.resolve("b.yaml"));
     write("b.yaml", VERSION + privacy);
     assertHas(ctl(3, "apply ~ --yes --strict"), "zone lab.hidden.test.:  [WIDENS ACCESS]");
   }
@@ -237,6 +242,16 @@ final class SettingsFilesIT {
     ctl(0, "diff ~");
     assertEquals(Rcode.REFUSED, node.rcode("off.test."));
     assertHas(api.expect(200, "GET zones/off.test."), "'disabled': true", "'account': 'kim'");
+  }
+
+  @Test
+  void thePlanIdCoversTheOrderOfTheViews() throws Exception {
+    write("a.yaml", VERSION + "views: [{name: first}, {name: second}, {name: third}]");
+    ctl(0, "apply ~ --yes");
+    write("a.yaml", VERSION + "views: [{name: second}, {name: first}, {name: third}]");
+    var plan = ctl(6, "diff ~ --no-prune").replaceFirst("(?s).*plan ID: (\\w+).*", "$1");
+    write("a.yaml", VERSION + "views: [{name: third}, {name: first}, {name: second}]");
+    assertHas(ctl(3, "apply ~ --yes --if-plan " + plan), "have changed since plan");
   }
 
   @Test

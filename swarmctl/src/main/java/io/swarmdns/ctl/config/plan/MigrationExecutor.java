@@ -75,7 +75,7 @@ final class MigrationExecutor {
     failedSubjects.add(subject);
   }
 
-  /// Returns false if nothing was changed.
+  /// Returns false if the call failed, or if an invalid declaration cannot be skipped.
   private boolean apply(Declarations settings) throws InterruptedException {
     ApplySettingsReply reply;
     try {

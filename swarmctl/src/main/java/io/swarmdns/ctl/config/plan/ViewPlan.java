@@ -105,7 +105,7 @@ record ViewPlan(LegacyServer server, ExistingClusterState cluster) {
           order.stream()
               .filter(each -> server.views().stream().anyMatch(view -> view.name().equals(each)))
               .findFirst();
-      next.ifPresent(request::setBefore);
+
       order.add(next.map(order::indexOf).orElse(order.size()), name);
     } else if (!earlier.isEmpty()
         && order.indexOf(name) < order.indexOf(earlier.getLast().name())) {
