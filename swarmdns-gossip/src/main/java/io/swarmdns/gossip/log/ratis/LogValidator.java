@@ -6,7 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
@@ -38,6 +40,10 @@ final class LogValidator {
   private TermIndex lastEntry = LostLogTail.NONE;
   private long lastTerm;
   private Optional<LogEntryProto> configuration = Optional.empty();
+
+  /// All configuration entries by index. The configuration file holds the last applied one, which
+  /// need not be the newest.
+  private final Map<Long, LogEntryProto> configurations = new HashMap<>();
 
   /// The result of validating a log.
   ///
@@ -175,7 +181,12 @@ final class LogValidator {
     if (file.first() != lastIndex + 1) {
       throw lost("entries " + (lastIndex + 1) + " to " + (file.first() - 1) + " are missing");
     }
-    var content = file.read();
+    var content =
+        file.read(entry -> {
+          if (entry.hasConfigurationEntry()) {
+            configurations.put(entry.getIndex(), entry);
+          }
+        });
     boolean open = file.last().isEmpty();
     switch (content.damage()) {
       case NONE -> {
@@ -272,8 +283,7 @@ final class LogValidator {
   /// Checks the content of the configuration file against the log entry with the same index. The
   /// entry has a checksum, but the file does not.
   private boolean matchesLog(LogEntryProto stored) {
-    return configuration
-        .filter(entry -> entry.getIndex() == stored.getIndex())
+    return Optional.ofNullable(configurations.get(stored.getIndex()))
         .map(entry -> entry.getConfigurationEntry().equals(stored.getConfigurationEntry()))
         .orElse(true);
   }

@@ -272,6 +272,7 @@ final class RatisDamageTest {
   void aDamagedConfigurationIsRestoredFromTheLog() throws Exception {
     cluster.start(3);
     cluster.propose("one");
+    cluster.await("the configuration is applied", () -> cluster.machine("n1").size() == 1);
     cluster.stop("n1");
     Files.write(cluster.directory("n1").configuration(), new byte[] {1, 2, 3});
     cluster.restart("n1");
@@ -285,6 +286,7 @@ final class RatisDamageTest {
   void aFlippedBitInTheConfigurationIsDetected() throws Exception {
     cluster.start(3);
     cluster.propose("one");
+    cluster.await("the configuration is applied", () -> cluster.machine("n1").size() == 1);
     cluster.stop("n1");
     var list = cluster.directory("n1").configuration();
     String text = new String(Files.readAllBytes(list), StandardCharsets.ISO_8859_1);
@@ -292,6 +294,20 @@ final class RatisDamageTest {
     cluster.restart("n1");
     assertInstanceOf(LogHealth.Repaired.class, cluster.log("n1").status().health());
     cluster.await("the entries are applied", () -> cluster.machine("n1").size() == 1);
+  }
+
+  @Test
+  void aFlippedBitIsDetectedIfTheNewestConfigurationWasNotYetApplied() throws Exception {
+    cluster.start(1);
+    propose("n0", "one");
+    var list = cluster.directory("n0").configuration();
+    byte[] earlier = Files.readAllBytes(list);
+    cluster.change(new MemberChange.Add(cluster.join("n1")));
+    cluster.stop("n0");
+    Files.write(list, earlier);
+    flip(list, new String(earlier, StandardCharsets.ISO_8859_1).lastIndexOf("127.0.0.1"));
+    cluster.restart("n0");
+    assertInstanceOf(LogHealth.Repaired.class, cluster.log("n0").status().health());
   }
 
   @Test
