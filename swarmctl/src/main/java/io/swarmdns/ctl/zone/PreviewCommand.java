@@ -118,6 +118,8 @@ abstract class PreviewCommand extends SwarmCommand {
       }
       if (settings.isPresent()) {
         settings.get().preview(plans);
+      } else if (plans.stream().anyMatch(each -> each.plan().summary().getZoneIsNew())) {
+        requireReadable(selection);
       }
       return finish(session);
     }
@@ -132,12 +134,11 @@ abstract class PreviewCommand extends SwarmCommand {
     }
     // A skipped file could declare a zone private, or declare an object that pruning would delete.
     boolean needsAllSettings = prunes() || !selection.settings().isEmpty();
+    if (needsAllSettings) {
+      requireReadable(selection);
+    }
     for (var file : selection.skipped()) {
-      if (needsAllSettings && SettingsFiles.isUnreadable(file.path())) {
-        throw CommandFailure.refused(
-            file.path()
-                + " may contain settings, but cannot be read; check its permissions or link target");
-      }
+
       SettingsFiles.missingVersion(file.path())
           .ifPresent(advice -> {
             if (needsAllSettings) {
@@ -146,6 +147,16 @@ abstract class PreviewCommand extends SwarmCommand {
             }
             session.terminal().err().println("swarmctl: " + Printable.of(advice));
           });
+    }
+  }
+
+  private static void requireReadable(Selection selection) {
+    for (var file : selection.skipped()) {
+      if (SettingsFiles.isUnreadable(file.path())) {
+        throw CommandFailure.refused(
+            file.path()
+                + " may contain settings, but cannot be read; check its permissions or link target");
+      }
     }
   }
 

@@ -13,6 +13,7 @@ import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.AddRecipientRequest;
 import io.swarmdns.proto.AutoPrimaryChange;
+import io.swarmdns.proto.CatalogTemplate;
 import io.swarmdns.proto.Declarations;
 import io.swarmdns.proto.SecondarySetting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -80,7 +81,10 @@ record ClusterDeclarations(Draft draft, GroupHandlerRegistry groups) {
         "catalog_templates",
         Kind.CATALOG_TEMPLATE,
         Declarations::getCatalogTemplatesList,
-        template -> draft.declare(catalogs.template(draft.now(), template)));
+        template -> {
+          requireAddresses(template.getTemplate());
+          draft.declare(catalogs.template(draft.now(), template));
+        });
     draft.undeclared("catalog_templates", Kind.CATALOG_TEMPLATE).forEach(draft::remove);
     draft.eachChanged(
         "catalogs",
@@ -127,6 +131,14 @@ record ClusterDeclarations(Draft draft, GroupHandlerRegistry groups) {
       throw Arguments.invalid(
           "backup recipient %s has another public key; declare the new key under another name"
               .formatted(recipient.getName()));
+    }
+  }
+
+  private static void requireAddresses(CatalogTemplate template) {
+    if (template.getAddressesCount() == 0
+        && (!template.getKey().isEmpty() || template.hasTrust() || template.getZonemd())) {
+      throw Arguments.invalid(
+          "a template's key, tls and zonemd apply only to its own primary servers; add 'from'");
     }
   }
 }

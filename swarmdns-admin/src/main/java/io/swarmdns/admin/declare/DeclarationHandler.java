@@ -89,15 +89,16 @@ public record DeclarationHandler(
     var reply = draft.reply;
     var clusterState = clusterState(draft.before);
     reply.setState(clusterState + planState(draft));
+    if (reply.getErrorsCount() > 0) {
+      return reply.build();
+    }
     if (!request.getExpectedState().isEmpty()
         && !List.of(reply.getState(), clusterState).contains(request.getExpectedState())) {
       throw GrpcError.of(
           Status.ABORTED,
           "the cluster's settings have changed since the preview; repeat the command and review the new preview");
     }
-    if (reply.getErrorsCount() > 0) {
-      return reply.build();
-    }
+
     var execution = new DraftExecution(draft);
     if (request.getDryRun()) {
       return reply.build();

@@ -4,6 +4,7 @@ import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.declare.Draft.Phase;
+import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
 import io.swarmdns.proto.Grant;
@@ -76,7 +77,33 @@ final class DraftExecution {
           .filter(grant -> draft.isDeclared(grant.getKey()))
           .forEach(grant -> all.add(new SettingDifference(grant.getKey(), grant, grant)));
     }
+    if (all.stream().anyMatch(this::exposesGrants)) {
+      requireDeclaredGrants();
+    }
     return all;
+  }
+
+  /// A view that is added at the end takes its clients from the default view, so they gain no
+  /// public zone.
+  private boolean exposesGrants(SettingDifference change) {
+    if (change.kind() != Kind.VIEW) {
+      return change.isRemoval() && change.before().getGrant().getException();
+    }
+    return !change.isCreation()
+        || draft.before.views().stream()
+            .anyMatch(view -> view.getPosition() >= change.after().getView().getPosition());
+  }
+
+  /// An undeclared grant cannot be withheld, because a repeated run could not restore it.
+  private void requireDeclaredGrants() {
+    for (var grant : draft.now().all(Kind.GRANT)) {
+      if (!draft.isDeclared(grant.getKey()) && fallsThrough(grant.getGrant())) {
+        throw Arguments.failedPrecondition(
+            ("grant %s could let requests for a new internal zone reach a public zone while the views or grants change;"
+                    + " declare that grant too, or create the zones in a separate run")
+                .formatted(grant.getKey().getName()));
+      }
+    }
   }
 
   /// Returns the state of a setting while the zones are being changed.

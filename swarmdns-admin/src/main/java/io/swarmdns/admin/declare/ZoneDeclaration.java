@@ -218,6 +218,9 @@ final class ZoneDeclaration {
     rejectIf(
         primaries.getSource().getPrivate(),
         "declare the privacy in the zone's own field 'private'");
+    rejectIf(
+        primaries.getCompareWith().isEmpty() && !primaries.getCompareKey().isEmpty(),
+        "compare-key requires compare-with");
     var source = new PrimaryServerHandler(draft.context).source(draft.now(), primaries.getSource());
     if (!exists) {
       follow();

@@ -150,8 +150,11 @@ public final class SteeringChange {
     }
   }
 
-  private static boolean isSameDefinition(SteeringSetting one, SteeringSetting other) {
-    return one.getPool().equals(other.getPool()) && one.getPolicy().equals(other.getPolicy());
+  /// A zone-scoped credential does not restrict a setting by repeating its definition.
+  private boolean isSameDefinition(SteeringSetting one, SteeringSetting other) {
+    return one.getPool().equals(other.getPool())
+        && one.getPolicy().equals(other.getPolicy())
+        && (one.getRestricted() == other.getRestricted() || !actor.scope().all());
   }
 
   private static void requirePublic(SettingKey key, Pool pool) {

@@ -364,6 +364,13 @@ public final class ChangesetParser {
           zone,
           "the text is the export of an overlay, whose inherited records a changeset would freeze; import it instead");
     }
+    if (!loaded.problems().comments().annotations().isEmpty()) {
+      version.release();
+      throw new ChangesetRefused(
+          Refused.Kind.INVALID,
+          zone,
+          "the text declares comments or disabled records, which a changeset would lose; import it instead");
+    }
     if (version.isSigned() && SourceRecord.anyIn(version)) {
       version.release();
       throw new ChangesetRefused(Refused.Kind.INVALID, zone, SourceRecord.SIGNED_EXTERNALLY);

@@ -147,6 +147,8 @@ final class SettingsFilesIT {
           secondaries: [{address: 127.0.0.78, zones: all}]       | only a grant accepts 'all'
           views: [{name: a, from: !10.0.0.0/8 any}]              | in quotes
           views: [{name: a, from: &x [*x]}]                      | nested more than 32
+          catalog-templates: [{name: a, key: never}]             | add 'from'
+          zones: [{name: b.test, primaries: {from: 127.0.0.78, compare-key: never}}] | requires compare-with
           views: [{name: a, name: b}]                            | occurs twice
           views: [{name: a}, {name: a}]                          | more than once
           "\tviews: []"                                          | tabs
@@ -224,9 +226,53 @@ final class SettingsFilesIT {
     Files.delete(home.resolve("b.yaml"));
     Files.createSymbolicLink(home.resolve("b.yaml"), home.resolve("absent"));
     assertHas(ctl(3, "apply ~ --yes"), "b.yaml may contain settings, but cannot be read");
+    Files.delete(home.resolve("a.yaml"));
+    assertHas(ctl(3, "apply ~ --yes"), "b.yaml may contain settings");
     Files.delete(home.resolve("b.yaml"));
     write("b.yaml", VERSION + privacy);
     assertHas(ctl(3, "apply ~ --yes --strict"), "zone lab.hidden.test.:  [WIDENS ACCESS]");
+  }
+
+  @Test
+  void clientsAreNotMovedPastAnUndeclaredGrant() throws Exception {
+    write(
+        "a.yaml",
+        VERSION
+            + "views: [{name: old, from: 10.8.0.0/16}]\ngrants: [{allow: update, zones: moved.test, from: 10.8.0.0/16}]");
+    write("moved.test.zone", APEX);
+    write("moved.test..old.zone", APEX);
+    ctl(0, "apply ~ --yes");
+    write(
+        "a.yaml",
+        VERSION + "views: [{name: new, from: 10.8.0.0/16}, {name: old, from: 10.8.0.0/16}]");
+    write("moved.test..new.zone", APEX);
+    assertHas(ctl(3, "apply ~ --yes"), "declare that grant too");
+    ctl(0, "zone delete moved.test..old --yes");
+  }
+
+  @Test
+  void anUnchangedPoolCanBeRestricted() throws Exception {
+    var pool = VERSION + "pools: [{name: own, zone: pool.test, targets: [{address: 192.0.2.1}]%s}]";
+    write("pool.test.zone", APEX);
+    write("a.yaml", pool.formatted(""));
+    ctl(0, "apply ~ --yes");
+    write("a.yaml", pool.formatted(", restricted: true"));
+    assertHas(ctl(0, "apply ~ --yes"), "+ restricted: true");
+    ctl(0, "diff ~ --no-prune");
+  }
+
+  @Test
+  void aFileAboveALimitIsRefused() throws Exception {
+    write("a.yaml", VERSION + "# padding\n".repeat(900_000));
+    assertHas(ctl(3, "diff ~"), "8 MiB");
+    write("a.yaml", VERSION + "x-many: [" + "a,\n".repeat(400_000) + "]");
+    assertHas(ctl(3, "diff ~"), "400,000");
+    var nested = new StringBuilder(VERSION + "x-0: &a0 [any]\n");
+    for (int i = 1; i < 9; i++) {
+      nested.append("x-%d: &a%d [%s]\n".formatted(i, i, "*a%d , ".formatted(i - 1).repeat(10)));
+    }
+    write("a.yaml", nested + "views: [{name: a, from: *a8}]");
+    assertHas(ctl(3, "diff ~"), "aliases");
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.settings.SettingsPlan;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.ApplySettingsReply;
 import io.swarmdns.proto.ApplySettingsRequest;
 import io.swarmdns.proto.Declarations;
@@ -99,7 +100,7 @@ final class MigrationExecutor {
           error.getMessage());
       invalid.add(item);
     }
-    if (invalid.isEmpty() || !invalid.stream().allMatch(MigrationExecutor::canBeSkipped)) {
+    if (invalid.isEmpty() || !invalid.stream().allMatch(item -> canBeSkipped(item, settings))) {
       return invalid.isEmpty();
     }
     var rest = Declarations.newBuilder();
@@ -113,13 +114,23 @@ final class MigrationExecutor {
     return apply(rest.build());
   }
 
-  private static boolean canBeSkipped(Object item) {
+  private static boolean canBeSkipped(Object item, Declarations all) {
     return switch (item) {
       case DeclaredKey _, SecondarySetting _ -> true;
-      case DeclaredZone zone -> zone.hasPrimaries();
+      case DeclaredZone zone -> zone.hasPrimaries() && !mayFallThrough(zone, all);
       case Grant grant -> !grant.getException();
       default -> false;
     };
+  }
+
+  /// Whether an UPDATE or a transfer request could reach a public zone if this zone is missing.
+  private static boolean mayFallThrough(DeclaredZone zone, Declarations all) {
+    boolean isInView = !ZoneOrigins.view(zone.getName()).isEmpty();
+    return (isInView || zone.getPrivate())
+        && all.getGrantsList().stream()
+            .flatMap(grant -> grant.getVerbsList().stream())
+            .anyMatch(
+                verb -> verb == Grant.Verb.UPDATE || (isInView && verb == Grant.Verb.TRANSFER));
   }
 
   /// Waits until the first transfer attempt of each zone has finished, or until `--timeout`
