@@ -692,6 +692,30 @@ metrics:
   # [IP address with optional :port, default port 9153] SWARMDNS_METRICS_ADDRESS
   #address: "127.0.0.1:9153"
 
+# Query statistics for each zone, and the usage of each RRset; see docs/statistics.md.
+statistics:
+  # Whether this node records statistics. A change takes effect after a restart.
+  # [true or false] SWARMDNS_STATISTICS_ENABLED
+  #enabled: true
+
+  # Memory for the traffic history, up to a quarter of the Java heap. At the limit, quiet zones
+  # lose resolution.
+  # [size in bytes, KiB, MiB or GiB, from 256KiB to 1024MiB] SWARMDNS_STATISTICS_MEMORY_MAX
+  #memory-max: 16MiB
+
+  # Disk space for the traffic history, including a second copy while it is saved.
+  # [size in bytes, KiB, MiB or GiB, from 512KiB to 1024MiB] SWARMDNS_STATISTICS_DISK_MAX
+  #disk-max: 256MiB
+
+  # Networks whose queries are not recorded, such as monitoring systems. Use the same list on
+  # all nodes.
+  # [list of: network such as 192.0.2.0/24 or 2001:db8::/32] SWARMDNS_STATISTICS_EXCLUDE_CLIENTS
+  #exclude-clients: []
+
+  # Public zones that get their own Prometheus counters.
+  # [list of: domain name] SWARMDNS_STATISTICS_METRIC_ZONES
+  #metric-zones: []
+
 # Logs one line per query, to troubleshoot particular clients or zones.
 query-log:
   # Whether queries are logged.

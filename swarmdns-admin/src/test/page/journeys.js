@@ -6,6 +6,7 @@ import "./start-journeys.js";
 import "./zone-journeys.js";
 import "./steering-journeys.js";
 import "./view-journeys.js";
+import "./traffic-journeys.js";
 import "./site-journeys.js";
 
 import assert from "node:assert/strict";

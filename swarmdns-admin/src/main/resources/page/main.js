@@ -16,9 +16,12 @@ const steering = async (context) => (await import("./steering.js")).steering(con
 
 const views = async () => (await import("./views.js")).views();
 
-const VIEWS = new Map(Object.entries({ zones, zone, views, steering, swarm, keys, backups }));
+const traffic = async (context) => (await import("./traffic.js")).traffic(context);
+
+const VIEWS = new Map(Object.entries({ zones, zone, traffic, views, steering, swarm, keys, backups }));
 const TABS = {
   zones: "Zones",
+  traffic: "Traffic",
   views: "Views",
   steering: "Steering",
   swarm: "Cluster",

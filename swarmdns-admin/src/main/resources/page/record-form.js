@@ -71,7 +71,7 @@ export class RecordForm {
       event.preventDefault();
       if (!event.ctrlKey && !event.metaKey) this.submit();
     };
-    this.row = h("tr.editing", { onkeydown }, h("td", { colspan: 5 }, this.#form));
+    this.row = h("tr.editing", { onkeydown }, h("td", { colspan: 6 }, this.#form));
   }
 
   focus() {

@@ -1,12 +1,13 @@
 // Selects the records to show: filters, sort order and paging. The node applies them to the whole zone.
 
 import { convert, get, query, zonePath } from "./api.js";
-import { button, h, patiently, put, update } from "./dom.js";
+import { button, h, news, patiently, put, update } from "./dom.js";
 import { TYPES } from "./record-types.js";
-import { count, number } from "./words.js";
+import { count, number, sentence, when } from "./words.js";
 
 const PAGE_RRSETS = 500;
-const COLUMNS = { name: "Name", type: "Type", ttl: "TTL", data: "Data" };
+const COLUMNS = { name: "Name", type: "Type", ttl: "TTL", data: "Data", usage: "Usage" };
+const UNUSED_DAYS = [1, 7, 30, 90, 365];
 export const DNSSEC_TYPES = ["CDNSKEY", "CDS", "DNSKEY", "NSEC", "NSEC3", "NSEC3PARAM", "RRSIG"];
 
 const sum = (numbers) => numbers.reduce((total, each) => total + each, 0);
@@ -23,6 +24,8 @@ export class RecordList {
   #next;
   #filter;
   #type;
+  #unused;
+  coverage = h("div");
   head = h("tr");
   pager = h("div.pager");
 
@@ -40,10 +43,16 @@ export class RecordList {
       oninput: patiently(restart),
     });
     this.#type = h("select.field", { "aria-label": "Filter by type", onchange: () => afterEditor(restart) });
-    this.tools = [this.#filter, this.#type];
+    this.#unused = h(
+      "select.field.unused",
+      { "aria-label": "Filter by usage", onchange: () => afterEditor(restart) },
+      h("option", { value: "" }, "Used or not"),
+      UNUSED_DAYS.map((days) => h("option", { value: `${days}d` }, `Unused for ${count(days, "day")}`)),
+    );
+    this.tools = [this.#filter, this.#type, this.#unused];
     const cells = Object.entries(COLUMNS).map(([column, label]) =>
       h(
-        column === "ttl" ? "th.num" : "th",
+        ["ttl", "usage"].includes(column) ? "th.num" : "th",
         { "data-column": column },
         button(label, () => afterEditor(() => this.#sortBy(column)), "sort"),
       ),
@@ -63,17 +72,21 @@ export class RecordList {
 
   async load() {
     const selection = { type: this.#type.value, sort: this.#sort, after: this.#cursors.at(-1), limit: PAGE_RRSETS };
-    const read = (contains) => get(`${zonePath(this.#origin)}/records${query({ contains, ...selection })}`);
+    const path = (contains) =>
+      `${zonePath(this.#origin)}/records${query({ contains, unused: this.#unused.value, ...selection })}`;
+    // The records must load even if the statistics are disabled.
+    const read = (contains) => get(`${path(contains)}&usage`).catch(() => get(path(contains)));
     const text = this.#filter.value.trim();
-    const page = { ...(await read(text)), text };
+    const isFiltered = Boolean(text || this.#unused.value);
+    const page = { ...(await read(text)), isFiltered };
     if (page.rrsets.length > 0 || /^[ -~]*$/.test(text)) return page;
     // No comment contains the Unicode text, so search for it as an IDNA name.
-    return { ...(await read((await convert({ search: text })).search)), text };
+    return { ...(await read((await convert({ search: text })).search)), isFiltered };
   }
 
   /** Describes the size of the zone, or of the filtered part. The node does not count the records of a large zone. */
-  static size({ zone, counts, text }) {
-    if (counts) return count(total(counts), text ? "matching record" : "record");
+  static size({ zone, counts, isFiltered }) {
+    if (counts) return count(total(counts), isFiltered ? "matching record" : "record");
     return `${count(zone.records, "record")}${zone.is_signed ? " including DNSSEC" : ""}`;
   }
 
@@ -83,7 +96,19 @@ export class RecordList {
       cell.ariaSort = this.#sort.endsWith(cell.dataset.column) ? direction : null;
     }
     this.#showTypes(page);
+    this.#showCoverage(page);
     this.#showPager(page);
+  }
+
+  #showCoverage({ coverage }) {
+    const isRelevant = coverage && (this.#unused.value || this.#sort.endsWith("usage"));
+    update(
+      this.coverage,
+      isRelevant && [
+        h("p.help", `The observation of queries started ${when(coverage.since_millis)}.`),
+        news(coverage.warnings.map(sentence)),
+      ],
+    );
   }
 
   #showTypes({ counts }) {

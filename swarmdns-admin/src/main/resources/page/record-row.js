@@ -2,7 +2,7 @@
 
 import { button, domainName, h, put } from "./dom.js";
 import { DNSSEC_TYPES } from "./record-list.js";
-import { relative, ttl, unicodeName } from "./words.js";
+import { rate, relative, ttl, unicodeName, when } from "./words.js";
 
 const FOLDED_CHARACTERS = 100;
 
@@ -47,6 +47,20 @@ function served({ type, disabled, rrset }) {
   if (rrset.served.length === 0) return h("div.hint", "No addresses are served yet.");
   const label = ["LUA", "STEER"].includes(type) ? "Default answer" : "Current addresses";
   return h("div.comment", `${label}: ${rrset.served.join(", ")} `, h("span.tag", "managed by the cluster"));
+}
+
+function usageOf({ usage }) {
+  if (!usage) return false;
+  if (usage.last_query_millis > 0) {
+    const last = when(Math.min(usage.last_query_millis, Date.now()));
+    return h(
+      "span",
+      { title: `Last query ${last}` },
+      usage.queries_per_minute >= 1 ? `${rate(usage.queries_per_minute)}/min` : last,
+    );
+  }
+  if (usage.required) return "required";
+  return ["not seen", usage.added_millis > 0 && h("div", `added ${when(usage.added_millis)}`)];
 }
 
 /** @param actions the callbacks `edit` and `set`; undefined if the zone is read-only */
@@ -95,6 +109,7 @@ export function recordRow(row, origin, hints, actions) {
       now?.warnings?.map((text) => h("div.hint", text)),
       hints,
     ),
+    h("td.num.soft.usage", was && !was.disabled && usageOf(was.rrset)),
     h(
       "td.actions",
       actions && [

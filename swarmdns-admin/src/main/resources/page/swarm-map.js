@@ -1,4 +1,4 @@
-// The cluster map and the query rate chart. The data in the map is also available in tables.
+// The cluster map. The data in the map is also available in tables.
 
 import { svg, update } from "./dom.js";
 import { number } from "./words.js";
@@ -74,26 +74,5 @@ export function drawMap(map, nodes, trails) {
         svg(`text.small.${state}`, { x, y: y < height / 2 - 40 ? y - 42 : y + 54 }, state ? doing : role),
       ];
     }),
-  );
-}
-
-/** @param rates samples of the queries per second, each with its time */
-export function chart(rates) {
-  if (rates.length < 2) return false;
-  const [first, last] = [rates[0], rates.at(-1)];
-  const most = Math.max(...rates.map(({ rate }) => rate));
-  const points = rates
-    .map(
-      ({ time, rate }) =>
-        `${(WIDTH * (time - first.time)) / (last.time - first.time)},${80 - (75 * rate) / (most || 1)}`,
-    )
-    .join(" ");
-  const label = `Queries per second since ${new Date(first.time).toLocaleTimeString("en-GB")} (peak: ${number(most)})`;
-  return svg(
-    "svg.hour",
-    { viewBox: `0 0 ${WIDTH} 106`, role: "img", "aria-label": label },
-    svg("polygon.area", { points: `0,80 ${points} ${WIDTH},80` }),
-    svg("polyline.line", { points }),
-    svg("text", { y: 100 }, label),
   );
 }

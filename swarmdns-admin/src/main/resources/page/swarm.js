@@ -3,12 +3,11 @@
 import { events, get } from "./api.js";
 import { obstacle } from "./banner.js";
 import { button, copyable, dialog, dot, h, heading, news, panel, table, update } from "./dom.js";
-import { chart, drawMap, emptyMap } from "./swarm-map.js";
+import { drawMap, emptyMap } from "./swarm-map.js";
 import { count, number, sentence, when } from "./words.js";
 
-/** The last two status reports of each node, and the query rates of the last hour. Collected in every view. */
+/** The last two status reports of each node. Collected in every view. */
 let heard = new Map();
-const rates = [];
 
 events.addEventListener("swarm", ({ detail: { status, others } }) => {
   heard = new Map(
@@ -17,9 +16,6 @@ events.addEventListener("swarm", ({ detail: { status, others } }) => {
       return [now.asked_node, known?.now.time_millis === now.time_millis ? known : { now, before: known?.now }];
     }),
   );
-  const known = [...heard.keys()].map(rateOf).filter((rate) => rate !== undefined);
-  if (known.length > 0) rates.push({ time: Date.now(), rate: known.reduce((a, b) => a + b) });
-  if (rates.length > 3600) rates.shift();
 });
 
 function rateOf(name) {
@@ -138,18 +134,20 @@ const routeTable = (trails) =>
   );
 
 export async function swarm({ signal }) {
-  const [title, facts, map, load] = [heading(), h("div.facts"), emptyMap(), h("div")];
+  const [title, facts, map] = [heading(), h("div.facts"), emptyMap()];
   const [list, alerts, routes, others] = [h("div"), h("div.panel"), h("div.panel"), h("div.panel")];
   const nodePanel = h("section.panel", h("div.title", h("h2", "Nodes"), button("Add a node", addNode)), list);
-  const body = h("div", nodePanel, alerts, h("div.swarm", panel("Map", map, load), h("div", routes, others)));
+  const body = h("div", nodePanel, alerts, h("div.swarm", panel("Map", map), h("div", routes, others)));
   title.setAttribute("aria-live", "polite");
   let status = await get("swarm");
   const draw = () => {
     const [nodes, trails] = [nodesOf(status), trailsNow()];
+    const rates = [...heard.keys()].map(rateOf).filter((rate) => rate !== undefined);
+    const total = Math.round(rates.reduce((sum, rate) => sum + rate, 0));
     update(title, verdict(status));
     update(
       facts,
-      rates.length > 0 && h("span", `${count(Math.round(rates.at(-1).rate), "query", "queries")} per second`),
+      rates.length > 0 && h("span", `${count(total, "query", "queries")} per second`),
       h("span", count(status.zones, "zone")),
       h("span", `as ${obstacle.isUnknown ? "last " : ""}seen by ${status.asked_node}`),
     );
@@ -157,7 +155,7 @@ export async function swarm({ signal }) {
     update(list, nodeTable(nodes));
     update(alerts, problems(status));
     drawMap(map, nodes, trails);
-    update(load, chart(rates));
+
     update(routes, panel("Query routing between nodes", trails.length > 0 ? routeTable(trails) : h("p.soft", "None.")));
   };
   const ask = () =>

@@ -9,6 +9,9 @@ const UNITS = [
 
 export const number = (value) => Math.round(Number(value)).toLocaleString("en");
 
+export const rate = (value) =>
+  value > 0 && value < 0.1 ? "<0.1" : value.toLocaleString("en", { maximumFractionDigits: value < 10 ? 1 : 0 });
+
 export const count = (value, one, many = `${one}s`) => `${number(value)} ${Number(value) === 1 ? one : many}`;
 
 export const bare = (name) => name.replace(/(.)\.$/, "$1");

@@ -1,6 +1,6 @@
 // The view of one zone: its records, the user's uncommitted changes, and the side panels.
 
-import { events, mayEdit, request, zonePath } from "./api.js";
+import { events, mayEdit, query, request, zonePath } from "./api.js";
 import { button, dialog, h, heading, news, put, update, zoneName } from "./dom.js";
 import { RecordList } from "./record-list.js";
 import { Records } from "./records.js";
@@ -112,6 +112,7 @@ class ZoneView {
         importText(this.#origin, values, this.#committed),
       );
     return [
+      button("Traffic", () => location.assign(`#/traffic${query({ zone: this.#origin })}`)),
       isEditable && button("Import", importFile),
       !zone.awaited && button("Export", () => download(this.#origin)),
       isEditable && button("Add record", () => this.#records.add(), "main"),
@@ -128,7 +129,14 @@ class ZoneView {
       this.#trouble,
       h(
         "div.two",
-        h("div", h("div.tools", this.#list.tools, this.#bulk, jump), table, this.#list.pager, this.#records.bar),
+        h(
+          "div",
+          h("div.tools", this.#list.tools, this.#bulk, jump),
+          this.#list.coverage,
+          table,
+          this.#list.pager,
+          this.#records.bar,
+        ),
         side,
       ),
     ];

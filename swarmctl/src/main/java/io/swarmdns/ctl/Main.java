@@ -19,6 +19,8 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.record.RecordCommand;
 import io.swarmdns.ctl.secondary.SecondaryCommand;
+import io.swarmdns.ctl.stats.StatsCommand;
+import io.swarmdns.ctl.stats.TailCommand;
 import io.swarmdns.ctl.steer.ExplainCommand;
 import io.swarmdns.ctl.steer.PoolCommand;
 import io.swarmdns.ctl.steer.SteeringCommand;
@@ -121,6 +123,8 @@ public final class Main extends CommandGroup implements RootCommand {
         GrantCommands.Revoke.class,
         GrantCommands.May.class,
         AuditCommand.class,
+        StatsCommand.class,
+        TailCommand.class,
         StatusCommands.Status.class,
         StatusCommands.Watch.class,
         CompletionCommand.class,

@@ -57,6 +57,9 @@ import io.swarmdns.cluster.backup.BackupSigners;
 import io.swarmdns.cluster.backup.ReachableVaults;
 import io.swarmdns.cluster.health.NodeDrains;
 import io.swarmdns.cluster.health.PoolReport;
+import io.swarmdns.cluster.stats.NodeStatistics;
+import io.swarmdns.cluster.stats.StatisticsFile;
+import io.swarmdns.cluster.stats.StatisticsOptions;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.gossip.identity.ClockSkew;
@@ -306,7 +309,12 @@ public final class TestNode implements AutoCloseable {
                         ? Optional.of(BackupSigners.of(authority).keys())
                         : Optional.empty(),
                 () -> 0,
-                Optional.empty()),
+                Optional.empty(),
+                new NodeStatistics(
+                    served,
+                    new StatisticsFile(directory.resolve("statistics"), () -> 0),
+                    new StatisticsOptions(1 << 20, List.of(), Set.of()),
+                    clock)),
             new ZoneTextLoader(hasher, clock),
             directory,
             () -> new ReachableVaults(vault, () -> Map.of(name, vault), (_, _) -> true),

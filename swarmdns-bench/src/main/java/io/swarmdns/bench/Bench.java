@@ -31,6 +31,7 @@ import io.swarmdns.bench.membership.SteadySoak;
 import io.swarmdns.bench.membership.UpgradeSoak;
 import io.swarmdns.bench.oncall.OnCallSoak;
 import io.swarmdns.bench.query.AnswerBench;
+import io.swarmdns.bench.query.DnstapBench;
 import io.swarmdns.bench.query.HostileBench;
 import io.swarmdns.bench.query.JmhBench;
 import io.swarmdns.bench.query.LoadBench;
@@ -38,6 +39,7 @@ import io.swarmdns.bench.query.ProfileCommand;
 import io.swarmdns.bench.query.SendQueriesCommand;
 import io.swarmdns.bench.query.ServeCommand;
 import io.swarmdns.bench.query.StagesBench;
+import io.swarmdns.bench.query.StatisticsSoak;
 import io.swarmdns.bench.query.StreamBench;
 import io.swarmdns.bench.query.WarmupBench;
 import io.swarmdns.bench.query.XdpBench;
@@ -91,6 +93,7 @@ import picocli.CommandLine.Spec;
     subcommands = {
       AnswerBench.class,
       XdpBench.class,
+      DnstapBench.class,
       ArchiveBench.class,
       StreamBench.class,
       TransferBench.class,
@@ -128,6 +131,7 @@ import picocli.CommandLine.Spec;
       DisasterRecoverySoak.class,
       SteadySoak.class,
       SteeringSoak.class,
+      StatisticsSoak.class,
       XdpSoak.class,
       IdleSoak.class,
       OnCallSoak.class,
@@ -294,8 +298,15 @@ public final class Bench implements Runnable {
   /// @param before a command prefix, such as `env` with variable assignments
   public BenchServerProcess startSecond(BenchZone zone, Path configuration, String... before)
       throws IOException, InterruptedException {
+    return startSecond(home().install(), zone, configuration, before);
+  }
+
+  /// Starts the second server from another installation.
+  public BenchServerProcess startSecond(
+      Path build, BenchZone zone, Path configuration, String... before)
+      throws IOException, InterruptedException {
     var command = new ArrayList<>(List.of(before));
-    command.addAll(BenchServer.OURS.command(home().install(), configuration));
+    command.addAll(BenchServer.OURS.command(build, configuration));
     return BenchServerProcess.start(
         BenchServer.OURS, zone, configuration, secondPort(), command, () -> {});
   }

@@ -1,10 +1,13 @@
 package io.swarmdns.bench;
 
 import io.swarmdns.bench.cluster.BenchCluster;
+import io.swarmdns.bench.cluster.BenchNode;
 import io.swarmdns.bench.cluster.BenchNodeConfig;
+import io.swarmdns.bench.cluster.ExternalCommand;
 import io.swarmdns.bench.cluster.NodeLauncher;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
@@ -57,5 +60,13 @@ public abstract class ClusterBenchCommand extends BenchCommand {
   public BenchCluster createCluster(Path directory, int count)
       throws IOException, InterruptedException {
     return BenchCluster.create(program(), homes(directory, count));
+  }
+
+  public void swarmctl(BenchNode node, String... arguments)
+      throws IOException, InterruptedException {
+    var command = new ArrayList<>(List.of("env", "SWARMCTL_SOCKET=" + node.home().adminSocket()));
+    command.add(bench.home().install().resolve("bin/swarmctl").toString());
+    command.addAll(List.of(arguments));
+    ExternalCommand.run(command.toArray(String[]::new));
   }
 }

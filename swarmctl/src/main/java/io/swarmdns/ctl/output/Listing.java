@@ -1,6 +1,7 @@
 package io.swarmdns.ctl.output;
 
 import java.io.PrintWriter;
+import java.util.function.Consumer;
 
 /// Prints a list of items in constant memory. The output is either a table or a JSON object with
 /// one array, in which each element is on its own line. Nothing is written before the first call of
@@ -24,6 +25,11 @@ public abstract sealed class Listing<T> {
   /// method. The JSON document then stays unterminated, so a parser cannot mistake the partial list
   /// for a complete one.
   public abstract void end();
+
+  /// Like [#end], but JSON output gets a further object after the array.
+  public void endWith(String objectKey, Consumer<JsonOutput> fields) {
+    end();
+  }
 
   private static final class TextListing<T> extends Listing<T> {
     private final Terminal terminal;
@@ -62,6 +68,15 @@ public abstract sealed class Listing<T> {
       this.out = out;
       this.columns = columns;
       this.key = key;
+    }
+
+    @Override
+    public void endWith(String objectKey, Consumer<JsonOutput> fields) {
+      out.print((first ? prefix() : "\n") + "],\"" + objectKey + "\":");
+      var json = new JsonOutput(out).object();
+      fields.accept(json);
+      json.endObject().flush();
+      out.print("}\n");
     }
 
     private String prefix() {

@@ -13,6 +13,7 @@ import io.swarmdns.ctl.edit.ExportedRecord;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Printable;
+import io.swarmdns.ctl.stats.UsageOptions;
 import io.swarmdns.ctl.typed.ShellWords;
 import io.swarmdns.ctl.typed.TtlConverter;
 import io.swarmdns.proto.ExportRequest;
@@ -73,10 +74,15 @@ public final class RecordCommand extends CommandGroup {
         "Examples:",
         "  swarmctl record list example.org",
         "  swarmctl record list example.org www",
+        "  swarmctl record list example.org --unused 90d",
         "  swarmctl record list example.org 192.0.2.1",
         "  swarmctl record list example.org @ MX -o json | jq -r '.records[].data'"
       })
-  void list(@Mixin RecordFilter filter) throws InterruptedException {
+  void list(@Mixin RecordFilter filter, @Mixin UsageOptions usage) throws InterruptedException {
+    if (usage.isGiven()) {
+      usage.list(session, filter);
+      return;
+    }
     String value = filter.value();
     var request =
         ExportRequest.newBuilder()

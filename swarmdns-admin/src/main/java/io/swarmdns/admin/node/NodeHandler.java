@@ -197,6 +197,11 @@ public record NodeHandler(
         && hasZoneKeys(now)) {
       revocation.getRevocationBuilder().setHadZoneKeys(true);
     }
+    revocation
+        .getRevocationBuilder()
+        .setAnsweredQueries(
+            seen.getNode().getRole() != Role.WITNESS
+                && now.featureLevel() >= FeatureLevel.ONE_LIFE_CYCLE);
     return change.addSet(revocation);
   }
 

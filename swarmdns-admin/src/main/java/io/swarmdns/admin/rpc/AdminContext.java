@@ -17,6 +17,7 @@ import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.xfrin.ZoneComparer;
 import io.swarmdns.cluster.backup.ReachableVaults;
+import io.swarmdns.cluster.stats.StatisticsPeers;
 import io.swarmdns.gossip.identity.ClockSkew;
 import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.identity.Identity;
@@ -147,6 +148,10 @@ public record AdminContext(
 
   public RemoteGroupClient remoteGroups() {
     return new RemoteGroupClient(holderChannels, this::clusterSettings);
+  }
+
+  public StatisticsPeers statistics() {
+    return new StatisticsPeers(node, nodeInfo.statistics(), holderChannels.apply(0));
   }
 
   /// See [SettingsWriter#requireLevel].

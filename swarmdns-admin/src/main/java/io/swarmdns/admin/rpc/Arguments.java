@@ -47,7 +47,7 @@ public final class Arguments {
     return GrpcError.of(Status.RESOURCE_EXHAUSTED, reason);
   }
 
-  static StatusRuntimeException denied(String reason) {
+  public static StatusRuntimeException denied(String reason) {
     return GrpcError.of(Status.PERMISSION_DENIED, reason);
   }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.swarmdns.authority.submit.ZoneLocator;
+import io.swarmdns.proto.ChangeMark;
 import io.swarmdns.proto.CheckSpec;
 import io.swarmdns.proto.FieldAnnotations;
 import io.swarmdns.proto.HistoryEntry;
@@ -30,6 +31,7 @@ record HiddenZoneFilter(ZoneVisibility visibility) {
   /// The messages that carry the content of one zone, which may refer to names in any other zone.
   private static final Set<Descriptor> CONTENT =
       Set.of(
+          ChangeMark.getDescriptor(),
           CheckSpec.getDescriptor(),
           HistoryEntry.getDescriptor(),
           NotedRRset.getDescriptor(),

@@ -1,5 +1,6 @@
 package io.swarmdns.admin.rpc;
 
+import io.swarmdns.cluster.stats.NodeStatistics;
 import io.swarmdns.gossip.identity.BootstrapPlan;
 import io.swarmdns.proto.SignerKeys;
 import java.util.Optional;
@@ -18,4 +19,5 @@ public record LocalNodeInfo(
     LongSupplier queries,
     Supplier<Optional<SignerKeys>> backupSigner,
     LongSupplier diskReserveBytes,
-    Optional<BootstrapPlan> bootstrap) {}
+    Optional<BootstrapPlan> bootstrap,
+    NodeStatistics statistics) {}

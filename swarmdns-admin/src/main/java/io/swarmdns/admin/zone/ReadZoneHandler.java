@@ -3,8 +3,10 @@ package io.swarmdns.admin.zone;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.stats.UsageLookup;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.gossip.channel.GrpcError;
@@ -17,9 +19,11 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RecordTypes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Streams the RRsets of one zone version at the rate at which the client reads. Each instance
 /// handles a single call.
@@ -34,6 +38,8 @@ public final class ReadZoneHandler implements AnnotatedRRsets.Visitor {
   private final ZonePiece.Builder piece = ZonePiece.newBuilder();
   private int bytes;
   private long remaining;
+  private final List<NotedRRset> matches = new ArrayList<>();
+  private @Nullable UsageLookup usage;
 
   public ReadZoneHandler(ReadZoneRequest request, ResponseStream<ZonePiece> responses) {
     this.request = request;
@@ -43,7 +49,8 @@ public final class ReadZoneHandler implements AnnotatedRRsets.Visitor {
     remaining = request.hasLimit() ? Integer.toUnsignedLong(request.getLimit()) : Long.MAX_VALUE;
   }
 
-  public void run(AdminContext context, GroupHandlerRegistry groups) throws InterruptedException {
+  public void run(Actor actor, AdminContext context, GroupHandlerRegistry groups)
+      throws InterruptedException {
     var handlers = groups.current();
     var id = Arguments.zone(request.getOrigin());
     var group = handlers.group();
@@ -56,7 +63,11 @@ public final class ReadZoneHandler implements AnnotatedRRsets.Visitor {
         piece.setZone(pending.orElseThrow(() -> notFoundOrMoved(context.locator(), id, group)));
       } else {
         piece.setZone(handlers.zones().info(zone.get(), false));
+        if (request.getUsage() || !request.getUnused().isEmpty()) {
+          usage = new UsageLookup(context, actor, zone.get(), request.getUnused());
+        }
         send(zone.get(), group);
+        addMatches();
       }
     }
     responses.complete(piece.build());
@@ -88,9 +99,11 @@ public final class ReadZoneHandler implements AnnotatedRRsets.Visitor {
   @Override
   public boolean visit(NotedRRset rrset) throws InterruptedException {
     if (remaining > 0 && (type.isEmpty() || type.equals(rrset.getType())) && contains(rrset)) {
-      remaining--;
-      piece.addRrsets(rrset);
+      matches.add(rrset);
       bytes += rrset.getSerializedSize();
+    }
+    if (bytes >= CHUNK_BYTES || (matches.size() >= remaining && request.getUnused().isEmpty())) {
+      addMatches();
     }
     if (bytes >= CHUNK_BYTES) {
       responses.sendBlocking(piece.build());
@@ -98,6 +111,18 @@ public final class ReadZoneHandler implements AnnotatedRRsets.Visitor {
       bytes = 0;
     }
     return remaining > 0 && !Context.current().isCancelled();
+  }
+
+  /// Moves the matches into the piece. Their usage takes one call to each node.
+  private void addMatches() throws InterruptedException {
+    var selected =
+        (usage == null ? matches : usage.select(matches)).stream().limit(remaining).toList();
+    piece.addAllRrsets(selected);
+    remaining -= selected.size();
+    matches.clear();
+    if (usage != null) {
+      piece.setCoverage(usage.coverage());
+    }
   }
 
   private boolean contains(NotedRRset rrset) {

@@ -1,6 +1,7 @@
 package io.swarmdns.admin.model;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -50,6 +51,7 @@ final class ModelChecks {
   private final Map<String, IxfrConsumer> consumers = new HashMap<>();
   private final Map<String, VersionStamp> checked = new HashMap<>();
   private final Set<List<?>> verified = new HashSet<>();
+  private final Map<String, Set<RRsetKey>> answered = new HashMap<>();
   private Optional<VersionStamp> viewStamp = Optional.empty();
   private IxfrConsumer viewSecondary = new IxfrConsumer(Model.IN_VIEW);
 
@@ -76,6 +78,7 @@ final class ModelChecks {
       if (zone != null) {
         try (var held = cluster.lease(id)) {
           checkContent(model, id, held.get());
+          checkUsage(id);
           checkTransfers(model, id, held.get());
           zone.versions.put(held.get().serial(), zone.copy());
         }
@@ -186,13 +189,30 @@ final class ModelChecks {
     }
   }
 
+  /// Runs before this step's queries, so the usage must have survived the operation.
+  private void checkUsage(String id) {
+    for (var rrset : read(ReadZoneRequest.newBuilder().setOrigin(id).setUnused("400d").build())) {
+      boolean derivesIpv4 =
+          rrset.getServedList().stream().anyMatch(data -> data.matches("[0-9.]+"));
+      var key =
+          key(rrset.getOwner(), derivesIpv4 && rrset.getRecordsCount() > 0 ? "A" : rrset.getType());
+      assertFalse(
+          answered.getOrDefault(id, Set.of()).contains(key),
+          key + " in " + id + " has answered, but is reported as unused");
+    }
+  }
+
   private List<NotedRRset> read(String id) {
+    return read(ReadZoneRequest.newBuilder().setOrigin(id).build());
+  }
+
+  private List<NotedRRset> read(ReadZoneRequest request) {
     var rrsets = new ArrayList<NotedRRset>();
     cluster
         .holder()
         .node
         .admin()
-        .readZone(ReadZoneRequest.newBuilder().setOrigin(id).build())
+        .readZone(request)
         .forEachRemaining(piece -> rrsets.addAll(piece.getRrsetsList()));
     return rrsets;
   }
@@ -338,6 +358,7 @@ final class ModelChecks {
           .answer(id.get(), key, client)
           .ifPresent(expected -> assertEquals(expected, actual, question));
       for (var rrset : rrsets) {
+        answered.computeIfAbsent(id.get(), _ -> new HashSet<>()).add(key);
         assertEquals(
             model.isSigned(id.get()), !rrset.sigs().isEmpty(), "the signature of " + question);
         if (model.isSigned(id.get())

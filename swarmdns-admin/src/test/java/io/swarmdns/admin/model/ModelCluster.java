@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,6 +48,7 @@ final class ModelCluster implements AutoCloseable {
   private final SizeThresholds thresholds;
   private final AtomicLong clockMillis = new AtomicLong();
   private final Map<String, ModelNode> nodes = new TreeMap<>();
+  private final Map<String, Path> statisticsFiles = new HashMap<>();
   private TestCluster shared;
   private final boolean ownsPrimary;
   private long primarySerial;
@@ -125,7 +127,12 @@ final class ModelCluster implements AutoCloseable {
 
   void restart(String name) throws Exception {
     Optional.ofNullable(nodes.remove(name)).ifPresent(ModelNode::close);
-    var node = new TestNode(name, Files.createTempDirectory(directory, name), shared);
+    var home = Files.createTempDirectory(directory, name);
+    var saved = statisticsFiles.put(name, home.resolve("statistics"));
+    if (saved != null) {
+      Files.move(saved, home.resolve("statistics"));
+    }
+    var node = new TestNode(name, home, shared);
     node.open(1);
     if (name.equals("n2")) {
       node.open(LAST_GROUP);

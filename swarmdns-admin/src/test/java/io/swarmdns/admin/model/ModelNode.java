@@ -37,6 +37,7 @@ import io.swarmdns.cluster.request.ForwardedRequestService;
 import io.swarmdns.cluster.request.RequestMetrics;
 import io.swarmdns.cluster.request.UpdateForwardHandler;
 import io.swarmdns.cluster.request.UpdateHandler;
+import io.swarmdns.cluster.stats.StatisticsService;
 import io.swarmdns.proto.RelayedQuery;
 import io.swarmdns.proto.RequestAnswer;
 import io.swarmdns.proto.RequestsGrpc;
@@ -47,6 +48,7 @@ import io.swarmdns.zone.answer.QueryTap;
 import io.swarmdns.zone.answer.Responder;
 import io.swarmdns.zone.answer.ResponderSettings;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -88,9 +90,18 @@ final class ModelNode implements HealthView, AutoCloseable {
       connect(number, group, signer);
     });
     node.state.subscribeSettings(new ServedZoneUpdater(served)::onSettingsChanged);
+    var statistics = context.nodeInfo().statistics();
+    statistics.open();
+    statistics.load();
+    node.peerServices.addService(new StatisticsService(node.name, statistics, node.workers));
     responder =
         new RelayedQueryResponder(
-            new Responder(served, ResponderSettings.DEFAULT, new QueryCounters(), QueryTap.NONE));
+            new Responder(
+                served,
+                ResponderSettings.DEFAULT,
+                new QueryCounters(),
+                QueryTap.NONE,
+                statistics.sink()));
     var client =
         new DnsClient(TransferLimits.DEFAULT, primary.sockets(), context.clock(), context.random());
     var requests = requestHandler(client);
@@ -233,6 +244,11 @@ final class ModelNode implements HealthView, AutoCloseable {
     node.close();
     node.workers.close();
     responder.close();
+    try {
+      node.context.nodeInfo().statistics().close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     node.groups.values().forEach(group -> group.state.clear());
     node.store.epochs().collect();
   }

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.client;
 
+import io.swarmdns.zone.message.Query;
 import io.swarmdns.zone.message.RecordReader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Rcode;
@@ -25,6 +26,11 @@ public final class OutboundQuery {
   /// An OPT record with a UDP payload size of 1232 bytes, the DO bit (RFC 3225) and an empty EXPIRE
   /// option (RFC 7314 §2).
   private static final byte[] OPT = HexFormat.of().parseHex("00002904d000008000000400090000");
+
+  private static final byte[] KEY_CHECK_OPT =
+      HexFormat.of()
+          .parseHex(
+              "00002904d0000000000004" + Integer.toHexString(Query.OPTION_KEY_CHECK) + "0000");
 
   private final DomainName name;
   private final String description;
@@ -100,7 +106,16 @@ public final class OutboundQuery {
 
   /// Returns this query with an OPT record that requests RRSIG records and the EXPIRE option.
   public OutboundQuery withEdns() {
-    var extended = ByteBuffer.allocate(message.length + OPT.length).put(message).put(OPT);
+    return with(OPT);
+  }
+
+  /// Returns this query with an OPT record that keeps it out of the statistics of a cluster node.
+  OutboundQuery asKeyCheck() {
+    return with(KEY_CHECK_OPT);
+  }
+
+  private OutboundQuery with(byte[] opt) {
+    var extended = ByteBuffer.allocate(message.length + opt.length).put(message).put(opt);
     return new OutboundQuery(name, description, extended.putShort(ARCOUNT_OFFSET, (short) 1));
   }
 

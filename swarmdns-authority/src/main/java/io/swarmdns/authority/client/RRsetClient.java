@@ -11,16 +11,28 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// Queries other name servers for single RRsets, such as a zone's DNSKEY RRset or its DS RRset in
 /// the parent zone. Blocks.
-public record RRsetClient(DnsClient client) {
+///
+/// @param marking is applied to each query over TCP
+public record RRsetClient(DnsClient client, UnaryOperator<OutboundQuery> marking) {
   private static final Duration UDP_TIMEOUT = Duration.ofMillis(800);
 
   /// The RRset that one server returned.
   ///
   /// @param records the RDATA of each record
   public record Result(List<byte[]> records, int ttlSeconds) {}
+
+  public RRsetClient(DnsClient client) {
+    this(client, UnaryOperator.identity());
+  }
+
+  /// Returns a client for the cluster's own nodes, which do not count its queries as a client's.
+  public RRsetClient forNodes() {
+    return new RRsetClient(client, OutboundQuery::asKeyCheck);
+  }
 
   /// Queries a server of the parent zone, or a resolver, for a zone's DS RRset. The TTL is 0 if it
   /// is unknown, because a resolver reports only the time that remains in its cache.
@@ -90,7 +102,7 @@ public record RRsetClient(DnsClient client) {
   }
 
   private DnsResponseReader send(TargetServer remote, OutboundQuery query) throws TransferFailed {
-    var reader = client.sendTcp(remote, query);
+    var reader = client.sendTcp(remote, marking.apply(query));
     if (reader.rcode() != Rcode.NXDOMAIN) {
       query.requireSuccess(remote, reader);
     }

@@ -163,13 +163,14 @@ public record DnskeyCheck(
   private KeysAtServer query(
       String name, ServerAddress server, Optional<TsigSharedKey> key, Expected wanted) {
     var result = KeysAtServer.newBuilder().setServer(name);
+    var sender = nodes.get().containsKey(name) ? client.forNodes() : client;
     try {
-      var soa = client.query(server, key, wanted.zone(), RrType.SOA).records();
+      var soa = sender.query(server, key, wanted.zone(), RrType.SOA).records();
       if (soa.isEmpty()) {
         return result.setProblem("does not serve the zone").build();
       }
-      var keys = client.query(server, key, wanted.zone(), RrType.DNSKEY).records();
-      var cds = client.query(server, key, wanted.zone(), RrType.CDS).records();
+      var keys = sender.query(server, key, wanted.zone(), RrType.DNSKEY).records();
+      var cds = sender.query(server, key, wanted.zone(), RrType.CDS).records();
       keys.forEach(each -> result.addKeys(KeyData.tag(each)));
       cds.forEach(each -> result.addForParent(KeyData.namedTag(each)));
       boolean isOld =

@@ -88,7 +88,7 @@ public record ParentZones(
             ? nodeForRemoteParent(zone)
             : servers.stream().map(ServerAddress::parse).toList()) {
       try {
-        answers.add(client.query(server, zone.origin()));
+        answers.add((servers.isEmpty() ? client.forNodes() : client).query(server, zone.origin()));
       } catch (TransferFailed e) {
         failures.add(String.valueOf(e.getMessage()));
       }

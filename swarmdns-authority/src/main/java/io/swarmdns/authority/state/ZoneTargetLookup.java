@@ -60,6 +60,27 @@ public final class ZoneTargetLookup {
     return found.stream().findFirst();
   }
 
+  /// Returns the owner of the records that answer a name: the name itself, a wildcard, or an
+  /// ancestor with a DNAME record.
+  public Optional<DomainName> owner(DomainName name) {
+    var found = new ArrayList<DomainName>();
+    var _ =
+        search(
+            name,
+            owner -> {
+              found.add(owner);
+              return step(owner);
+            });
+    return found.stream()
+        .findFirst()
+        .or(() ->
+            name.upwards()
+                .skip(1)
+                .filter(above ->
+                    above.isAtOrBelow(zone.origin()) && target(above, RrType.DNAME).isPresent())
+                .findFirst());
+  }
+
   private Optional<AliasStep> search(DomainName name, Function<DomainName, AliasStep> atOwner) {
     var encloser = zone.origin();
     var path = name.upwards().takeWhile(each -> each.isAtOrBelow(zone.origin())).toList();

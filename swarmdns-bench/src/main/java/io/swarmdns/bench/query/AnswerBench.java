@@ -7,6 +7,7 @@ import io.swarmdns.bench.load.BenchZone;
 import io.swarmdns.bench.load.CookieMode;
 import io.swarmdns.bench.load.LoadGenerator;
 import io.swarmdns.bench.load.LoadGenerator.Outcome;
+import io.swarmdns.bench.load.PairedRounds;
 import io.swarmdns.bench.load.QueryMix;
 import io.swarmdns.bench.load.SigningMode;
 import io.swarmdns.bench.load.Throughput;
@@ -23,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -45,6 +47,9 @@ public final class AnswerBench extends BenchCommand {
       names = "--rounds",
       description = "number of measurement rounds; default: 5, or 3 with --quick")
   int rounds;
+
+  @Option(names = "--paired", paramLabel = "ARCHIVE", description = PairedRounds.OPTION_HELP)
+  @Nullable Path paired;
 
   @Option(
       names = "--zone",
@@ -111,9 +116,14 @@ public final class AnswerBench extends BenchCommand {
     generator = new LoadGenerator(bench.home().loadGenerator().program(), sockets);
     rounds = rounds > 0 ? rounds : quick ? 3 : 5;
     bench.printVersions(servers);
+    var other = paired == null ? null : bench.unpack(paired, "paired");
     for (BenchZone zone : zones) {
       for (var group : bySetup(zone).entrySet()) {
-        measure(zone, group.getKey(), group.getValue());
+        if (other == null) {
+          measure(zone, group.getKey(), group.getValue());
+        } else {
+          compare(other, zone, group.getKey(), group.getValue());
+        }
       }
     }
     return sawWrongAnswers ? 1 : 0;
@@ -171,6 +181,37 @@ public final class AnswerBench extends BenchCommand {
         server.close();
       }
       echo.destroy();
+    }
+  }
+
+  private void compare(Path build, BenchZone zone, Setup setup, List<QueryMix> theMixes)
+      throws IOException, InterruptedException {
+    Path file = zone.file(bench.home().data(), setup.signing());
+    String[] single = {"env", "SWARMDNS_LISTEN_SEGMENTATION=false"};
+    try (var ours =
+            bench.start(
+                BenchServer.OURS,
+                zone,
+                withLimits(bench.configure(BenchServer.OURS, zone, file, setup.cookies())),
+                single);
+        var other =
+            bench.startSecond(build, zone, withLimits(bench.configureSecond(zone, file)), single)) {
+      for (var server : List.of(ours, other)) {
+        for (var mix : theMixes) {
+          generator.saturate(server.port(), queries(zone, mix), 3);
+        }
+        server.pinToFirstCore();
+      }
+      for (var mix : theMixes) {
+        Path queries = queries(zone, mix);
+        PairedRounds.compare(
+            "answer case=%s/%s/paired".formatted(mix.label(), zone.name()),
+            seconds -> generator.saturate(ours.port(), queries, seconds),
+            seconds -> generator.saturate(other.port(), queries, seconds));
+      }
+      System.out.printf(
+          "RESULT answer case=memory/%s/paired ours_mib=%d other_mib=%d%n",
+          zone.name(), ours.memoryMebibytes(), other.memoryMebibytes());
     }
   }
 

@@ -9,6 +9,7 @@ import io.swarmdns.bench.load.CookieMode;
 import io.swarmdns.bench.load.LoadGenerator;
 import io.swarmdns.bench.load.LoadGenerator.CpuClock;
 import io.swarmdns.bench.load.LoadGenerator.Outcome;
+import io.swarmdns.bench.load.PairedRounds;
 import io.swarmdns.bench.load.QueryMix;
 import io.swarmdns.bench.load.SigningMode;
 import io.swarmdns.bench.load.Throughput;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -58,6 +60,9 @@ public final class XdpBench extends BenchCommand {
       names = "--rounds",
       description = "number of measurement rounds; default: 5, or 3 with --quick")
   int rounds;
+
+  @Option(names = "--paired", paramLabel = "ARCHIVE", description = PairedRounds.OPTION_HELP)
+  @Nullable Path paired;
 
   @Option(
       names = "--zone",
@@ -111,11 +116,16 @@ public final class XdpBench extends BenchCommand {
     rounds = rounds > 0 ? rounds : quick ? 3 : 5;
     IdleMachineCheck.warnIfBusy();
     bench.printVersions(List.of(BenchServer.OURS, BenchServer.KNOT));
+    var other = paired == null ? null : bench.unpack(paired, "paired");
     try (var _ = GracefulShutdown.install()) {
       for (BenchZone zone : zones) {
         for (SigningMode signing : mixes.stream().map(QueryMix::signing).distinct().toList()) {
           try (var network = VethNetwork.create()) {
-            measureZone(network, zone, signing);
+            if (other == null) {
+              measureZone(network, zone, signing);
+            } else {
+              compare(other, network, zone, signing);
+            }
           }
         }
       }
@@ -156,6 +166,40 @@ public final class XdpBench extends BenchCommand {
       }
       for (QueryMix mix : selected) {
         measureMix(network, zone, mix, targets);
+      }
+    }
+  }
+
+  private void compare(Path build, VethNetwork network, BenchZone zone, SigningMode signing)
+      throws IOException, InterruptedException {
+    Path file = zone.file(bench.home().data(), signing);
+    Link oursLink = network.addLink();
+    Link otherLink = network.addLink();
+    Link sockets = network.addLink();
+    try (var ours = startOurs(zone, file, oursLink, sockets);
+        var other =
+            bench.startSecond(
+                build,
+                zone,
+                bench.configureSecond(zone, file),
+                VethNetwork.nodeEnvironment(
+                    bench.secondPort(), List.of(otherLink), List.of(sockets)))) {
+      var targets =
+          List.of(
+              new Target(Mode.OURS_XDP, oursLink, ours.port(), ours::cpuTime),
+              new Target(Mode.OURS_XDP, otherLink, other.port(), other::cpuTime));
+      var selected = mixes.stream().filter(mix -> mix.signing() == signing).toList();
+      for (QueryMix mix : selected) {
+        warmUp(network, targets, mix.file(zone, bench.home().data()));
+      }
+      ours.pinToFirstCore();
+      other.pinToFirstCore();
+      for (QueryMix mix : selected) {
+        Path queries = mix.file(zone, bench.home().data());
+        PairedRounds.compare(
+            "xdp case=%s/%s/paired".formatted(mix.label(), zone.name()),
+            seconds -> saturate(network, targets.getFirst(), queries, seconds),
+            seconds -> saturate(network, targets.getLast(), queries, seconds));
       }
     }
   }

@@ -11,8 +11,11 @@ import io.swarmdns.bench.Measurements;
 import io.swarmdns.bench.cluster.Await;
 import io.swarmdns.bench.cluster.BenchCluster;
 import io.swarmdns.bench.cluster.BenchNode;
+import io.swarmdns.bench.cluster.BenchNodeConfig;
 import io.swarmdns.bench.cluster.ExternalCommand;
+import io.swarmdns.bench.cluster.NodeLauncher;
 import io.swarmdns.bench.load.LoadGenerator;
+import io.swarmdns.bench.load.PairedRounds;
 import io.swarmdns.bench.servers.PeerProcess;
 import io.swarmdns.proto.ApplySteeringRequest;
 import io.swarmdns.proto.PoolSpec;
@@ -36,6 +39,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -63,6 +67,9 @@ public final class SteerBench extends ClusterBenchCommand {
       description = "number of measurement rounds; default: 5, or 3 with --quick")
   int rounds;
 
+  @Option(names = "--paired", paramLabel = "ARCHIVE", description = PairedRounds.OPTION_HELP)
+  @Nullable Path paired;
+
   @Option(
       names = "--peer",
       split = ",",
@@ -85,6 +92,13 @@ public final class SteerBench extends ClusterBenchCommand {
     try (var cluster = BenchCluster.create(program(), List.of(config))) {
       var servers = new ArrayList<>(List.of(configure(cluster.node(0), home)));
       awaitCorrectAnswers(servers.getFirst(), config.log());
+      if (paired != null) {
+        compare(
+            paired,
+            servers.getFirst(),
+            homes(home, 2).getLast().withExtraConfig(config.extraConfig()));
+        return 0;
+      }
       for (var peer : peers) {
         System.out.println(peer.label() + ": " + peer.version());
         int port = bench.firstPort + PEER_PORT_OFFSET + processes.size();
@@ -101,6 +115,30 @@ public final class SteerBench extends ClusterBenchCommand {
       processes.forEach(PeerProcess::close);
     }
     return sawWrongAnswers ? 1 : 0;
+  }
+
+  private void compare(Path archive, Server ours, BenchNodeConfig config)
+      throws IOException, InterruptedException, StatusException {
+    try (var cluster =
+        BenchCluster.create(
+            NodeLauncher.installed(bench.unpack(archive, "paired")), List.of(config))) {
+      var other = configure(cluster.node(0), config.directory());
+      awaitCorrectAnswers(other, config.log());
+      var generator = bench.home().loadGenerator();
+      for (var server : List.of(ours, other)) {
+        for (var workload : SteerWorkload.values()) {
+          var _ = generator.run(server.address, workload.writeQueries(config.directory()), 2, 0);
+        }
+        ExternalCommand.pin(server.pid, "0");
+      }
+      for (var workload : SteerWorkload.values()) {
+        Path queries = workload.writeQueries(config.directory());
+        PairedRounds.compare(
+            "steer case=" + workload.label() + "/paired",
+            seconds -> generator.run(ours.address, queries, seconds, 0),
+            seconds -> generator.run(other.address, queries, seconds, 0));
+      }
+    }
   }
 
   private static Server configure(BenchNode node, Path home)

@@ -7,7 +7,6 @@ import io.swarmdns.bench.cluster.Await;
 import io.swarmdns.bench.cluster.BenchCluster;
 import io.swarmdns.bench.cluster.BenchNode;
 import io.swarmdns.bench.cluster.BenchNodeConfig;
-import io.swarmdns.bench.cluster.ExternalCommand;
 import io.swarmdns.bench.cluster.NetworkNamespaces;
 import io.swarmdns.bench.cluster.RecordEdits;
 import io.swarmdns.bench.failover.HttpTarget;
@@ -138,13 +137,6 @@ public final class SteeringSoak extends ClusterBenchCommand {
             BenchNodeConfig.of("n" + node, network.address(node), ports(), home.resolve("n" + node))
                 .withExtraConfig("  region: r" + region(node) + "\n"))
         .toList();
-  }
-
-  void swarmctl(BenchNode node, String... arguments) throws IOException, InterruptedException {
-    var command = new ArrayList<>(List.of("env", "SWARMCTL_SOCKET=" + node.home().adminSocket()));
-    command.add(bench.home().install().resolve("bin/swarmctl").toString());
-    command.addAll(List.of(arguments));
-    ExternalCommand.run(command.toArray(String[]::new));
   }
 
   private static int region(int node) {

@@ -63,6 +63,7 @@ public final class RelayedQueryResponder implements RelayedQueryHandler, AutoClo
           // flags queries that need another node, but does not relay them
           batch.offer(Integer.MAX_VALUE);
           batch.preferLocalAnswers();
+          batch.countedBySender();
         });
   }
 

@@ -139,6 +139,18 @@ public enum Metric {
       "swarmdns_query_log_lines",
       "Query log lines that were written or dropped, by outcome.",
       "outcome"),
+  ZONE_QUERIES(
+      Kind.COUNTER,
+      "swarmdns_zone_queries",
+      "Queries for the zones in statistics.metric-zones, by response.",
+      "zone",
+      "response"),
+  STATISTICS_BYTES(
+      Kind.GAUGE, "swarmdns_statistics_bytes", "Memory of the query statistics, by part.", "part"),
+  STATISTICS_SAVE_FAILURES(
+      Kind.COUNTER,
+      "swarmdns_statistics_save_failures",
+      "Failed attempts to save the query statistics."),
   DNSTAP(
       Kind.COUNTER,
       "swarmdns_dnstap_messages",

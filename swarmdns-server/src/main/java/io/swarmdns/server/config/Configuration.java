@@ -39,6 +39,7 @@ public record Configuration(
     CookiesSection cookies,
     RateLimitSection rateLimit,
     MetricsSection metrics,
+    StatisticsSection statistics,
     QueryLogSection queryLog,
     DnstapSection dnstap,
     LogSection log) {
@@ -71,6 +72,7 @@ public record Configuration(
           CookiesSection.SECTION,
           RateLimitSection.SECTION,
           MetricsSection.SECTION,
+          StatisticsSection.SECTION,
           QueryLogSection.SECTION,
           DnstapSection.SECTION,
           LogSection.SECTION);
@@ -142,9 +144,35 @@ public record Configuration(
   /// Returns the section records in the order of [#SECTIONS].
   private List<Record> sections() {
     return List.of(
-        node, listen, proxy, xdp, tcp, tls, doh, doq, api, openId, dyndns, zones, cluster,
-        bootstrap, relay, transfers, signing, backup, answers, health, geo, alias, cookies,
-        rateLimit, metrics, queryLog, dnstap, log);
+        node,
+        listen,
+        proxy,
+        xdp,
+        tcp,
+        tls,
+        doh,
+        doq,
+        api,
+        openId,
+        dyndns,
+        zones,
+        cluster,
+        bootstrap,
+        relay,
+        transfers,
+        signing,
+        backup,
+        answers,
+        health,
+        geo,
+        alias,
+        cookies,
+        rateLimit,
+        metrics,
+        statistics,
+        queryLog,
+        dnstap,
+        log);
   }
 
   private static String nearest(String name, Set<String> known) {
@@ -178,6 +206,7 @@ public record Configuration(
         CookiesSection.of(values),
         RateLimitSection.of(values),
         MetricsSection.of(values),
+        StatisticsSection.of(values),
         QueryLogSection.of(values),
         DnstapSection.of(values),
         LogSection.of(values));

@@ -18,6 +18,8 @@ import io.swarmdns.cluster.backup.ClusterVaults;
 import io.swarmdns.cluster.node.ClockSkewMonitor;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.cluster.node.ControlServices;
+import io.swarmdns.cluster.stats.NodeStatistics;
+import io.swarmdns.cluster.stats.StatisticsService;
 import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.check.ZoneTextLoader;
@@ -107,10 +109,11 @@ record AdminServiceFactory(
     return new AdminService(admin);
   }
 
-  static ControlServices controlServices(AdminService admin, ClusterContext context) {
+  static ControlServices controlServices(
+      AdminService admin, NodeStatistics statistics, ClusterContext context) {
     var enrolment = context.options().bootstrap().map(admin::enrolment).orElseGet(admin::enrolment);
     return new ControlServices(
-        List.of(admin),
+        List.of(admin, new StatisticsService(context.name(), statistics, context.workers())),
         enrolment,
         () -> publicWarnings(admin.warnings(), context.state().settings()));
   }

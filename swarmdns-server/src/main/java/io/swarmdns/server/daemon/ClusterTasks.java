@@ -30,8 +30,10 @@ import io.swarmdns.cluster.node.ClusterHealth;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.node.StandaloneZoneImporter;
 import io.swarmdns.cluster.relay.RelayEndpoints;
+import io.swarmdns.cluster.stats.StatisticsPeers;
 import io.swarmdns.cluster.status.BackupSummary;
 import io.swarmdns.cluster.storage.ClusterFiles;
+import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.zones.FollowedDirectory;
 import io.swarmdns.server.zones.LoadReport;
@@ -40,6 +42,7 @@ import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -55,6 +58,9 @@ import org.slf4j.LoggerFactory;
 /// exchanges with other DNS servers, and the admin service. Thread-safe.
 final class ClusterTasks {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterTasks.class);
+  private static final Duration CREDIT_INTERVAL = Duration.ofSeconds(3);
+  private static final Duration HAND_OVER_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration DRAINED_HAND_OVER_TIMEOUT = Duration.ofSeconds(6);
 
   private final ClusterNode node;
   private final Path dataDirectory;
@@ -154,7 +160,16 @@ final class ClusterTasks {
                       facts)
                   .create(context);
           adminService = Optional.of(admin);
-          return AdminServiceFactory.controlServices(admin, context);
+          context
+              .timer()
+              .repeatOn(
+                  context.workers(),
+                  CREDIT_INTERVAL,
+                  CREDIT_INTERVAL,
+                  () ->
+                      StatisticsPeers.sendCredits(
+                          facts.statistics(), context.peers()::controlChannels));
+          return AdminServiceFactory.controlServices(admin, facts.statistics(), context);
         });
   }
 
@@ -301,6 +316,26 @@ final class ClusterTasks {
     if (following != null) {
       following.requestReload();
     }
+  }
+
+  /// Runs at every stop, because a node is removed only after it has stopped.
+  void handOverStatistics() {
+    view.map(ClusterHealth::context)
+        .ifPresent(context -> {
+          boolean isDrained =
+              node.state()
+                  .settings()
+                  .get(Kind.NODE, context.name())
+                  .filter(own -> own.getNode().getDraining())
+                  .isPresent();
+          try {
+            new StatisticsPeers(
+                    context.name(), facts.statistics(), context.peers().controlChannels(0))
+                .handOver(isDrained ? DRAINED_HAND_OVER_TIMEOUT : HAND_OVER_TIMEOUT);
+          } catch (IllegalStateException e) {
+            LOG.warn("cannot hand over the last-query times: {}", ExceptionText.of(e));
+          }
+        });
   }
 
   /// Stops the HTTP services and stops following zone files.

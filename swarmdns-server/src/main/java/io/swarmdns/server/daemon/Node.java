@@ -7,6 +7,8 @@ import io.swarmdns.cluster.health.PoolHealth;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.node.ZoneStores;
 import io.swarmdns.cluster.relay.RelayEndpoints;
+import io.swarmdns.cluster.stats.NodeStatistics;
+import io.swarmdns.cluster.stats.StatisticsJob;
 import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.cluster.status.RelayMetrics;
@@ -73,7 +75,7 @@ public final class Node implements AutoCloseable {
   public static final int EXIT_DUPLICATE = 6;
 
   private static final Set<String> RELOADABLE_SECTIONS =
-      Set.of("log", "answers", "cookies", "rate-limit", "query-log", "dnstap", "geo");
+      Set.of("log", "answers", "cookies", "rate-limit", "query-log", "dnstap", "statistics", "geo");
 
   private final Configuration startupConfig;
   private volatile Configuration configuration;
@@ -88,6 +90,8 @@ public final class Node implements AutoCloseable {
   private final SharedTimer timer = new SharedTimer();
   private final ZoneLoadStatus loadStatus;
   private final QueryServer queries;
+  private final NodeStatistics statistics;
+  private final StatisticsJob statisticsJob;
   private final PoolHealth pools;
   private final GeoDatabase geo;
   private final NodeMode mode;
@@ -135,13 +139,33 @@ public final class Node implements AutoCloseable {
     if (isStandalone) {
       pools.startStandalone(new NodeOptions(configuration).memberName());
     }
+    var options = new NodeOptions(configuration);
+    statistics =
+        new NodeStatistics(
+            served,
+            options.statisticsFile(dataDirectory.path()),
+            options.statistics(),
+            InstantSource.system());
+    if (!files.hasLog()) {
+      statistics.markFirstStart();
+    }
+    statisticsJob = new StatisticsJob(statistics, timer);
     registerStore(store);
     timer.repeat(RECLAIM_INTERVAL, RECLAIM_INTERVAL, store.epochs()::collect);
-    queries = new QueryServer(configuration, served);
+    queries = new QueryServer(configuration, served, statistics.sink());
     var zones = new ZoneStores(store, served, this::newStore);
     var context =
         new NodeContext(
-            configuration, file, files, zones, queries, loadStatus, pools, timer, state::enter);
+            configuration,
+            file,
+            files,
+            zones,
+            queries,
+            statistics,
+            loadStatus,
+            pools,
+            timer,
+            state::enter);
     mode =
         isStandalone
             ? new StandaloneMode(context, cache)
@@ -168,6 +192,7 @@ public final class Node implements AutoCloseable {
     sources.add(samples -> pools.report().collect(samples));
     sources.add(pools.drains());
     sources.add(geo);
+    sources.add(statisticsJob);
     sources.add(new HealthMetrics(health::snapshot));
     sources.add(
         new NodeMetrics(
@@ -222,6 +247,7 @@ public final class Node implements AutoCloseable {
     placeholders.watch(fresh);
     pools.watch(fresh);
     compactor.watch(fresh);
+    statisticsJob.watch(fresh);
   }
 
   /// Returns the zone store of placement group 0.
@@ -276,7 +302,13 @@ public final class Node implements AutoCloseable {
     configure(startupConfig.geo());
     var interval = GeoDatabase.POLL_INTERVAL;
     timer.repeatOn(Thread::startVirtualThread, interval, interval, geo::reloadIfChanged);
+    if (startupConfig.statistics().enabled()) {
+      statisticsJob.start();
+    } else {
+      statisticsJob.stayDisabled();
+    }
     mode.start();
+    statisticsJob.startMaintenance();
     if (WebServices.areEnabled(startupConfig)) {
       mode.tasks().orElseThrow().openWeb(apiCounts, () -> metrics.map(Metrics::text).orElse(""));
     }
@@ -321,6 +353,10 @@ public final class Node implements AutoCloseable {
     }
     configuration = changed;
     queries.reload(changed);
+    statistics.configure(new NodeOptions(changed).statistics());
+    if (changed.statistics().enabled() != startupConfig.statistics().enabled()) {
+      LOG.warn("the change of statistics.enabled takes effect only after a restart");
+    }
     mode.reloadZoneFiles();
     configure(changed.geo());
   }
@@ -340,11 +376,13 @@ public final class Node implements AutoCloseable {
   public synchronized void close() throws IOException {
     var _ = state.beginShutdown();
     health.close();
+    mode.tasks().ifPresent(ClusterTasks::handOverStatistics);
     pools.close();
     mode.leave();
     queries.drain();
     mode.close();
     queries.close();
+    statisticsJob.close();
     if (statusServer != null) {
       statusServer.close();
     }

@@ -6,6 +6,7 @@ import io.swarmdns.cluster.backup.BackupSigners;
 import io.swarmdns.cluster.health.PoolHealth;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.node.ZoneStores;
+import io.swarmdns.cluster.stats.NodeStatistics;
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.gossip.log.ratis.RatisLogOptions.DiskReserve;
@@ -28,6 +29,7 @@ record NodeContext(
     ClusterFiles files,
     ZoneStores zones,
     QueryServer queries,
+    NodeStatistics statistics,
     ZoneLoadStatus loadStatus,
     PoolHealth pools,
     SharedTimer timer,
@@ -68,6 +70,7 @@ record NodeContext(
             queries::count,
             () -> BackupSigners.of(member.trust().identity()).map(PointSigner::keys),
             this::diskReserveBytes,
-            configuration.bootstrap().plan()));
+            configuration.bootstrap().plan(),
+            statistics));
   }
 }

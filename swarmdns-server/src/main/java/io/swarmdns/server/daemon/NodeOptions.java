@@ -6,9 +6,12 @@ import io.swarmdns.backup.vault.Room;
 import io.swarmdns.cluster.backup.FileBackupScheduler;
 import io.swarmdns.cluster.backup.VaultMaintenance;
 import io.swarmdns.cluster.relay.RelayEndpoints;
+import io.swarmdns.cluster.stats.StatisticsFile;
+import io.swarmdns.cluster.stats.StatisticsOptions;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.cluster.storage.ClusterOptions;
 import io.swarmdns.gossip.identity.HostPort;
+import io.swarmdns.gossip.log.ratis.RatisLogOptions.DiskReserve;
 import io.swarmdns.server.config.ClusterSection;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.HttpListenerSection;
@@ -25,12 +28,15 @@ import io.swarmdns.transport.core.SocketAddressText;
 import io.swarmdns.transport.core.StreamOptions;
 import io.swarmdns.transport.core.TlsOptions;
 import io.swarmdns.transport.core.UdpOptions;
+import io.swarmdns.zone.limit.Network;
+import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// Translates the configuration into the option types of each component, so that the components do
 /// not depend on the configuration format.
@@ -55,9 +61,7 @@ public record NodeOptions(Configuration configuration) {
         configuration.doq().enabled() ? configuration.doq().addresses() : List.of(),
         new ProxyOptions(
             configuration.proxy().addresses(),
-            configuration.proxy().proxies().stream()
-                .map(ResponderSettingsFactory::network)
-                .toList()));
+            configuration.proxy().proxies().stream().map(Network::of).toList()));
   }
 
   HttpOptions http(HttpListenerSection port) {
@@ -243,5 +247,20 @@ public record NodeOptions(Configuration configuration) {
     String host = nodeName();
     int dot = host.indexOf('.');
     return (dot < 0 ? host : host.substring(0, dot)).toLowerCase(Locale.ROOT);
+  }
+
+  StatisticsOptions statistics() {
+    var section = configuration.statistics();
+    long memoryBytes = Math.min(section.memoryMaxBytes(), Runtime.getRuntime().maxMemory() / 4);
+    return new StatisticsOptions(
+        Math.min(memoryBytes, section.diskMaxBytes() / 2),
+        section.excludeClients(),
+        section.metricZones().stream().map(ZoneId::of).collect(Collectors.toUnmodifiableSet()));
+  }
+
+  StatisticsFile statisticsFile(Path dataDirectory) {
+    return new StatisticsFile(
+        dataDirectory.resolve("statistics"),
+        () -> DiskReserve.of(configuration.cluster().freeBytesMin()).bytesOn(dataDirectory));
   }
 }

@@ -19,6 +19,7 @@ import io.swarmdns.transport.core.Relay;
 import io.swarmdns.zone.answer.Responder;
 import io.swarmdns.zone.cookie.CookieSecrets;
 import io.swarmdns.zone.store.ServedZones;
+import io.swarmdns.zone.usage.TrafficSink;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +57,8 @@ final class QueryServer implements AutoCloseable {
   private volatile @Nullable Handlers handlers;
 
   /// @throws IOException if the cookie secret file is unreadable or invalid
-  QueryServer(Configuration configuration, ServedZones served) throws IOException {
+  QueryServer(Configuration configuration, ServedZones served, TrafficSink traffic)
+      throws IOException {
     this.configuration = configuration;
     settingsFactory = new ResponderSettingsFactory(configuration);
     topQueries = new TopQueries(served);
@@ -80,7 +82,8 @@ final class QueryServer implements AutoCloseable {
             served,
             settingsFactory.create(configuration),
             counters,
-            () -> queryLog.tap().and(topQueries.tap()));
+            () -> queryLog.tap().and(topQueries.tap()),
+            traffic);
   }
 
   List<MetricSource> metrics() {

@@ -10,9 +10,7 @@ import io.swarmdns.zone.limit.Network;
 import io.swarmdns.zone.limit.RateLimiting;
 import io.swarmdns.zone.limit.RateLimits;
 import io.swarmdns.zone.limit.RateTable;
-import io.swarmdns.zone.text.Prefix;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,9 +20,6 @@ import org.slf4j.LoggerFactory;
 /// must survive a reload: the locally generated cookie secret and the rate limit table. Not
 /// thread-safe.
 final class ResponderSettingsFactory {
-  private static final int V4_BYTES = 4;
-  private static final long MAPPED_V4 = 0x0000_ffffL << 32;
-  private static final int MAPPED_BITS = 96;
 
   private static final Logger LOG = LoggerFactory.getLogger(ResponderSettingsFactory.class);
 
@@ -98,16 +93,6 @@ final class ResponderSettingsFactory {
         section.slip(),
         section.ipv4PrefixLength(),
         section.ipv6PrefixLength(),
-        section.exempt().stream().map(ResponderSettingsFactory::network).toList());
-  }
-
-  /// Converts a prefix to the two 64-bit halves of an IPv6 network. IPv4 prefixes become
-  /// IPv4-mapped.
-  static Network network(Prefix prefix) {
-    var bytes = ByteBuffer.wrap(prefix.address().getAddress());
-    return bytes.remaining() == V4_BYTES
-        ? new Network(
-            0, MAPPED_V4 | Integer.toUnsignedLong(bytes.getInt()), MAPPED_BITS + prefix.length())
-        : new Network(bytes.getLong(), bytes.getLong(), prefix.length());
+        section.exempt().stream().map(Network::of).toList());
   }
 }

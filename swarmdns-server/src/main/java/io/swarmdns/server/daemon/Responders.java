@@ -5,6 +5,7 @@ import io.swarmdns.zone.answer.QueryTap;
 import io.swarmdns.zone.answer.Responder;
 import io.swarmdns.zone.answer.ResponderSettings;
 import io.swarmdns.zone.store.ServedZones;
+import io.swarmdns.zone.usage.TrafficSink;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -15,6 +16,7 @@ final class Responders implements Supplier<Responder> {
   private final ServedZones zones;
   private final EngineCounters counters;
   private final Supplier<QueryTap> taps;
+  private final TrafficSink traffic;
   private final List<Responder> responders = new CopyOnWriteArrayList<>();
   private volatile ResponderSettings settings;
 
@@ -22,7 +24,9 @@ final class Responders implements Supplier<Responder> {
       ServedZones zones,
       ResponderSettings settings,
       EngineCounters counters,
-      Supplier<QueryTap> taps) {
+      Supplier<QueryTap> taps,
+      TrafficSink traffic) {
+    this.traffic = traffic;
     this.zones = zones;
     this.settings = settings;
     this.counters = counters;
@@ -32,7 +36,7 @@ final class Responders implements Supplier<Responder> {
   /// Creates a query engine for the calling thread.
   @Override
   public Responder get() {
-    var engine = new Responder(zones, settings, counters.add(), taps.get());
+    var engine = new Responder(zones, settings, counters.add(), taps.get(), traffic);
     responders.add(engine);
     engine.settings(settings);
     return engine;

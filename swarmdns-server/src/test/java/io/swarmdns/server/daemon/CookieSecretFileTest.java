@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.zone.limit.Network;
 import io.swarmdns.zone.text.Prefix;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,10 +46,10 @@ final class CookieSecretFileTest {
 
   @Test
   void ipv4NetworksAreMappedToIpv6() {
-    var network = ResponderSettingsFactory.network(Prefix.parse("192.0.2.0/24"));
+    var network = Network.of(Prefix.parse("192.0.2.0/24"));
     assertEquals(120, network.length());
     assertTrue(network.contains(0, 0x0000_ffff_c000_02ffL));
     assertFalse(network.contains(0, 0x0000_ffff_c000_0300L));
-    assertTrue(ResponderSettingsFactory.network(Prefix.parse("::/0")).contains(1, 2));
+    assertTrue(Network.of(Prefix.parse("::/0")).contains(1, 2));
   }
 }

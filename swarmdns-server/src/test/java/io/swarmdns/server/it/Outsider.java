@@ -84,10 +84,22 @@ final class Outsider implements AutoCloseable {
             "networks",
             "pools",
             "statistics",
+            "stats",
+            "tail",
             "search-data?q=*&max=1000"));
     names.forEach(name -> paths.add("explain?name=" + name + "&client=127.77.0.1"));
     for (var zone : zones) {
-      for (var suffix : List.of("", "/export", "/records", "/diff", "/history", "/metadata")) {
+      for (var suffix :
+          List.of(
+              "",
+              "/export",
+              "/records",
+              "/diff",
+              "/history",
+              "/metadata",
+              "/stats",
+              "/records?usage",
+              "/records?unused=1d")) {
         paths.add("zones/" + zone + suffix);
       }
     }

@@ -108,6 +108,8 @@ class PermissionsIT {
             "GetDiff",
             "ListDeletedZones",
             "GetAudit",
+            "GetStatistics",
+            "TailQueries",
             "ListGroups",
             "ListAdmins",
             "GetSockets",

@@ -161,6 +161,9 @@ final class PrivacyLeakIT {
             node.name() + " gives the internal client " + each,
             () -> hasMarker(node, each.getKey(), each.getValue()));
       }
+      // A laptop outside the office gets NXDOMAIN from the public parent.
+      node.rcode(MARKER + "." + PRIVATE);
+      hasMarker(node, MARKER + "." + PUBLIC, Type.A);
       outsider.sweep(node);
     }
   }
@@ -197,6 +200,7 @@ final class PrivacyLeakIT {
       try (var _ = outsider) {
         createZones("");
         check();
+        assertTrue(run("stats -o json").contains(MARKER + "." + PRIVATE));
         deleteAndUndelete();
       }
       assertTrue(

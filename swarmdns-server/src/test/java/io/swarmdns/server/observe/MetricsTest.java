@@ -14,11 +14,16 @@ import io.swarmdns.cluster.health.KnownPool;
 import io.swarmdns.cluster.health.NodeDrains;
 import io.swarmdns.cluster.health.PoolReport;
 import io.swarmdns.cluster.request.RequestMetrics;
+import io.swarmdns.cluster.stats.NodeStatistics;
+import io.swarmdns.cluster.stats.StatisticsFile;
+import io.swarmdns.cluster.stats.StatisticsJob;
+import io.swarmdns.cluster.stats.StatisticsOptions;
 import io.swarmdns.cluster.status.BackupSummary;
 import io.swarmdns.cluster.status.ClusterSummary;
 import io.swarmdns.cluster.status.HealthSnapshot;
 import io.swarmdns.cluster.status.JournalSummary;
 import io.swarmdns.cluster.status.Metric;
+import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.cluster.status.RelayMetrics;
 import io.swarmdns.gossip.relay.PeerPheromone;
@@ -27,17 +32,22 @@ import io.swarmdns.gossip.relay.RelayServiceCounters;
 import io.swarmdns.server.dnstap.Dnstap;
 import io.swarmdns.server.geo.GeoCache;
 import io.swarmdns.server.geo.GeoDatabase;
+import io.swarmdns.system.SharedTimer;
 import io.swarmdns.testkit.geo.MmdbWriter;
 import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.zone.answer.AnswerKind;
 import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.answer.QueryEvent;
 import io.swarmdns.zone.answer.ZoneClass;
+import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.select.TargetHealth;
 import io.swarmdns.zone.steer.HealthCheck;
 import io.swarmdns.zone.steer.Pool;
 import io.swarmdns.zone.steer.Target;
+import io.swarmdns.zone.store.ServedZones;
+import io.swarmdns.zone.store.ZoneStore;
+import io.swarmdns.zone.store.ZoneValidator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -151,6 +161,7 @@ class MetricsTest {
               oneDrain(),
               loadedGeoDatabase(),
               new Dnstap("n1", Map.of()),
+              statistics(),
               new QueryLog()));
 
   private static GeoDatabase loadedGeoDatabase() {
@@ -396,6 +407,21 @@ class MetricsTest {
     assertFalse(used.isEmpty());
     used.removeAll(declared());
     assertEquals(Set.of(), used);
+  }
+
+  private static MetricSource statistics() {
+    var served = new ServedZones(new ZoneStore(NameHash.random(), ZoneValidator.NONE));
+    var zone = ZoneId.ofOrigin("example.org");
+    served.placeZones(Map.of(zone, 1));
+    var statistics =
+        new NodeStatistics(
+            served,
+            new StatisticsFile(Path.of("absent"), () -> 0),
+            new StatisticsOptions(1, List.of(), Set.of(zone)),
+            InstantSource.system());
+    statistics.open();
+    statistics.load();
+    return new StatisticsJob(statistics, new SharedTimer());
   }
 
   private static Set<String> declared() {

@@ -4,9 +4,11 @@ import io.swarmdns.gossip.relay.RelayReply;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.memory.Memory;
+import io.swarmdns.zone.usage.ResponseClass;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 /// A query that the engine cannot answer immediately, such as a relayed query or a zone transfer.
 /// This object is also used to send the response to the client later.
@@ -21,6 +23,7 @@ public final class DeferredQuery implements RelayReply {
   private final ClientAddress client;
   private final Optional<String> view;
   private final boolean hasLocalAnswer;
+  private final Consumer<ResponseClass> counter;
 
   /// The permit to send one message. It is released when the connection can accept the next
   /// message, or when the query is closed.
@@ -33,7 +36,13 @@ public final class DeferredQuery implements RelayReply {
   /// the event loop.
   private boolean awaitingPermit;
 
-  DeferredQuery(QueryDispatcher dispatcher, ReturnPath returnPath, Batch batch, int slot) {
+  DeferredQuery(
+      QueryDispatcher dispatcher,
+      ReturnPath returnPath,
+      Batch batch,
+      int slot,
+      Consumer<ResponseClass> counter) {
+    this.counter = counter;
     this.dispatcher = dispatcher;
     this.returnPath = returnPath;
     hasLocalAnswer = batch.hasLocalAnswer(slot);
@@ -113,7 +122,10 @@ public final class DeferredQuery implements RelayReply {
   /// Completes the query without a response, because none should be sent.
   @Override
   public void unanswered() {
-    end(() -> dispatcher.ended(this, Counter.RELAY_UNANSWERED));
+    end(() -> {
+      count(ResponseClass.DROPPED);
+      dispatcher.ended(this, Counter.RELAY_UNANSWERED);
+    });
   }
 
   /// Completes the query as failed. The local engine then responds, normally with an error.
@@ -142,6 +154,11 @@ public final class DeferredQuery implements RelayReply {
       awaitingPermit = false;
       sendPermit.release();
     }
+  }
+
+  /// Adds the query to the statistics.
+  void count(ResponseClass response) {
+    counter.accept(response);
   }
 
   ReturnPath returnPath() {

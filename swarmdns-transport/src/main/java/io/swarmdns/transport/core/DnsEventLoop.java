@@ -5,8 +5,10 @@ import io.swarmdns.system.RateLimitedLogger;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.answer.Responder;
+import io.swarmdns.zone.usage.ResponseClass;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
 /// One event loop and its private state: the query engine, the counters, and the number of queries
@@ -100,6 +102,11 @@ public final class DnsEventLoop {
       counters.add(Counter.ENGINE_FAILED, batch.size());
       LOG.warn("internal error in the query engine; {} queries were not answered", batch.size(), e);
     }
+  }
+
+  /// See [Responder#relayCounter].
+  Consumer<ResponseClass> relayCounter(Batch batch, int slot) {
+    return responder.relayCounter(batch, slot);
   }
 
   /// Closes the query engine. Call this after the event loop has terminated.

@@ -5,6 +5,7 @@ import io.swarmdns.system.RateLimitedLogger;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.memory.Memory;
+import io.swarmdns.zone.usage.ResponseClass;
 import java.util.HashSet;
 import java.util.Queue;
 import java.util.Set;
@@ -84,7 +85,8 @@ public final class QueryDispatcher {
       int group = batch.relayedTo(slot);
       if (group != Batch.NOT_RELAYED) {
         var returnPath = returnPaths.apply(slot);
-        var exchange = new DeferredQuery(this, returnPath, batch, slot);
+        var exchange =
+            new DeferredQuery(this, returnPath, batch, slot, loop.relayCounter(batch, slot));
         returnPath.onStart(exchange);
         loop.relayed(1);
         relay(group, exchange);
@@ -159,6 +161,7 @@ public final class QueryDispatcher {
     if (message.length > answerBytesMax) {
       failed(exchange);
     } else {
+      exchange.count(ResponseClass.of(message));
       write(exchange, message);
       ended(exchange, Counter.RELAY_ANSWERED);
     }

@@ -21,12 +21,14 @@ final class AdditionalSection {
   private static final int SEEN_MAX = 32;
 
   private final MessageWriter out;
+  private final TrafficRecorder traffic;
   private final long[] seen = new long[SEEN_MAX];
   private int seenCount;
   private final ParsedName name;
   private final MemorySegment nameBytes = Arena.ofAuto().allocate(256 + 2 * 64, 8);
 
-  AdditionalSection(NameHash hasher, MessageWriter out) {
+  AdditionalSection(NameHash hasher, MessageWriter out, TrafficRecorder traffic) {
+    this.traffic = traffic;
     this.out = out;
     this.name = new ParsedName(hasher);
   }
@@ -75,7 +77,7 @@ final class AdditionalSection {
     }
     int prepared = OwnerNode.nameLength(node) + zone.originLength();
     out.owner(ownerAt, prepared);
-    return add(OwnerNode.rrset(node, type), prepared, dnssec);
+    return add(zone, node, type, prepared, dnssec);
   }
 
   /// The default RRset of a steered name could contradict the answer that this client gets for the
@@ -164,11 +166,12 @@ final class AdditionalSection {
     }
     int prepared = OwnerNode.nameLength(node) + zone.originLength();
     out.owner(ownerAt, prepared);
-    return add(OwnerNode.rrset(node, RrType.A), prepared, dnssec)
-        && add(OwnerNode.rrset(node, RrType.AAAA), prepared, dnssec);
+    return add(zone, node, RrType.A, prepared, dnssec)
+        && add(zone, node, RrType.AAAA, prepared, dnssec);
   }
 
-  private boolean add(long rrset, int prepared, boolean dnssec) {
+  private boolean add(ZoneVersion zone, long node, int type, int prepared, boolean dnssec) {
+    long rrset = OwnerNode.rrset(node, type);
     if (rrset == 0) {
       return true;
     }
@@ -178,6 +181,7 @@ final class AdditionalSection {
       out.rewind(before, records);
       return false;
     }
+    traffic.credit(zone, node, type);
     return true;
   }
 

@@ -1,7 +1,9 @@
 package io.swarmdns.zone.answer;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.usage.ZoneCounters;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,8 @@ public final class Batch {
   private final Transport transport;
   private final int[] relayedTo;
   private final boolean[] hasLocalAnswer;
+  private final @Nullable ZoneCounters[] relayedZone;
+  private boolean isCountedBySender;
   private int relayed;
   private int size;
   private boolean offering;
@@ -71,6 +75,7 @@ public final class Batch {
     Arrays.fill(view, ZoneId.DEFAULT_VIEW);
     relayedTo = new int[capacity];
     hasLocalAnswer = new boolean[capacity];
+    relayedZone = new ZoneCounters[capacity];
   }
 
   public Transport transport() {
@@ -95,6 +100,7 @@ public final class Batch {
     permitted = false;
     prefersLocalAnswers = false;
     returned = false;
+    isCountedBySender = false;
     region = "";
     givenView = null;
     key = null;
@@ -197,6 +203,25 @@ public final class Batch {
   /// marked for relaying.
   public boolean hasLocalAnswer(int slot) {
     return hasLocalAnswer[slot];
+  }
+
+  /// Declares, until [#clear], that the node that relayed these queries has them in its statistics.
+  @Internal
+  public void countedBySender() {
+    isCountedBySender = true;
+  }
+
+  boolean isCountedBySender() {
+    return isCountedBySender;
+  }
+
+  void relayedZone(int slot, @Nullable ZoneCounters counters) {
+    relayedZone[slot] = counters;
+  }
+
+  /// Returns null if the statistics exclude the relayed query.
+  @Nullable ZoneCounters relayedZone(int slot) {
+    return relayedZone[slot];
   }
 
   boolean isPermitted() {

@@ -2,7 +2,9 @@ package io.swarmdns.zone.answer;
 
 import io.swarmdns.zone.message.Query;
 import io.swarmdns.zone.message.Query.Verdict;
+import io.swarmdns.zone.select.Variants;
 import io.swarmdns.zone.store.Nsec3Search;
+import io.swarmdns.zone.store.Zone;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.view.ViewZones;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,20 @@ final class QueryState {
 
   /// The zone version that answers the query, or null if this node has none.
   @Nullable ZoneVersion zone;
+
+  /// The zone of the query, which may be a placeholder for a remote zone.
+  @Nullable Zone found;
+
+  /// Whether the statistics include the query.
+  boolean isClient;
+
+  /// The position of the response's RRsets among the credits of the [TrafficRecorder].
+  int firstCredit;
+
+  /// The steered RRset in the response, and the number of its selected variant.
+  @Nullable Variants steered;
+
+  int variant;
 
   /// The placement group to which the query must be relayed, or [#LOCAL] if this node responds
   /// itself.

@@ -1,5 +1,6 @@
 package io.swarmdns.zone.answer;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.limit.RateLimiting;
 import io.swarmdns.zone.memory.Epochs;
@@ -16,9 +17,13 @@ import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneFinder;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.usage.ResponseClass;
+import io.swarmdns.zone.usage.TrafficSink;
+import io.swarmdns.zone.usage.UsageKeys;
 import io.swarmdns.zone.view.ViewZones;
 import io.swarmdns.zone.view.Views;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The query engine, which turns a batch of queries into their responses.
@@ -46,6 +51,7 @@ public final class Responder implements AutoCloseable {
   private final ZoneAnswer zoneAnswer;
   private final ResponseWriter writer;
   private final ZoneFinder finder;
+  private final TrafficRecorder traffic;
   private long nowMillis; // monotonic time at the start of the current batch
   private Freshness freshness = Freshness.CURRENT; // for the current batch
   private OutdatedGroups outdated = OutdatedGroups.NONE; // for the current batch
@@ -73,14 +79,26 @@ public final class Responder implements AutoCloseable {
   /// @param tap observes every answered batch
   public Responder(
       ServedZones served, ResponderSettings settings, QueryCounters counters, QueryTap tap) {
+    this(served, settings, counters, tap, new TrafficSink(new UsageKeys(0)));
+  }
+
+  /// Creates a responder that also records statistics for each zone and RRset.
+  @Internal
+  public Responder(
+      ServedZones served,
+      ResponderSettings settings,
+      QueryCounters counters,
+      QueryTap tap,
+      TrafficSink sink) {
     this.served = served;
+    this.traffic = new TrafficRecorder(sink, served);
     this.counters = counters;
     this.tap = tap;
     this.reader = served.epochs().register();
     this.steered = new SteeredAnswer(served.steering(), out);
     this.proofs = new Nsec3Prefetcher(served.hasher(), WINDOW);
     this.finder = new ZoneFinder(served);
-    this.zoneAnswer = new ZoneAnswer(served.hasher(), out, steered, finder);
+    this.zoneAnswer = new ZoneAnswer(served.hasher(), out, steered, finder, traffic);
     this.writer = new ResponseWriter(out, counters);
     for (int i = 0; i < WINDOW; i++) {
       window[i] = new QueryState(new Query(served.hasher()));
@@ -110,13 +128,15 @@ public final class Responder implements AutoCloseable {
   public void answer(Batch batch) {
     long start = System.nanoTime();
     nowMillis = start / 1_000_000;
-    writer.setTime((int) (System.currentTimeMillis() / 1000));
+    long timeMillis = System.currentTimeMillis();
+    writer.setTime((int) (timeMillis / 1000));
     var rules = resolved;
     out.rotation(rules.settings().rotatesAddresses() ? rotation : null);
     steered.beginBatch(batch);
     reader.enter();
     try {
       readServedZones(batch);
+      traffic.beginBatch(timeMillis);
       for (int from = 0; from < batch.size(); from += WINDOW) {
         int count = Math.min(WINDOW, batch.size() - from);
         locate(batch, from, count);
@@ -124,6 +144,7 @@ public final class Responder implements AutoCloseable {
         proofs.prefetch(window, count);
         steered.prefetch(window, from, count);
         for (int i = 0; i < count; i++) {
+          traffic.beginQuery(batch, from + i, window[i]);
           respond(batch, from + i, window[i], rules);
         }
         var limiting = rules.settings().limiting();
@@ -133,6 +154,7 @@ public final class Responder implements AutoCloseable {
         for (int i = 0; i < count; i++) {
           applyRateLimit(batch, from + i, window[i], rules.settings());
         }
+        traffic.endWindow(batch, from, window, count);
       }
     } finally {
       reader.exit();
@@ -141,6 +163,13 @@ public final class Responder implements AutoCloseable {
       counters.batchTook(batch.transport(), System.nanoTime() - start, batch.size());
     }
     tap.answered(batch);
+  }
+
+  /// Returns the action that counts a query of the last batch once another node has answered it.
+  /// The action must not run if the query is given back.
+  @Internal
+  public Consumer<ResponseClass> relayCounter(Batch batch, int slot) {
+    return traffic.relayCounter(batch, slot);
   }
 
   private void readServedZones(Batch batch) {
@@ -162,6 +191,7 @@ public final class Responder implements AutoCloseable {
       var query = pending.query;
       pending.verdict = query.parse(batch.queryAddress(from + i), batch.queryLength(from + i));
       pending.zone = null;
+      pending.found = null;
       pending.isRestricted = false;
       pending.relayGroup = QueryState.LOCAL;
       pending.group = 0;
@@ -207,6 +237,7 @@ public final class Responder implements AutoCloseable {
     }
     pending.apexLabel = finder.apexLabel();
     pending.group = zone.group();
+    pending.found = zone;
     var version = finder.version();
     if (version == null || !finder.isAvailable(zone)) {
       pending.relayGroup = pending.group;
@@ -352,7 +383,7 @@ public final class Responder implements AutoCloseable {
     boolean all = stream || rules.settings().anyInFull();
     finder.setRequester(view, batch.clientHigh(slot), batch.clientLow(slot));
     zoneAnswer.allowOtherZones(rules.settings().leavesZone());
-    steered.beginQuery(slot, query.subnet());
+    steered.beginQuery(slot, pending);
     boolean fits = zoneAnswer.write(zone, pending, all);
     int flags = zoneAnswer.isAuthoritative() ? ResponseWriter.FLAG_AUTHORITATIVE : 0;
     pending.rcode = zoneAnswer.rcode();

@@ -1,6 +1,5 @@
 package io.swarmdns.zone.answer;
 
-import io.swarmdns.zone.message.ClientSubnet;
 import io.swarmdns.zone.select.Selector;
 import io.swarmdns.zone.select.Steering;
 import io.swarmdns.zone.select.Variants;
@@ -12,14 +11,14 @@ final class SteeredAnswer {
   private final Selector selector;
   private Batch batch;
   private int slot;
-  private ClientSubnet subnet;
+  private QueryState pending;
   private int scopeBits;
   private boolean isWritten;
 
   @SuppressWarnings("UnusedVariable") // prevents the JIT compiler from eliminating the prefetching
   private long read;
 
-  @SuppressWarnings("NullAway.Init") // beginBatch() sets batch, and beginQuery() sets subnet
+  @SuppressWarnings("NullAway.Init") // beginBatch() sets batch, and beginQuery() sets pending
   SteeredAnswer(Steering steering, MessageWriter out) {
     this.out = out;
     selector = new Selector(steering);
@@ -49,15 +48,16 @@ final class SteeredAnswer {
     }
   }
 
-  void beginQuery(int querySlot, ClientSubnet querySubnet) {
+  void beginQuery(int querySlot, QueryState query) {
     slot = querySlot;
-    subnet = querySubnet;
+    pending = query;
     scopeBits = 0;
     isWritten = false;
   }
 
   /// Writes the client's variant under the current owner name. Returns false if it does not fit.
   boolean write(Variants variants, boolean dnssec) {
+    var subnet = pending.query.subnet();
     int variant =
         subnet.hasNetwork()
             ? selector.select(
@@ -69,6 +69,8 @@ final class SteeredAnswer {
             : selector.select(variants, batch.clientHigh(slot), batch.clientLow(slot));
     scopeBits = Math.max(scopeBits, selector.scopeBits());
     isWritten = true;
+    pending.steered = variants;
+    pending.variant = variant;
     batch.dependsOnClient(true);
     return out.records(variants.records(variant))
         && (!dnssec || out.records(variants.signatures(variant)));

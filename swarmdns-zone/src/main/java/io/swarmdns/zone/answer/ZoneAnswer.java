@@ -31,6 +31,7 @@ final class ZoneAnswer {
   private final MessageWriter out;
   private final SteeredAnswer steered;
   private final ZoneFinder others;
+  private final TrafficRecorder traffic;
   private final DenialWriter denial;
   private final AdditionalSection additional;
   private final ParsedName[] chain = new ParsedName[CHAIN_MAX + 1];
@@ -74,13 +75,19 @@ final class ZoneAnswer {
 
   /// @param others finds the zones of alias targets; the caller sets its requester for each query
   @SuppressWarnings("NullAway.Init") // write() sets zone
-  ZoneAnswer(NameHash hasher, MessageWriter out, SteeredAnswer steered, ZoneFinder others) {
+  ZoneAnswer(
+      NameHash hasher,
+      MessageWriter out,
+      SteeredAnswer steered,
+      ZoneFinder others,
+      TrafficRecorder traffic) {
+    this.traffic = traffic;
     this.others = others;
     this.lookup = new ZoneLookup(hasher);
     this.out = out;
     this.steered = steered;
     this.denial = new DenialWriter(out);
-    this.additional = new AdditionalSection(hasher, out);
+    this.additional = new AdditionalSection(hasher, out, traffic);
     for (int i = 1; i < chain.length; i++) {
       chain[i] = new ParsedName(hasher);
     }
@@ -341,6 +348,7 @@ final class ZoneAnswer {
   private boolean followDname(long node, int label) {
     kind = AnswerKind.ALIAS;
     redirectedBy[hops] = node;
+    traffic.credit(zone, node, RrType.DNAME);
     var name = chain[hops];
     int prefix = name.offset(label);
     long dname = OwnerNode.rrset(node, RrType.DNAME);
@@ -449,6 +457,7 @@ final class ZoneAnswer {
 
   /// Writes an RRset of the node, using the name that is being looked up as its owner.
   private boolean rrset(long node, long rrset) {
+    traffic.credit(zone, node, RRset.type(rrset));
     ownerIsName();
     var index = zone.steered();
     var variants =
@@ -549,6 +558,7 @@ final class ZoneAnswer {
   /// referral includes the DS RRset or a proof that none exists (RFC 4035 §3.1.4).
   private boolean referral(long cut, int label) {
     kind = AnswerKind.REFERRAL;
+    traffic.credit(zone, cut, RrType.NS);
     authoritative = hops > 0;
     answerCount = out.recordCount();
     var name = chain[hops];

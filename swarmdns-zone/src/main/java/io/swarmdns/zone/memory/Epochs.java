@@ -1,12 +1,16 @@
 package io.swarmdns.zone.memory;
 
+import io.swarmdns.system.Internal;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +83,17 @@ public final class Epochs {
       limbo.add(new Retired(counter.getAndIncrement(), free));
     }
     collect();
+  }
+
+  /// Blocks until every reader that is now inside an epoch has exited.
+  @Internal
+  public void awaitReaders() {
+    var isDone = new AtomicBoolean();
+    retire(() -> isDone.set(true));
+    while (!isDone.get()) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+      collect();
+    }
   }
 
   /// Frees all retired memory that no reader can still access. Never waits for a reader.

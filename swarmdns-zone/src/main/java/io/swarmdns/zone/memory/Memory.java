@@ -1,5 +1,6 @@
 package io.swarmdns.zone.memory;
 
+import io.swarmdns.system.Internal;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteOrder;
 import java.util.Objects;
@@ -92,6 +93,12 @@ public final class Memory {
 
   public static void putLong(long address, long value) {
     UNSAFE.putLong(address, value);
+  }
+
+  /// Atomically replaces the value of [#getLong] at an aligned address, if it is the expected one.
+  @Internal
+  public static boolean compareAndSetLong(long address, long expected, long value) {
+    return UNSAFE.compareAndSwapLong(null, address, expected, value);
   }
 
   /// Copies eight bytes at a time. Reads and writes up to seven bytes beyond `length`, so both the

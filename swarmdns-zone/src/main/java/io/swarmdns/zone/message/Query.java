@@ -11,6 +11,10 @@ import io.swarmdns.zone.name.RrType;
 /// An instance is reusable: [#parse] resets all state. Parsing reads at most [Memory#SLACK_BYTES]
 /// bytes beyond the received length, does not allocate, and does not throw. Not thread-safe.
 public final class Query {
+  /// An empty EDNS option from the range for local use (RFC 6891 §9), with which a node marks its
+  /// DNSSEC checks at other nodes.
+  @Internal public static final int OPTION_KEY_CHECK = 65_301;
+
   /// The result of parsing a message.
   public enum Verdict {
     /// A well-formed query that can be answered.
@@ -72,6 +76,7 @@ public final class Query {
   private boolean nsid;
   private boolean expire;
   private boolean zoneVersion;
+  private boolean keyCheck;
   private boolean keepalive;
   private boolean padding;
   private boolean tsig;
@@ -96,6 +101,7 @@ public final class Query {
     nsid = false;
     expire = false;
     zoneVersion = false;
+    keyCheck = false;
     keepalive = false;
     padding = false;
     tsig = false;
@@ -225,6 +231,7 @@ public final class Query {
         case OPTION_COOKIE -> cookie(at, size);
         case OPTION_KEEPALIVE -> keepalive = true;
         case OPTION_PADDING -> padding = true;
+        case OPTION_KEY_CHECK -> keyCheck = true;
         default -> {
           // RFC 6891 §6.1.2: unknown options are ignored.
         }
@@ -355,6 +362,11 @@ public final class Query {
   @Internal
   public boolean asksZoneVersion() {
     return zoneVersion;
+  }
+
+  @Internal
+  public boolean isKeyCheck() {
+    return keyCheck;
   }
 
   /// Returns whether the client requests the connection's idle timeout (RFC 7828).

@@ -23,6 +23,9 @@ final class CompiledPlan {
   /// The RDATA of each variant. A variant's number is its index in this list and in [#records].
   final List<List<byte[]>> rdata = new ArrayList<>();
 
+  /// The name of each variant's pool.
+  final List<String> poolNames = new ArrayList<>();
+
   /// The records of each variant, as [Variants#records] returns them.
   final byte[][] records;
 
@@ -33,7 +36,10 @@ final class CompiledPlan {
     for (var pool : source.plan.pools()) {
       pools.put(
           pool.name(),
-          new CompiledPool(pool, new CommittedHealth(source.healthy), this::addVariant));
+          new CompiledPool(
+              pool,
+              new CommittedHealth(source.healthy),
+              variant -> addVariant(pool.name(), variant)));
     }
     rules =
         source.plan.rules().stream()
@@ -46,7 +52,8 @@ final class CompiledPlan {
             .toArray(byte[][]::new);
   }
 
-  private int addVariant(List<byte[]> variant) {
+  private int addVariant(String pool, List<byte[]> variant) {
+    poolNames.add(pool);
     rdata.add(variant);
     return rdata.size() - 1;
   }

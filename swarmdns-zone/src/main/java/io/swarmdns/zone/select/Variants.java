@@ -1,6 +1,8 @@
 package io.swarmdns.zone.select;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.text.RdataText;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -62,5 +64,14 @@ public final class Variants {
   /// Returns whether every variant has a signature.
   public boolean isSigned() {
     return isSigned;
+  }
+
+  /// Returns each target of a variant as text, after the name of its pool and a space.
+  @Internal
+  public List<String> targets(int variant) {
+    int type = plan.source.plan().types().getFirst();
+    return plan.rdata.get(variant).stream()
+        .map(rdata -> plan.poolNames.get(variant) + " " + RdataText.of(type, rdata))
+        .toList();
   }
 }

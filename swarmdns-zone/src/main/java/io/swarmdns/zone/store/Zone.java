@@ -1,8 +1,10 @@
 package io.swarmdns.zone.store;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.usage.ZoneCounters;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,7 @@ public final class Zone {
   private final byte[] originWire;
   private final long hash;
   private final ZoneGroup group;
+  private final ZoneCounters counters;
   private volatile @Nullable ZoneVersion current;
 
   Zone(NameHash hasher, ZoneVersion first, ZoneGroup group) {
@@ -36,6 +39,7 @@ public final class Zone {
     this.originWire = originWire;
     this.hash = hasher.hash(originWire) + ZoneTable.offsetOf(id.view());
     this.group = group;
+    counters = new ZoneCounters(id);
   }
 
   public ZoneId id() {
@@ -56,6 +60,11 @@ public final class Zone {
   /// Returns the current version, or null if only other nodes hold the zone.
   public @Nullable ZoneVersion held() {
     return current;
+  }
+
+  @Internal
+  public ZoneCounters counters() {
+    return counters;
   }
 
   /// Returns the number of the zone's placement group.

@@ -9,6 +9,7 @@ import io.swarmdns.zone.name.ParsedName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.select.VariantIndex;
+import io.swarmdns.zone.usage.UsageKeys;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -160,6 +161,12 @@ public final class ZoneVersion extends Counted {
       Memory.putByte(to + length++, each);
     }
     return length;
+  }
+
+  /// See [UsageKeys#ofZone].
+  @Internal
+  public long usageHash(UsageKeys keys) {
+    return keys.ofZone(originWire, id().view());
   }
 
   /// Returns the number of labels in the origin.

@@ -1,6 +1,8 @@
 package io.swarmdns.zone.text;
 
+import io.swarmdns.system.Internal;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 
 /// The two halves of an IPv6 address, as the query path represents all addresses.
@@ -13,5 +15,16 @@ public record AddressBits(long high, long low) {
     var mapped =
         ByteBuffer.allocate(BYTES).putShort(10, (short) 0xffff).put(BYTES - bytes.length, bytes);
     return new AddressBits(mapped.getLong(), mapped.getLong());
+  }
+
+  /// An IPv4-mapped address becomes an IPv4 address.
+  @Internal
+  public InetAddress address() {
+    try {
+      return InetAddress.getByAddress(
+          ByteBuffer.allocate(2 * Long.BYTES).putLong(high).putLong(low).array());
+    } catch (UnknownHostException e) {
+      throw new AssertionError("a 16-byte address is always valid", e);
+    }
   }
 }

@@ -6,6 +6,7 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.AddressBits;
 import java.net.InetAddress;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,12 @@ public final class Views {
   /// Returns whether only the default view exists.
   public boolean isEmpty() {
     return definitions.isEmpty();
+  }
+
+  /// Returns the names of all views, including the default view.
+  @Internal
+  public Set<String> names() {
+    return Collections.unmodifiableSet(byName.keySet());
   }
 
   /// Returns the view with this name, or null if there is none.

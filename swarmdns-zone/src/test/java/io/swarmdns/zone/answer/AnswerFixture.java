@@ -11,6 +11,8 @@ import io.swarmdns.zone.store.ZoneFinder;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
 import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.usage.TrafficSink;
+import io.swarmdns.zone.usage.UsageKeys;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,12 +35,14 @@ final class AnswerFixture {
 
   private final ZoneVersion zone;
   private final MessageWriter writer = new MessageWriter();
+  private final ServedZones served = new ServedZones(new ZoneStore(HASH, ZoneValidator.NONE));
   private final ZoneAnswer answer =
       new ZoneAnswer(
           HASH,
           writer,
           new SteeredAnswer(new Steering(), writer),
-          new ZoneFinder(new ServedZones(new ZoneStore(HASH, ZoneValidator.NONE))));
+          new ZoneFinder(served),
+          new TrafficRecorder(new TrafficSink(new UsageKeys(0)), served));
   private final QueryState pending = new QueryState(new Query(HASH));
   private final long buffer = Arena.global().allocate(65_535 + 2 * 64, 64).address();
 

@@ -1,5 +1,6 @@
 package io.swarmdns.zone.answer;
 
+import io.swarmdns.zone.limit.Network;
 import io.swarmdns.zone.memory.Epochs;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.NameHash;
@@ -8,6 +9,10 @@ import io.swarmdns.zone.store.ZoneChange;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
 import io.swarmdns.zone.text.AddressBits;
+import io.swarmdns.zone.usage.QueryTail;
+import io.swarmdns.zone.usage.TrafficSink;
+import io.swarmdns.zone.usage.UsageKeys;
+import io.swarmdns.zone.usage.UsageTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
@@ -25,6 +30,8 @@ import org.xbill.DNS.Section;
 
 /// Sets up a [Responder] with zones and sends queries to it. Not thread-safe.
 final class ResponderFixture implements AutoCloseable {
+  private static final UsageTable USAGE = new UsageTable(1 << 18, 0);
+
   /// The client address 192.0.2.53, as the low 64 bits of an IPv4-mapped IPv6 address.
   static final long CLIENT = 0x0000_ffff_c000_0235L;
 
@@ -53,13 +60,22 @@ final class ResponderFixture implements AutoCloseable {
 
   ResponderFixture(ResponderSettings settings, String origin, String zone) {
     store = store(new Epochs(), origin, zone);
-    responder = new Responder(store, settings, counters, QueryTap.NONE);
+    responder =
+        new Responder(new ServedZones(store), settings, counters, QueryTap.NONE, recordingSink());
   }
 
   /// Creates a fixture that answers from `served`, which may contain zones outside `store`.
   ResponderFixture(ResponderSettings settings, ZoneStore store, ServedZones served) {
     this.store = store;
-    responder = new Responder(served, settings, counters, QueryTap.NONE);
+    responder = new Responder(served, settings, counters, QueryTap.NONE, recordingSink());
+  }
+
+  /// Statistics are on by default, so the tests of the engine record them too.
+  private static TrafficSink recordingSink() {
+    var sink = new TrafficSink(new UsageKeys(1));
+    sink.usage = USAGE;
+    sink.tails = List.of(new QueryTail(Optional.empty(), new Network(0, 0, 0)));
+    return sink;
   }
 
   /// Creates a store that contains one zone.

@@ -4,6 +4,7 @@ import static io.swarmdns.admin.http.Route.RequiredScope.ZONES;
 
 import io.grpc.Context;
 import io.swarmdns.admin.http.ApiCall;
+import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.Route;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.ZonePiece;
@@ -24,9 +25,10 @@ public final class BrowseRoutes {
     return List.of(
         ZoneOverview.route(),
         Route.of(
-                "GET zones/{zone}/records?contains&owner&type&sort&after&limit",
+                "GET zones/{zone}/records?contains&owner&type&sort&after&limit&usage&unused",
                 ZONES,
-                "Lists one page of a zone's RRsets, sorted by name, type, ttl or data (-ttl reverses)."
+                "Lists one page of a zone's RRsets, sorted by name, type, ttl, data or usage (-ttl reverses)."
+                    + " 'usage' adds each RRset's last query and rate, and 'unused=90d' selects by them."
                     + " The reply also has 'counts' of records by type, and 'next' for the parameter 'after'",
                 BrowseRoutes::records)
             .withReplyType(ZonePiece.getDescriptor()));
@@ -37,7 +39,9 @@ public final class BrowseRoutes {
         ReadZoneRequest.newBuilder()
             .setOrigin(call.zone().toString())
             .setContains(call.parameter("contains"))
-            .setOwner(call.parameter("owner"));
+            .setOwner(call.parameter("owner"))
+            .setUsage(call.flag("usage", false) || call.parameter("sort").endsWith("usage"))
+            .setUnused(call.parameter("unused"));
     int limit = Math.clamp(call.number("limit", RRSETS_MAX), 0, RRSETS_MAX);
     var page =
         new RRsetPage(
@@ -46,7 +50,12 @@ public final class BrowseRoutes {
     try (var context = Context.current().withCancellation()) {
       var previous = context.attach();
       try {
-        call.reply(read(call.admin().readZone(request.build()), page));
+        var json = read(call.admin().readZone(request.build()), page);
+        if (!request.getUnused().isEmpty() && !json.containsKey("coverage")) {
+          throw ApiException.invalid(
+              "the zone has no records yet, or the node that holds it must be upgraded to report usage");
+        }
+        call.reply(json);
       } finally {
         context.detach(previous);
       }
@@ -56,9 +65,15 @@ public final class BrowseRoutes {
   private static Map<String, Object> read(Iterator<ZonePiece> pieces, RRsetPage page) {
     var first = pieces.next();
     first.getRrsetsList().forEach(page::add);
+    var last = first;
     while (page.needsMore(first.getZone()) && pieces.hasNext()) {
-      pieces.next().getRrsetsList().forEach(page::add);
+      last = pieces.next();
+      last.getRrsetsList().forEach(page::add);
     }
-    return page.toJson(first.getZone());
+    var json = page.toJson(first.getZone());
+    if (last.hasCoverage()) {
+      json.put("coverage", last.getCoverage());
+    }
+    return json;
   }
 }

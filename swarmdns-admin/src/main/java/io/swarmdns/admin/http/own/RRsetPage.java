@@ -9,6 +9,7 @@ import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.text.RecordTypes;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -58,7 +59,7 @@ final class RRsetPage {
   }
 
   /// @param type the only record type to list; empty for all types
-  /// @param sort name, type, ttl or data, preceded by a minus sign for descending order
+  /// @param sort name, type, ttl, data or usage, preceded by a minus sign for descending order
   /// @param after the cursor from the previous page; empty for the first page
   RRsetPage(String type, String sort, String after, int limit) {
     this.type = type.isEmpty() ? "" : RecordTypes.name(Arguments.type(type));
@@ -71,12 +72,19 @@ final class RRsetPage {
           case "type", "-type" -> NotedRRset::getType;
           case "ttl", "-ttl" -> rrset -> padNumbers(Integer.toString(rrset.getTtlSeconds()));
           case "data", "-data" -> RRsetPage::lowestData;
+          case "usage", "-usage" -> RRsetPage::usage;
           default ->
               throw ApiException.invalid(
-                  "parameter 'sort' must be name, type, ttl or data, optionally preceded by '-'");
+                  "parameter 'sort' must be name, type, ttl, data or usage, optionally preceded by '-'");
         };
     order = sort.startsWith("-") ? ASCENDING.reversed() : ASCENDING;
     rrsets = new TreeMap<>(order);
+  }
+
+  /// Orders by whole queries per minute, and then by the last query.
+  private static String usage(NotedRRset rrset) {
+    return HexFormat.of().toHexDigits((long) rrset.getUsage().getQueriesPerMinute())
+        + HexFormat.of().toHexDigits(rrset.getUsage().getLastQueryMillis());
   }
 
   private static String lowestData(NotedRRset rrset) {

@@ -1,0 +1,5 @@
+/// Query statistics, the usage of records, and live queries. Start with [StatsCommand].
+@NullMarked
+package io.swarmdns.ctl.stats;
+
+import org.jspecify.annotations.NullMarked;

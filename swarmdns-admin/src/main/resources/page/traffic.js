@@ -1,0 +1,125 @@
+// The traffic view, for the whole cluster or for one zone: a chart and the top lists.
+
+import { get, query, zonePath } from "./api.js";
+import { chart, moment } from "./chart.js";
+import { button, dialog, h, heading, news, panel, put, table, zoneName } from "./dom.js";
+import { difference } from "./review.js";
+import { bare, count, number, sentence, when } from "./words.js";
+
+const PERIODS = { "1h": "Hour", "1d": "Day", "7d": "Week", "30d": "Month", "396d": "Year" };
+const ROWS_MAX = 8;
+const REFRESH_MILLIS = 10_000;
+
+/** Anybody can choose a queried name, so it is shown in its escaped ASCII form, and never as a link. */
+const queriedName = ({ name }) => h("code", { title: name }, bare(name));
+
+function missingName(entry) {
+  const change = entry.deleted_by;
+  if (!change) return queriedName(entry);
+  const show = async () => {
+    const [plan] = await get(`${zonePath(change.origin)}/diff?to_serial=${change.serial}`);
+    dialog(`Serial ${change.serial}`, difference(plan));
+  };
+  return [
+    queriedName(entry),
+    h("div.hint", `Deleted by ${change.author} ${when(change.time_millis)}. `, button("Show the change", show, "bare")),
+  ];
+}
+
+/** @param expanded the titles of the lists that show all their entries */
+function topList(expanded, title, column, entries, label = ({ name }) => name) {
+  if (entries.length === 0) return false;
+  const content = h("div");
+  const bar = ({ queries }) => {
+    const element = h("i.bar");
+    element.style.width = `${(100 * queries) / entries[0].queries}%`;
+    return element;
+  };
+  const draw = () => {
+    const shown = entries.filter((entry, i) => i < ROWS_MAX || entry.deleted_by || expanded.has(title));
+    const rows = shown.map((entry) => [[label(entry), bar(entry)], number(entry.queries)]);
+    const expand = () => expanded.add(title) && draw();
+    return put(
+      content,
+      table([column, "Queries.num"], rows),
+      shown.length < entries.length && button("Show more", expand, "bare", `Show more: ${title}`),
+    );
+  };
+  return panel(title, draw());
+}
+
+function report(traffic, since, expanded) {
+  const list = (...parts) => topList(expanded, ...parts);
+  const zoneLink = ({ name }) =>
+    h("a", { href: `#/traffic${query({ zone: name, since })}` }, zoneName({ origin: name }));
+  const responses = Object.entries(traffic.responses)
+    .map(([name, queries]) => ({ name: name.toUpperCase(), queries }))
+    .filter(({ queries }) => queries > 0)
+    .sort((one, other) => other.queries - one.queries);
+  return [
+    h(
+      "p.total",
+      h("b", count(traffic.queries, "query", "queries")),
+      h("span.soft", ` since ${moment(traffic.since_millis)}`),
+    ),
+    news(traffic.coverage.warnings.map(sentence)),
+    chart(traffic),
+    h(
+      "div.lists",
+      list("Busiest zones", "Zone.name", traffic.zones, zoneLink),
+      list("Top names", "Name", traffic.names, queriedName),
+      list("Missing names", "Name", traffic.missing_names, missingName),
+      list("Client networks", "Network.data", traffic.networks),
+      list("Query types", "Type", traffic.types),
+      list("Responses", "Response", responses),
+      list("Transports", "Transport", traffic.transports),
+      list("Answers per pool target", "Pool and target.data", traffic.targets),
+    ),
+    h(
+      "p.help.more",
+      `Queries have been observed since ${moment(traffic.coverage.since_millis)}. The chart and the responses are exact. `,
+      `The other lists start at ${moment(traffic.lists_since_millis)}, and are estimates under heavy traffic. Times are local.`,
+    ),
+  ];
+}
+
+export async function traffic({ parameters: { zone, since = "1d" }, signal }) {
+  const content = h("div");
+  const problem = h("p.problem", { role: "alert" });
+  const expanded = new Set();
+  const load = async () => {
+    put(content, report(await get(`${zone ? `${zonePath(zone)}/` : ""}stats${query({ since })}`), since, expanded));
+    put(problem);
+  };
+  await load();
+  const refresh = async () => {
+    if (signal.aborted) return;
+    // Redrawing would take the focus, the selection or the open table from the reader.
+    const isInUse = content.querySelector(":focus-visible, .tip > *, [open]") || !getSelection().isCollapsed;
+    if (!document.hidden && !isInUse) await load().catch((error) => put(problem, error.message));
+    setTimeout(refresh, REFRESH_MILLIS);
+  };
+  setTimeout(refresh, REFRESH_MILLIS);
+  const chip = ([period, label]) => {
+    const onclick = () => location.replace(`#/traffic${query({ zone, since: period })}`);
+    return h(
+      "button",
+      { type: "button", id: `since-${period}`, "aria-pressed": `${period === since}`, onclick },
+      label,
+    );
+  };
+  return [
+    h(
+      "div.head",
+      heading(zone ? ["Traffic of ", zoneName({ origin: zone })] : "Traffic"),
+      zone &&
+        h(
+          "div.push",
+          button("Records", () => location.assign(`#/zone${query({ name: zone })}`)),
+        ),
+    ),
+    h("div.chips", { role: "group", "aria-label": "Period" }, Object.entries(PERIODS).map(chip)),
+    problem,
+    content,
+  ];
+}

@@ -1,0 +1,38 @@
+// Journeys with the query statistics.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { api, click, confirm, dns, look, page, see, visit, ZONE } from "./harness.js";
+
+test("the traffic of a zone leads to the deletion of a name that is still queried", async () => {
+  await api("POST", "zones", { name: "busy.example.", kind: "Native", zone: ZONE });
+  await api("PATCH", "zones/busy.example", {
+    rrsets: [{ name: "old.busy.example.", type: "A", changetype: "DELETE" }],
+  });
+  await dns.resolve4("blog.busy.example");
+  await assert.rejects(dns.resolve4("old.busy.example"));
+
+  await visit("traffic");
+  await page.getByRole("link", { name: "busy.example" }).click();
+  await page.getByRole("heading", { name: "Traffic of busy.example" }).waitFor();
+  await click("Show the change");
+  await see("192.0.2.8");
+  await confirm("Close");
+  await page.getByRole("img", { name: "Queries per minute" }).press("ArrowLeft");
+  await page.getByRole("status").getByText("▲ Serial").first().waitFor();
+  await page.getByText("Show as a table").click();
+  await page.getByRole("columnheader", { name: "No such name" }).waitFor();
+  await look("traffic");
+});
+
+test("the record table is sorted and filtered by usage", async () => {
+  await click("Records");
+  await page.getByLabel("Filter by usage").selectOption("90d");
+  await see("The observation is shorter than the period");
+  assert.deepEqual(await page.locator(".records td.name").allTextContents(), ["@", "*.dev", "mail", "www"]);
+  await page.getByLabel("Filter by usage").selectOption("");
+  await click("Usage");
+  await page.locator(".records tbody tr:last-child", { hasText: "192.0.2.80" }).waitFor();
+  await api("DELETE", "zones/busy.example");
+  await visit("zones");
+});

@@ -1,0 +1,84 @@
+package io.swarmdns.cluster.stats;
+
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.gossip.identity.CertifiedSubject;
+import io.swarmdns.proto.NodeReport;
+import io.swarmdns.proto.NodeReportRequest;
+import io.swarmdns.proto.PeerStatisticsGrpc;
+import io.swarmdns.proto.TargetCredits;
+import io.swarmdns.proto.UsageAccepted;
+import io.swarmdns.proto.UsageHandOver;
+import io.swarmdns.system.ExceptionText;
+import io.swarmdns.zone.usage.UsageKeys;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+
+/// Serves this node's statistics to the other nodes.
+public final class StatisticsService extends PeerStatisticsGrpc.PeerStatisticsImplBase {
+  private static final int CONCURRENT_CALLS_MAX = 32;
+
+  private final String node;
+  private final NodeStatistics statistics;
+  private final Executor workers;
+  private final Semaphore calls = new Semaphore(CONCURRENT_CALLS_MAX);
+
+  public StatisticsService(String node, NodeStatistics statistics, Executor workers) {
+    this.node = node;
+    this.statistics = statistics;
+    this.workers = workers;
+  }
+
+  @Override
+  public void read(NodeReportRequest request, StreamObserver<NodeReport> observer) {
+    respond(observer, _ -> statistics.report(request).setNode(node).build());
+  }
+
+  @Override
+  public void handOver(UsageHandOver request, StreamObserver<UsageAccepted> observer) {
+    respond(
+        observer,
+        sender -> {
+          statistics.times.adopt(new UsageKeys(request.getSeed()), request.getChunk());
+          if (request.hasObservation()) {
+            statistics.observation.addHandedOver(sender.enrolment(), request.getObservation());
+          }
+          return UsageAccepted.getDefaultInstance();
+        });
+  }
+
+  @Override
+  public void credit(TargetCredits request, StreamObserver<UsageAccepted> observer) {
+    respond(
+        observer,
+        _ -> {
+          statistics.aliases.credit(request.getCreditsList());
+          return UsageAccepted.getDefaultInstance();
+        });
+  }
+
+  private <R> void respond(StreamObserver<R> observer, Function<CertifiedSubject, R> handler) {
+    var sender = Caller.currentNode();
+    var responses = new ResponseStream<>(observer);
+    if (sender.isEmpty()) {
+      responses.fail(
+          Status.PERMISSION_DENIED.withDescription("only cluster nodes may call this service"));
+    } else if (!statistics.isAvailable() || !calls.tryAcquire()) {
+      responses.fail(
+          Status.UNAVAILABLE.withDescription("the statistics of this node are disabled or busy"));
+    } else {
+      workers.execute(() -> {
+        try {
+          responses.complete(handler.apply(sender.get()));
+        } catch (RuntimeException e) {
+          responses.fail(Status.fromThrowable(e).withDescription(ExceptionText.of(e)));
+        } finally {
+          calls.release();
+        }
+      });
+    }
+  }
+}

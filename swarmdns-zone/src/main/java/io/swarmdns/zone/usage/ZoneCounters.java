@@ -1,0 +1,55 @@
+package io.swarmdns.zone.usage;
+
+import io.swarmdns.system.Internal;
+import io.swarmdns.zone.name.ZoneId;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// The queries of one zone that have not been collected yet, by [ResponseClass]. All event loops
+/// share the counters, so that their memory does not grow with zones times cores. An event loop
+/// adds consecutive queries of a zone at once. Lock-free.
+@Internal
+public final class ZoneCounters {
+  private static final VarHandle VALUES = MethodHandles.arrayElementVarHandle(int[].class);
+
+  /// The index of the flag that is 1 while the counters are in the stack of changed zones.
+  private static final int IS_LISTED = ResponseClass.ALL.size();
+
+  private final @Nullable ZoneId zone;
+  private final int[] values = new int[IS_LISTED + 1];
+  private @Nullable ZoneCounters next;
+
+  /// @param zone null for the queries outside all zones
+  public ZoneCounters(@Nullable ZoneId zone) {
+    this.zone = zone;
+  }
+
+  void add(int index, int queries, AtomicReference<@Nullable ZoneCounters> changed) {
+    int _ = (int) VALUES.getAndAdd(values, index, queries);
+    if ((int) VALUES.getVolatile(values, IS_LISTED) == 0
+        && VALUES.compareAndSet(values, IS_LISTED, 0, 1)) {
+      do {
+        next = changed.get();
+      } while (!changed.compareAndSet(next, this));
+    }
+  }
+
+  /// Passes the counts on and resets them. Returns the next element of the stack.
+  @Nullable ZoneCounters drain(BiConsumer<Optional<ZoneId>, long[]> collector) {
+    var following = next;
+    next = null;
+    // The flag is cleared first, so a concurrent query is either read below or lists the zone
+    // again.
+    VALUES.setVolatile(values, IS_LISTED, 0);
+    long[] counts = new long[IS_LISTED];
+    Arrays.setAll(
+        counts, index -> Integer.toUnsignedLong((int) VALUES.getAndSet(values, index, 0)));
+    collector.accept(Optional.ofNullable(zone), counts);
+    return following;
+  }
+}
