@@ -13,6 +13,7 @@ test("the traffic of a zone leads to the deletion of a name that is still querie
   await assert.rejects(dns.resolve4("old.busy.example"));
 
   await visit("traffic");
+  await see("Busiest zones");
   await page.getByRole("link", { name: "busy.example" }).click();
   await page.getByRole("heading", { name: "Traffic of busy.example" }).waitFor();
   await click("Show the change");

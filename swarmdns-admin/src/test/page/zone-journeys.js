@@ -221,9 +221,9 @@ test("sorting and filtering cover the whole zone, not one page", async () => {
   await see("Records 1 to 501 of 511");
   await press("Next");
   await see("Records 502 to 511 of 511");
-  await page.locator(".tools select").selectOption("AAAA");
+  await page.getByLabel("Filter by type").selectOption("AAAA");
   await firstRow("2001:db8::80");
-  await page.locator(".tools select").selectOption("A");
+  await page.getByLabel("Filter by type").selectOption("A");
   await press("Data");
   await page.locator(".records tbody tr:nth-child(2)", { hasText: /10\.0\.0\.2\D/ }).waitFor();
   await press("Data");

@@ -1,10 +1,8 @@
 // The entry point of the page. Shows the view that the URL fragment selects.
 
 import { events, get, listen, me, seesAll, send } from "./api.js";
-import { backups } from "./backups.js";
 import "./banner.js";
 import { button, dialog, dot, h, heading, patiently, put, update } from "./dom.js";
-import { keys } from "./keys.js";
 import { invitation, resume, signIn } from "./sign-in.js";
 import { swarm } from "./swarm.js";
 import { announceSignIn, followOtherTabs, requestSignIn, signOutEverywhere } from "./tabs.js";
@@ -17,6 +15,10 @@ const steering = async (context) => (await import("./steering.js")).steering(con
 const views = async () => (await import("./views.js")).views();
 
 const traffic = async (context) => (await import("./traffic.js")).traffic(context);
+
+const keys = async (context) => (await import("./keys.js")).keys(context);
+
+const backups = async (context) => (await import("./backups.js")).backups(context);
 
 const VIEWS = new Map(Object.entries({ zones, zone, traffic, views, steering, swarm, keys, backups }));
 const TABS = {
