@@ -30,7 +30,9 @@ import java.util.stream.LongStream;
 /// be read as "unused".
 final class CoverageReport {
   /// A node that is removed this soon after its hand-over is assumed not to have run again.
-  private static final Duration REMOVAL_DELAY_MAX = Duration.ofDays(1);
+  private static final Duration REMOVAL_DELAY_MAX = Duration.ofMinutes(5);
+
+  private static final Duration DRAINED_REMOVAL_DELAY_MAX = Duration.ofDays(1);
 
   private final Settings settings;
   private final StatisticsScope scope;
@@ -83,7 +85,7 @@ final class CoverageReport {
         warnings.add(
             "node %s was removed without handing over its last-query times".formatted(node));
       } else if (removed.getRevocation().getRevokedMillis() - last.get().getUntilMillis()
-          > REMOVAL_DELAY_MAX.toMillis()) {
+          > (last.get().getDrained() ? DRAINED_REMOVAL_DELAY_MAX : REMOVAL_DELAY_MAX).toMillis()) {
         warnings.add(
             "any queries at the removed node %s after %s are missing"
                 .formatted(node, time(last.get().getUntilMillis())));
@@ -114,7 +116,7 @@ final class CoverageReport {
         .forEach(report -> observations.put(report.getNode(), report.getObservation()));
     var coverage =
         StatisticsCoverage.newBuilder()
-            .setSinceMillis(sinceMillis(observations.values()))
+            .setSinceMillis(Math.max(sinceMillis(observations.values()), zoneSinceMillis(reports)))
             .addAllMissingNodes(missingNodes(settings, reports))
             .setOtherServers(hasOtherServers);
 
@@ -146,20 +148,33 @@ final class CoverageReport {
             .mapToLong(Observation::getSinceMillis)
             .min()
             .orElse(scope.untilMillis());
-    long created =
-        scope.history().stream()
-            .filter(record ->
-                !record.hasBefore() && ChangeSources.of(record) != HistoryRecord.Source.MOVE)
-            .mapToLong(HistoryRecord::getTimeMillis)
-            .findFirst()
-            .orElse(0);
+
     return LongStream.concat(
-            LongStream.of(first, created, scope.notBeforeMillis()),
+            LongStream.of(first, scope.notBeforeMillis()),
             observations.stream()
                 .filter(it -> !it.getFromFirstStart())
                 .mapToLong(Observation::getSinceMillis))
         .max()
         .orElseThrow();
+  }
+
+  /// Returns the creation of the zone, or else the earliest evidence of its existence.
+  private long zoneSinceMillis(List<NodeReport> reports) {
+    if (scope.zone().isEmpty()) {
+      return 0;
+    }
+    var evidence =
+        LongStream.concat(
+            scope.history().stream().mapToLong(HistoryRecord::getTimeMillis),
+            reports.stream()
+                .mapToLong(NodeReport::getFirstQueryMillis)
+                .filter(millis -> millis > 0));
+    return scope.history().stream()
+        .filter(
+            record -> !record.hasBefore() && ChangeSources.of(record) != HistoryRecord.Source.MOVE)
+        .mapToLong(HistoryRecord::getTimeMillis)
+        .findFirst()
+        .orElseGet(() -> evidence.reduce(scope.untilMillis(), Math::min));
   }
 
   private Optional<String> gaps(String node, Observation observation) {

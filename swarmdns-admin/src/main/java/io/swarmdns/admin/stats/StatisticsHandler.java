@@ -3,6 +3,7 @@ package io.swarmdns.admin.stats;
 import com.google.protobuf.ByteString;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.cluster.stats.Resolution;
 import io.swarmdns.cluster.stats.Tally;
@@ -18,7 +19,9 @@ import io.swarmdns.proto.TopEntry;
 import io.swarmdns.proto.TrafficBucket;
 import io.swarmdns.proto.TrafficStatistics;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NoteRule;
+import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.usage.ResponseClass;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +44,9 @@ public record StatisticsHandler(AdminContext context) {
         NodeReportRequest.Period.newBuilder()
             .setZone(scope.origin())
             .setSinceMinute(Resolution.floor(wanted, step))
-            .setNotBeforeMinute(Resolution.minute(scope.notBeforeMillis()) + 1);
+            .setNotBeforeMillis(scope.notBeforeMillis())
+            .setPublicOnly(
+                scope.zone().filter(zone -> !actor.scope().allowsPrivate(zone)).isPresent());
     var reports = readAligned(period);
     var reply =
         TrafficStatistics.newBuilder()
@@ -66,7 +71,12 @@ public record StatisticsHandler(AdminContext context) {
       throws InterruptedException {
     var nodes = context.statistics();
     for (int round = 1; ; round++) {
-      var reports = nodes.read(NodeReportRequest.newBuilder().setTraffic(period).build());
+      var reports =
+          nodes.read(
+              NodeReportRequest.newBuilder()
+                  .setTraffic(period)
+                  .setObservedZone(period.getZone())
+                  .build());
       int start =
           counts(reports).stream()
               .mapToInt(TrafficBucket::getStartMinute)
@@ -134,23 +144,39 @@ public record StatisticsHandler(AdminContext context) {
     for (var entry : sum.toBucket(ENTRIES_MAX).getEntriesList()) {
       var shown = TopEntry.newBuilder().setName(entry.getName()).setQueries(entry.getQueries());
       boolean isMissing = entry.getList() == TrafficStatistics.MISSING_NAMES_FIELD_NUMBER;
-      // The child zone may have become private after the query.
-      boolean isHidden =
-          (isMissing || entry.getList() == TrafficStatistics.NAMES_FIELD_NUMBER)
-              && scope
-                  .zone()
-                  .filter(zone ->
-                      TopLists.isInHiddenChild(
-                          context.served(), zone, DomainName.parse(entry.getName())))
-                  .isPresent();
+
       if (isMissing) {
         deletion(scope, DomainName.parse(entry.getName())).ifPresent(shown::setDeletedBy);
       }
+      boolean isHidden =
+          (isMissing || entry.getList() == TrafficStatistics.NAMES_FIELD_NUMBER)
+              && scope.zone().filter(zone -> isHidden(zone, shown)).isPresent();
       // A newer node may have further lists.
       var list = TrafficStatistics.getDescriptor().findFieldByNumber(entry.getList());
       if (list != null && !isHidden) {
         reply.addRepeatedField(list, shown.build());
       }
+    }
+  }
+
+  /// Clients outside a view send its names to the public zone. A caller who cannot see all views of
+  /// the zone therefore gets only the names that this zone has, or has had.
+  private boolean isHidden(ZoneId zone, TopEntry.Builder entry) {
+    var served = context.served();
+    var name = DomainName.parse(entry.getName());
+    // The child zone may have become private after the query.
+    if (TopLists.isInHiddenChild(served, zone, name)) {
+      return true;
+    }
+    var twins =
+        served.views().names().stream()
+            .map(view -> new ZoneId(zone.origin(), view))
+            .filter(context.locator()::isKnown);
+    if (entry.hasDeletedBy() || twins.allMatch(ZoneVisibility.ofCaller(context))) {
+      return false;
+    }
+    try (var held = served.lease(zone).orElse(null)) {
+      return held == null || new OwnerLookup(served.hasher()).find(held.get(), name) == 0;
     }
   }
 

@@ -47,12 +47,9 @@ record StatisticsScope(
     var access = HistoryAccess.ofCaller(context.clusterSettings());
     var state = heldState(context, zone);
     var visible = state.flatMap(it -> access.history(it, zone)).orElse(List.of());
-    // Without the start of the history, an earlier owner or a private past cannot be ruled out.
+    // Before the history starts, the name may have belonged to another customer.
     boolean isAllVisible =
-        access.equals(HistoryAccess.ALL)
-            || (visible.isEmpty()
-                ? context.state().isFromFile(zone)
-                : !visible.getLast().hasBefore());
+        access.equals(HistoryAccess.ALL) || (visible.isEmpty() && context.state().isFromFile(zone));
     long visibleSinceMillis = visible.isEmpty() ? nowMillis : visible.getLast().getTimeMillis();
     boolean hasHiddenRecords =
         state

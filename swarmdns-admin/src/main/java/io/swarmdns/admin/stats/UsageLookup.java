@@ -52,6 +52,7 @@ public final class UsageLookup {
   private final List<ZoneId> twins;
   private final Map<RRsetName, Long> addedMillis = new HashMap<>();
   private List<NodeReport> reports;
+  private boolean hasSelectedNewRRset;
 
   /// @param unused the period of `ReadZoneRequest.unused`; empty to keep all RRsets
   public UsageLookup(AdminContext context, Actor actor, ZoneVersion zone, String unused)
@@ -67,14 +68,17 @@ public final class UsageLookup {
             selectsUnused ? unused : Resolution.RETENTION.toDays() + "d");
     coverage = new CoverageReport(context, scope);
     nodes = context.statistics();
-    reports = nodes.read(NodeReportRequest.getDefaultInstance());
+    reports = nodes.read(request().build());
     twins =
         served.views().names().stream()
             .map(view -> new ZoneId(zone.origin(), view))
             .filter(id ->
                 zone.id().isInDefaultView()
                     && !id.isInDefaultView()
-                    && served.current().get(id) != null)
+                    && (served.current().get(id) != null
+                        || StatisticsScope.heldState(context, zone.id())
+                            .flatMap(state -> state.history(id))
+                            .isPresent()))
             .toList();
     for (var record : scope.history()) {
       record.getChanges().getChangesList().stream()
@@ -85,12 +89,19 @@ public final class UsageLookup {
     }
   }
 
+  private NodeReportRequest.Builder request() {
+    return NodeReportRequest.newBuilder().setObservedZone(scope.origin());
+  }
+
   public StatisticsCoverage coverage() {
     var usage = coverage.ofUsage(reports).toBuilder();
     if (selectsUnused && usage.getSinceMillis() > scope.sinceMillis()) {
       usage.addWarnings(
           "the observation is shorter than the period: it starts at %s, so the listed records may still be in use"
               .formatted(CoverageReport.time(usage.getSinceMillis())));
+    } else if (selectsUnused && hasSelectedNewRRset) {
+      usage.addWarnings(
+          "some of the listed records were added during the period, so their observation is shorter");
     }
     return usage.build();
   }
@@ -118,6 +129,7 @@ public final class UsageLookup {
       }
       if (!selectsUnused
           || (!usage.getRequired() && usage.getLastQueryMillis() < scope.sinceMillis())) {
+        hasSelectedNewRRset |= usage.getAddedMillis() > scope.sinceMillis();
         selected.add(rrset.toBuilder().setUsage(usage).build());
       }
     }
@@ -155,9 +167,12 @@ public final class UsageLookup {
         .toList();
   }
 
+  /// The clients of a deleted overlay now get all records from its base.
   private boolean inherits(ZoneId twin, DomainName owner, int type) {
     try (var overlay = served.lease(twin).orElse(null)) {
-      return overlay != null && OverlayRules.isInherited(overlay.get(), owner, type);
+      return overlay == null
+          ? served.current().get(twin) == null
+          : OverlayRules.isInherited(overlay.get(), owner, type);
     }
   }
 
@@ -168,7 +183,7 @@ public final class UsageLookup {
   private Map<RRsetName, RRsetUsage> read(List<RRsetName> names) throws InterruptedException {
     var known = new HashMap<RRsetName, RRsetUsage>();
     for (var batch : names.stream().gather(Gatherers.windowFixed(NAMES_PER_CALL)).toList()) {
-      reports = nodes.read(NodeReportRequest.newBuilder().addAllUsage(batch).build());
+      reports = nodes.read(request().addAllUsage(batch).build());
       for (var report : reports) {
         for (int i = 0; i < batch.size(); i++) {
           known.merge(batch.get(i), report.getUsage(i), UsageLookup::sum);

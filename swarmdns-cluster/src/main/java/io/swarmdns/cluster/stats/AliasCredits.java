@@ -8,9 +8,11 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.steer.Target;
+import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.Zone;
+import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.usage.UsageKeys;
 import java.util.Collection;
 import java.util.HashMap;
@@ -94,17 +96,14 @@ final class AliasCredits {
   private void index(ZoneId id) {
     var found = new HashMap<Long, Credit>();
     try (var zone = served.lease(id).orElse(null)) {
-      for (var source : zone == null ? List.<SourceRecord>of() : SourceRecord.in(zone.get())) {
-        if (source.type() == RrType.ALIAS) {
-          var target =
-              Credit.newBuilder()
-                  .setView(id.view())
-                  .setName(source.target().toString())
-                  .setPrivateZone(served.isPrivate(id) ? id.toString() : "")
-                  .build();
-          ZoneTargetLookup.ADDRESS_TYPES.forEach(
-              type -> found.put(keys.of(id, source.owner(), type), target));
-        }
+      if (zone != null) {
+        SourceRecord.in(zone.get()).stream()
+            .filter(source -> source.type() == RrType.ALIAS)
+            .forEach(source -> {
+              var target = targetOf(zone.get(), source);
+              ZoneTargetLookup.ADDRESS_TYPES.forEach(
+                  type -> found.put(keys.of(id, source.owner(), type), target));
+            });
       }
     }
     keysByZone.getOrDefault(id, List.of()).stream()
@@ -114,6 +113,19 @@ final class AliasCredits {
     found.forEach((key, target) ->
         aliases.merge(
             key, new Alias(target), (old, next) -> old.target.equals(target) ? old : next));
+  }
+
+  /// An overlay inherits an ALIAS record with the addresses that were resolved for its base.
+  private Credit targetOf(ZoneVersion zone, SourceRecord alias) {
+    var resolved =
+        OverlayRules.isInherited(zone, alias.owner(), RrType.ALIAS)
+            ? ZoneId.of(zone.origin())
+            : zone.id();
+    return Credit.newBuilder()
+        .setView(resolved.view())
+        .setName(alias.target().toString())
+        .setPrivateZone(served.isPrivate(resolved) ? resolved.toString() : "")
+        .build();
   }
 
   /// Follows the chains hop by hop, and merges those that meet, so that pools of aliases cannot

@@ -10,6 +10,7 @@ import io.swarmdns.zone.usage.UsageKeys;
 import io.swarmdns.zone.usage.UsageTable;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -165,15 +166,16 @@ final class LastQueryTimes implements AutoCloseable {
   }
 
   /// Merges another node's times for the zones that this node holds.
-  void adopt(UsageKeys keys, UsageChunk chunk) {
-    if (chunk.getEntriesCount() == 0) {
+  void adopt(UsageKeys keys, List<UsageChunk> chunks) {
+    long entries = chunks.stream().mapToLong(UsageChunk::getEntriesCount).sum();
+    if (entries == 0) {
       return;
     }
-    makeRoom(chunk.getEntriesCount());
-    var theirs = new UsageTable(2L * chunk.getEntriesCount(), chunk.getBaseSeconds());
+    makeRoom(Math.clamp(records.get() - size(), 0, entries));
+    var theirs = new UsageTable(2 * entries, baseSeconds());
     long nowSeconds = clock.instant().getEpochSecond();
     try {
-      addAll(chunk, theirs);
+      chunks.forEach(chunk -> addAll(chunk, theirs));
       copyHeld(theirs, keys, (key, seconds) -> merge(key, Math.min(seconds, nowSeconds + 1)));
     } finally {
       theirs.release();

@@ -157,19 +157,28 @@ public final class NodeStatistics {
   }
 
   private synchronized void collectCounts() {
-    int minute = Resolution.minute(clock.millis());
+    long nowMillis = clock.millis();
     if (served.knowsAllZones()) {
       sink.countPostponed();
     }
     var total = new Tally();
     sink.drainCounts((zone, counts) -> {
       total.add(counts);
-      zone.ifPresent(id -> history.addCounts(id.toString(), new Tally().add(counts), minute));
-      zone.filter(options.metricZones()::contains)
-          .ifPresent(id -> metricCounts.computeIfAbsent(id, _ -> new Tally()).add(counts));
+      zone.ifPresent(id -> addCounts(id, counts, nowMillis));
     });
     if (total.queries() > 0) {
-      history.addCounts(TrafficHistory.ALL_QUERIES, total, minute);
+      history.addCounts(TrafficHistory.ALL_QUERIES, total, Resolution.minute(nowMillis));
+    }
+  }
+
+  private void addCounts(ZoneId id, long[] counts, long nowMillis) {
+    var zone = id.toString();
+    history.addCounts(zone, new Tally().add(counts), Resolution.minute(nowMillis));
+    history.markQueried(zone, nowMillis);
+    if (served.isPrivate(id)) {
+      history.markPrivate(zone, nowMillis);
+    } else if (options.metricZones().contains(id)) {
+      metricCounts.computeIfAbsent(id, _ -> new Tally()).add(counts);
     }
   }
 
@@ -231,7 +240,9 @@ public final class NodeStatistics {
                   Math.min(nowMillis, TimeUnit.SECONDS.toMillis(times.lastSeconds(key))))
               .setQueriesPerMinute(rates.perMinute(key, nowMillis)));
     }
-    return report.setObservation(observation.get());
+    return report
+        .setObservation(observation.get())
+        .setFirstQueryMillis(history.firstQueryMillis(request.getObservedZone()));
   }
 
   /// The metrics have no authentication, so they name only public zones.

@@ -32,7 +32,8 @@ final class ObservationTracker {
 
   synchronized void restore(Observation saved) {
     long nowMillis = observation.getUntilMillis();
-    observation.clear().mergeFrom(saved);
+    var gaps = get().getGapsList();
+    observation.clear().mergeFrom(saved).addAllGaps(gaps);
     extend(nowMillis);
   }
 

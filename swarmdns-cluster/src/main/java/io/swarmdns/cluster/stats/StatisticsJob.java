@@ -55,6 +55,8 @@ public final class StatisticsJob implements MetricSource, AutoCloseable {
   private void collectSamples() {
     if (statistics.isAvailable()) {
       statistics.collectSamples();
+    } else if (statistics.sink().usage != null) {
+      statistics.times.makeRoom(0);
     }
   }
 

@@ -29,6 +29,8 @@ import org.slf4j.LoggerFactory;
 public final class StatisticsPeers {
   private static final Logger LOG = LoggerFactory.getLogger(StatisticsPeers.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration HAND_OVER_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration DRAINED_HAND_OVER_TIMEOUT = Duration.ofSeconds(6);
 
   private final String node;
   private final NodeStatistics own;
@@ -59,18 +61,31 @@ public final class StatisticsPeers {
     return reports;
   }
 
+  /// The circumstances of a hand-over.
+  public enum Departure {
+    STOPPED,
+    DRAINED,
+    /// No other live node holds some of the zones, so the hand-over does not count as complete.
+    LAST_HOLDER
+  }
+
   /// Sends this node's last-query times to all peers. Each peer keeps those of the zones that it
   /// holds.
-  public void handOver(Duration timeout) {
+  public void handOver(Departure departure) {
     if (peers.isEmpty() || !own.isAvailable()) {
       return;
     }
-    var deadline = deadline(timeout);
+    var deadline =
+        deadline(departure == Departure.DRAINED ? DRAINED_HAND_OVER_TIMEOUT : HAND_OVER_TIMEOUT);
     int before = peers.size();
     var message = UsageHandOver.newBuilder().setSeed(own.sink().keys.seed());
     own.times.export(
         chunk -> await(start(deadline, peer -> peer.handOver(message.setChunk(chunk).build()))));
-    message.clearChunk().setObservation(own.observation.get());
+    message.clearChunk();
+    if (departure != Departure.LAST_HOLDER) {
+      message.setObservation(
+          own.observation.get().toBuilder().setDrained(departure == Departure.DRAINED));
+    }
     await(start(deadline, peer -> peer.handOver(message.build())));
     LOG.info("handed the last-query times over to {} of {} live nodes", peers.size(), before);
   }

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /// Turns samples into entries of top lists, and adds those to the history in batches. Not
 /// thread-safe.
@@ -29,6 +30,8 @@ public final class TopLists {
   private final ServedZones served;
   private final TrafficHistory history;
   private final Map<String, Tally> pending = new HashMap<>();
+  private final Map<String, Long> firstMillis = new HashMap<>();
+  private final Map<String, Long> privateMillis = new HashMap<>();
   private int pendingEntries;
   private int pendingMinute;
 
@@ -62,6 +65,11 @@ public final class TopLists {
         sample);
     if (zone != null) {
       add(cluster, TrafficStatistics.ZONES_FIELD_NUMBER, both.getLast(), sample);
+      firstMillis.putIfAbsent(both.getLast(), sample.timeMillis);
+      if (served.isPrivate(zone)) {
+        privateMillis.put(
+            both.getLast(), Math.max(sample.timeMillis, TimeUnit.MINUTES.toMillis(minute)));
+      }
     }
     if (sample.steered != null && sample.response == ResponseClass.NOERROR) {
       sample
@@ -84,6 +92,10 @@ public final class TopLists {
 
   void flush() {
     pending.forEach((zone, lists) -> history.addLists(zone, lists, pendingMinute));
+    firstMillis.forEach(history::markQueried);
+    privateMillis.forEach(history::markPrivate);
+    firstMillis.clear();
+    privateMillis.clear();
     pending.clear();
     pendingEntries = 0;
   }

@@ -36,6 +36,8 @@ final class TrafficHistory {
     final Timeline counts = new Timeline();
     final Timeline lists = new Timeline();
     int reduction;
+    long firstQueryMillis;
+    long privateUntilMillis;
 
     /// The queries since the node started.
     long queries;
@@ -75,6 +77,27 @@ final class TrafficHistory {
             traffic.lists.add(lists, minute, Resolution.OF_LISTS.get(traffic.reduction));
           }
         });
+  }
+
+  /// Records the time of the traffic that was just added.
+  void markQueried(String zone, long millis) {
+    change(
+        zone,
+        traffic ->
+            traffic.firstQueryMillis =
+                traffic.firstQueryMillis == 0
+                    ? millis
+                    : Math.min(traffic.firstQueryMillis, millis));
+  }
+
+  void markPrivate(String zone, long millis) {
+    change(
+        zone, traffic -> traffic.privateUntilMillis = Math.max(traffic.privateUntilMillis, millis));
+  }
+
+  synchronized long firstQueryMillis(String zone) {
+    var traffic = zones.get(zone);
+    return traffic == null ? 0 : traffic.firstQueryMillis;
   }
 
   /// Holds the lock for one zone only, so that a pass over all zones delays no report.
@@ -157,10 +180,16 @@ final class TrafficHistory {
 
   synchronized void report(NodeReportRequest.Period period, NodeReport.Builder report) {
     var traffic = zones.getOrDefault(period.getZone(), new ZoneTraffic());
-    var lists = select(traffic.lists, period);
+    long hiddenUntilMillis =
+        Math.max(
+            traffic.firstQueryMillis < period.getNotBeforeMillis()
+                ? period.getNotBeforeMillis()
+                : 0,
+            period.getPublicOnly() ? traffic.privateUntilMillis : 0);
+    var lists = select(traffic.lists, period, hiddenUntilMillis);
     var sum = new Tally();
     lists.reversed().forEach(sum::add);
-    report.addAllCounts(select(traffic.counts, period));
+    report.addAllCounts(select(traffic.counts, period, hiddenUntilMillis));
     if (traffic.hasLists()) {
       report.setLists(
           sum.toBucket(REPORTED_ENTRIES_MAX)
@@ -171,9 +200,10 @@ final class TrafficHistory {
     }
   }
 
-  private static List<TrafficBucket> select(Timeline timeline, NodeReportRequest.Period period) {
+  private static List<TrafficBucket> select(
+      Timeline timeline, NodeReportRequest.Period period, long hiddenUntilMillis) {
     return timeline.since(period.getSinceMinute()).stream()
-        .filter(bucket -> bucket.getStartMinute() >= period.getNotBeforeMinute())
+        .filter(bucket -> bucket.getStartMinute() > Resolution.minute(hiddenUntilMillis))
         .toList();
   }
 
@@ -185,6 +215,8 @@ final class TrafficHistory {
           traffic ->
               saved
                   .setReduction(traffic.reduction)
+                  .setFirstQueryMillis(traffic.firstQueryMillis)
+                  .setPrivateUntilMillis(traffic.privateUntilMillis)
                   .setCounts(traffic.counts.encoded())
                   .setLists(traffic.lists.encoded()));
       file.accept(saved.build());
@@ -196,6 +228,8 @@ final class TrafficHistory {
         saved.getZone(),
         traffic -> {
           traffic.reduction = Math.clamp(saved.getReduction(), 0, REDUCTIONS_MAX);
+          traffic.firstQueryMillis = saved.getFirstQueryMillis();
+          traffic.privateUntilMillis = saved.getPrivateUntilMillis();
           traffic.counts.append(saved.getCounts());
           traffic.lists.append(saved.getLists());
         });

@@ -93,4 +93,16 @@ class TrafficHistoryTest {
       assertEquals(1, longestSince("busy.", now - DAY));
     }
   }
+
+  @Test
+  void aPrivatePastIsReportedOnlyToCallersWhoMaySeeIt() {
+    add("a.", START, 5);
+    history.markPrivate("a.", START * 60_000L);
+    add("a.", START + 1, 2);
+    var report = NodeReport.newBuilder();
+    history.report(
+        NodeReportRequest.Period.newBuilder().setZone("a.").setPublicOnly(true).build(), report);
+    assertEquals(since("a.", START + 1), report.getCountsList());
+    assertEquals(7, totalSince("a.", START));
+  }
 }

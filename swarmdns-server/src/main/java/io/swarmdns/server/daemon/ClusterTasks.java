@@ -31,6 +31,7 @@ import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.node.StandaloneZoneImporter;
 import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.stats.StatisticsPeers;
+import io.swarmdns.cluster.stats.StatisticsPeers.Departure;
 import io.swarmdns.cluster.status.BackupSummary;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -59,8 +60,6 @@ import org.slf4j.LoggerFactory;
 final class ClusterTasks {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterTasks.class);
   private static final Duration CREDIT_INTERVAL = Duration.ofSeconds(3);
-  private static final Duration HAND_OVER_TIMEOUT = Duration.ofSeconds(2);
-  private static final Duration DRAINED_HAND_OVER_TIMEOUT = Duration.ofSeconds(6);
 
   private final ClusterNode node;
   private final Path dataDirectory;
@@ -322,20 +321,28 @@ final class ClusterTasks {
   void handOverStatistics() {
     view.map(ClusterHealth::context)
         .ifPresent(context -> {
-          boolean isDrained =
-              node.state()
-                  .settings()
-                  .get(Kind.NODE, context.name())
-                  .filter(own -> own.getNode().getDraining())
-                  .isPresent();
           try {
             new StatisticsPeers(
                     context.name(), facts.statistics(), context.peers().controlChannels(0))
-                .handOver(isDrained ? DRAINED_HAND_OVER_TIMEOUT : HAND_OVER_TIMEOUT);
+                .handOver(departure(context));
           } catch (IllegalStateException e) {
             LOG.warn("cannot hand over the last-query times: {}", ExceptionText.of(e));
           }
         });
+  }
+
+  private Departure departure(ClusterContext context) {
+    var settings = node.state().settings();
+    if (settings.groups().keySet().stream()
+        .anyMatch(group -> context.peers().controlChannels(group).isEmpty())) {
+      return Departure.LAST_HOLDER;
+    }
+    return settings
+            .get(Kind.NODE, context.name())
+            .filter(own -> own.getNode().getDraining())
+            .isPresent()
+        ? Departure.DRAINED
+        : Departure.STOPPED;
   }
 
   /// Stops the HTTP services and stops following zone files.

@@ -5,6 +5,8 @@ import io.swarmdns.server.observe.RotatingFile;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.RateLimitedLogger;
 import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.ByteChannel;
@@ -83,7 +85,7 @@ final class DnstapWriter {
     var sink = settings.sink().orElseThrow();
     while (!isStopping) {
       try (var channel = open(sink)) {
-        start(channel);
+        start(channel, sink);
         copy(channel);
         FrameStream.stop(channel);
       } catch (IOException e) {
@@ -99,13 +101,16 @@ final class DnstapWriter {
 
   private ByteChannel open(DnstapSection.Sink sink) throws IOException {
     return switch (sink) {
-      case DnstapSection.Collector(var address) -> SocketChannel.open(address);
+      case DnstapSection.Collector(var address) ->
+          address instanceof UnixDomainSocketAddress
+              ? SocketChannel.open(StandardProtocolFamily.UNIX)
+              : SocketChannel.open();
       case DnstapSection.LogFile(var path) ->
           new RotatingFile(path, settings.fileSizeMaxBytes(), settings.filesKept()).openEmpty();
     };
   }
 
-  private static void start(ByteChannel channel) throws IOException {
+  private static void start(ByteChannel channel, DnstapSection.Sink sink) throws IOException {
     var handshake =
         new CompletableFuture<Boolean>()
             .completeOnTimeout(false, HANDSHAKE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -120,6 +125,10 @@ final class DnstapWriter {
           }
         });
     try {
+      if (channel instanceof SocketChannel socket
+          && sink instanceof DnstapSection.Collector(var address)) {
+        socket.connect(address);
+      }
       FrameStream.start(channel);
     } catch (AsynchronousCloseException e) {
       throw new IOException("no response within " + HANDSHAKE_TIMEOUT_SECONDS + " s", e);

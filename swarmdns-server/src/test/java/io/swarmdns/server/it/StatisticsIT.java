@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.DClass;
@@ -117,6 +118,7 @@ final class StatisticsIT {
       checkTail(cluster, node);
       checkRestarts(cluster, node);
       checkNewOwner(cluster, node);
+      checkOverlay(cluster, node, tenant);
     }
   }
 
@@ -240,6 +242,23 @@ final class StatisticsIT {
     assertHas(node.ctl("record", "list", "a.test", "--unused", "1d"), "has a gap");
   }
 
+  private static void checkOverlay(TestCluster cluster, TestNode node, ApiClient tenant)
+      throws Exception {
+    ctl(node, "record set a.test shared ALIAS overridden.a.test.");
+    cluster.await(
+        "an inherited ALIAS record credits the target in the base",
+        () -> {
+          query(node, OFFICE, "shared.a.test.", Type.A);
+          return !unused(node, "a.test").contains("overridden A");
+        });
+    query(node, CLIENT, "payroll.a.test.", Type.A);
+    var restricted = tenant.expect(200, "GET zones/a.test/stats");
+    assertHas(restricted, "first.a.test.", "old.a.test.");
+    assertFalse(restricted.contains("payroll"));
+    ctl(node, "zone delete a.test..office --yes");
+    assertFalse(unused(node, "a.test").contains("inherited A"));
+  }
+
   private void checkNewOwner(TestCluster cluster, TestNode node) throws Exception {
     load(node, "sold.test", "");
     query(node, CLIENT, "former.sold.test.", Type.A);
@@ -252,6 +271,7 @@ final class StatisticsIT {
   }
 
   @Test
+  @Tag("long")
   void threeNodesCountEachQueryOnceThroughAMoveARestartAndARemoval() throws Exception {
     try (var cluster = new TestCluster().inProcess()) {
       cluster.configure(CONFIGURATION);
@@ -284,7 +304,7 @@ final class StatisticsIT {
             () -> queries(node, "a.test") == 90 && queries(node, "") == 90);
       }
       query(last, CLIENT, "rare.c.test.", Type.A);
-      ctl(first, "node drain n3");
+      ctl(first, "node drain n3 --timeout 2m");
       last.stop();
       ctl(first, "node remove n3 --force --yes");
       assertEquals(List.of(), unused(first, "c.test"));
@@ -296,6 +316,28 @@ final class StatisticsIT {
   private static void sendRound(List<TestNode> nodes) throws IOException {
     for (int i = 0; i < 30; i++) {
       query(nodes.get(i % nodes.size()), CLIENT, "www.a.test.", Type.A);
+    }
+  }
+
+  @Test
+  void twoNodesCountARelayedQueryOnceAndHandOverTheirUsage() throws Exception {
+    try (var cluster = new TestCluster().inProcess()) {
+      cluster.configure(CONFIGURATION);
+      var first = cluster.found("n1");
+      var second = cluster.join(first, "n2");
+      var nodes = List.of(first, second);
+      cluster.awaitReady(nodes);
+      ctl(first, "group spread 1 --copies 1");
+      load(first, "a.test --group 1", "www A 192.0.2.1\n");
+      load(first, "c.test --group 0", "rare A 192.0.2.4\n");
+      sendRound(nodes);
+      cluster.await(
+          "each query is counted once",
+          () -> queries(second, "a.test") == 30 && queries(first, "") == 30);
+      query(second, CLIENT, "rare.c.test.", Type.A);
+      second.stop();
+      cluster.await("the usage is handed over", () -> unused(first, "c.test").isEmpty());
+      assertHas(first.ctl("stats"), "no statistics from n2");
     }
   }
 }

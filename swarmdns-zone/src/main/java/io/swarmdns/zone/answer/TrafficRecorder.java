@@ -224,8 +224,12 @@ final class TrafficRecorder {
       return response -> sink.count(counters, response.index(), 1);
     }
     var zone = laterLookup(batch, slot);
-    return response ->
-        sink.postpone(() -> sink.count(countersOf(zone.get().orElse(null)), response.index(), 1));
+    return response -> {
+      if (!sink.postpone(
+          () -> sink.count(countersOf(zone.get().orElse(null)), response.index(), 1))) {
+        sink.count(counters, response.index(), 1);
+      }
+    };
   }
 
   private Supplier<Optional<Zone>> laterLookup(Batch batch, int slot) {

@@ -154,7 +154,11 @@ final class ZoneAnswer {
     lastRRset = 0;
     hasLeftZone = false;
     denial.begin(pending);
-    return resolve();
+    boolean fits = resolve();
+    if (hasLeftZone) {
+      pending.steered = null; // The statistics of a zone must not name another zone's pools.
+    }
+    return fits;
   }
 
   private boolean resolve() {

@@ -53,11 +53,10 @@ public final class TrafficSink {
     zone.add(responseIndex, queries, changed);
   }
 
-  /// Delays the counting of a relayed query until this node knows the query's zone.
-  public void postpone(Runnable count) {
-    if (!postponed.offer(count)) {
-      count.run();
-    }
+  /// Delays the counting of a relayed query until this node knows the query's zone. Returns false
+  /// if too many are waiting.
+  public boolean postpone(Runnable count) {
+    return postponed.offer(count);
   }
 
   public void countPostponed() {
