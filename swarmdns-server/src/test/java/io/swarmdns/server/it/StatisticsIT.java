@@ -304,7 +304,7 @@ final class StatisticsIT {
             () -> queries(node, "a.test") == 90 && queries(node, "") == 90);
       }
       query(last, CLIENT, "rare.c.test.", Type.A);
-      ctl(first, "node drain n3 --timeout 2m");
+      ctl(first, "group spread 2 --copies 3"); assertHas(ctl(first, "node drain n3 --timeout 2m"), "can be stopped now");
       last.stop();
       ctl(first, "node remove n3 --force --yes");
       assertEquals(List.of(), unused(first, "c.test"));
