@@ -251,20 +251,63 @@ class HsmIT {
 
   @Test
   @Tag("long")
-  void aZoneWithKeysInTheHsmIsImported() throws Exception {
-    SIGNER.assumeInstalled();
+  void aNodeWithOtherKeysUnderTheSameLabelsSignsNothing() throws Exception {
     var hsm = SoftHsmToken.create(directory);
+    var swapped = SoftHsmToken.create(directory.resolve("swapped"));
+    signWithBind();
+    copyKeys(hsm, "ksk", "zsk");
+    copyKeys(swapped, "zsk", "ksk");
+    start("n1", hsm);
+    var first = nodes.getFirst();
+    first.ctl("zone", "import", ZONE, directory.resolve("signed").toString()).mustSucceed();
+    cluster()
+        .await(
+            "the keys are imported",
+            () -> first.ctl("dnssec", "import", ZONE, "--device-key", "ksk,zsk").code() == 0);
+    start("n2", swapped);
+    start("n3", swapped);
+    cluster().awaitReady(nodes);
+    cluster().awaitThreeVoters(first);
+    edit(first, "192.0.2.1").mustSucceed();
+    first.kill();
+    var other = nodes.getLast();
+    cluster()
+        .await(
+            "the new leader refuses to sign",
+            () -> edit(other, "192.0.2.2").text().contains("does not match the zone's DNSKEY"));
+    assertTrue(other.answers("www." + ZONE, "192.0.2.1"));
+    first.start();
+    cluster()
+        .await(
+            "the node with the right keys leads again", () -> edit(other, "192.0.2.3").code() == 0);
+    other.ctl("dnssec", "check", ZONE).mustSucceed();
+  }
+
+  private void signWithBind() throws Exception {
+    SIGNER.assumeInstalled();
     Files.writeString(directory.resolve("text"), TEXT);
     for (var flag : new String[][] {{"-f", "KSK"}, {"-n", "ZONE"}}) {
       run("dnssec-keygen", "-a", "ECDSAP256SHA256", flag[0], flag[1], ZONE);
     }
     run("dnssec-signzone", "-S", "-o", ZONE, "-f", "signed", "text");
+  }
+
+  private void copyKeys(SoftHsmToken hsm, String kskLabel, String zskLabel) throws Exception {
     try (var files = Files.list(directory)) {
       for (var file : files.filter(each -> each.toString().endsWith(".private")).toList()) {
         var shown = Path.of(file.toString().replace(".private", ".key"));
-        copyKeyToHsm(file, Files.readString(shown).contains("DNSKEY 257") ? "ksk" : "zsk", hsm);
+        copyKeyToHsm(
+            file, Files.readString(shown).contains("DNSKEY 257") ? kskLabel : zskLabel, hsm);
       }
     }
+  }
+
+  @Test
+  @Tag("long")
+  void aZoneWithKeysInTheHsmIsImported() throws Exception {
+    var hsm = SoftHsmToken.create(directory);
+    signWithBind();
+    copyKeys(hsm, "ksk", "zsk");
     start("n1", hsm);
     var node = nodes.getFirst();
     node.ctl("zone", "import", ZONE, directory.resolve("signed").toString()).mustSucceed();

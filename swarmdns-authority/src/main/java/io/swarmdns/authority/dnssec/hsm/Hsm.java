@@ -4,18 +4,20 @@ import io.swarmdns.system.pkcs11.Pkcs11Exception;
 import io.swarmdns.system.pkcs11.Pkcs11Session;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.KeyData;
+import io.swarmdns.zone.sign.SignatureVerifier;
 import io.swarmdns.zone.sign.SigningAlgorithm;
 import java.io.IOException;
-import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
-import java.security.Signature;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +39,9 @@ public final class Hsm {
 
   private final boolean isConfigured;
   private final HsmClient client;
+
+  /// The keys whose last signature was invalid. Every probe tests them again.
+  private final Set<String> wrongKeys = ConcurrentHashMap.newKeySet();
 
   /// @param options empty if this node has no HSM configured
   public Hsm(Optional<HsmOptions> options) {
@@ -67,13 +72,26 @@ public final class Hsm {
 
   /// Signs a message, and returns the signature in the format of RRSIG records.
   ///
-  /// @throws HsmException if the HSM is unavailable or signing fails
-  public byte[] sign(String key, SigningAlgorithm algorithm, byte[] message) {
+  /// @param dnskey the RDATA of the DNSKEY record. Each signature is verified with it, because the
+  ///   HSMs of two nodes can have different keys under one label.
+  /// @throws HsmException if the HSM is unavailable, signing fails, or the signature is invalid
+  public byte[] sign(String key, byte[] dnskey, byte[] message) {
     warning()
         .ifPresent(reason -> {
           throw new HsmException(reason);
         });
-    return signature(key, algorithm, message);
+    return verifiedSignature(key, dnskey, message);
+  }
+
+  private byte[] verifiedSignature(String key, byte[] dnskey, byte[] message) {
+    byte[] signature =
+        signature(key, SigningAlgorithm.of(KeyData.algorithm(dnskey)).orElseThrow(), message);
+    if (!SignatureVerifier.STANDARD.verifies(dnskey, message, signature)) {
+      wrongKeys.add(key);
+      throw new HsmException.WrongKey(key);
+    }
+    wrongKeys.remove(key);
+    return signature;
   }
 
   private byte[] signature(String key, SigningAlgorithm algorithm, byte[] message) {
@@ -131,18 +149,21 @@ public final class Hsm {
     LOG.info("deleted key {} from the HSM", key);
   }
 
-  /// Checks that the HSM has all the given keys, and creates a test signature with one of them.
+  /// Checks that the HSM has all the given keys, and verifies a test signature of one of them.
   /// Reconnects if necessary.
   ///
+  /// @param keys the DNSKEY RDATA, by label or ID
   /// @return the reason for a failure; empty on success
-  public Optional<String> probe(Map<String, SigningAlgorithm> keys) {
+  public Optional<String> probe(Map<String, byte[]> keys) {
     try {
       var some =
           client.call(
               CALL_TIMEOUT,
               connection ->
                   connection.run(session -> sampleKey(connection, session, keys.keySet())));
-      some.ifPresent(key -> signature(key, Objects.requireNonNull(keys.get(key)), TEST_MESSAGE));
+      Stream.concat(wrongKeys.stream().filter(keys::containsKey), some.stream())
+          .forEach(
+              key -> verifiedSignature(key, Objects.requireNonNull(keys.get(key)), TEST_MESSAGE));
       return Optional.empty();
     } catch (HsmException e) {
       return Optional.of(String.valueOf(e.getMessage()));
@@ -165,14 +186,8 @@ public final class Hsm {
     if (kind != Pkcs11Algorithm.of(algorithm.get()).keyType()) {
       return false;
     }
-    try {
-      var signature = Signature.getInstance(algorithm.get().signatures());
-      signature.initVerify(KeyData.publicKey(data));
-      signature.update(TEST_MESSAGE);
-      return signature.verify(sign(key, algorithm.get(), TEST_MESSAGE));
-    } catch (GeneralSecurityException e) {
-      return false; // The key uses another elliptic curve.
-    }
+    return SignatureVerifier.STANDARD.verifies(
+        data, TEST_MESSAGE, signature(key, algorithm.get(), TEST_MESSAGE));
   }
 
   /// A key that was generated in the HSM.

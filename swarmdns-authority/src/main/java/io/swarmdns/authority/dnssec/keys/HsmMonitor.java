@@ -7,7 +7,6 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.sign.SigningAlgorithm;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -32,7 +31,7 @@ public final class HsmMonitor {
   private final Hsm hsm;
   private final JobScheduler scheduler;
   private final Job job;
-  private final Map<ZoneId, Map<String, SigningAlgorithm>> zones = new ConcurrentHashMap<>();
+  private final Map<ZoneId, Map<String, byte[]>> zones = new ConcurrentHashMap<>();
 
   private volatile Runnable listener = () -> {};
 
@@ -82,7 +81,7 @@ public final class HsmMonitor {
 
   private Duration poll() {
     var now = cluster.get();
-    var needed = new TreeMap<Integer, Map<String, SigningAlgorithm>>();
+    var needed = new TreeMap<Integer, Map<String, byte[]>>();
     zones.forEach((zone, keys) ->
         needed.computeIfAbsent(now.placedZone(zone).getGroup(), _ -> new HashMap<>()).putAll(keys));
     var next = new TreeMap<Integer, String>();

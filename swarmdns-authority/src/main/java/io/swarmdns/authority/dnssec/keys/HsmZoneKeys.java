@@ -51,16 +51,17 @@ public final class HsmZoneKeys {
 
   static ZoneKey.PrivateHalf signer(SigningKey key, Hsm hsm) {
     var name = key.getDeviceKey();
-    var algorithm = ZoneKeys.algorithm(key);
-    return message -> hsm.sign(name, algorithm, message);
+    byte[] dnskey = ZoneKeys.dnskeyRdata(key);
+    return message -> hsm.sign(name, dnskey, message);
   }
 
-  /// Returns the HSM keys that currently sign the zone, as a map from label or ID to algorithm.
-  static Map<String, SigningAlgorithm> activeKeys(SignedZone zone) {
+  /// Returns the HSM keys that currently sign the zone, as a map from label or ID to DNSKEY RDATA.
+  static Map<String, byte[]> activeKeys(SignedZone zone) {
     return zone.getKeysList().stream()
         .filter(HsmZoneKeys::isInHsm)
         .filter(key -> ZoneKeys.signsZone(key) || ZoneKeys.signsKeys(key))
-        .collect(Collectors.toMap(SigningKey::getDeviceKey, ZoneKeys::algorithm, (one, _) -> one));
+        .collect(
+            Collectors.toMap(SigningKey::getDeviceKey, ZoneKeys::dnskeyRdata, (one, _) -> one));
   }
 
   /// Returns the reason why this node cannot use the zone's HSM keys; empty if the keys are usable

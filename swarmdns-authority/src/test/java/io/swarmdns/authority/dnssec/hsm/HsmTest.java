@@ -63,22 +63,24 @@ final class HsmTest {
     var key = hsm.generateKey(ZONE, algorithm, RANDOM);
     byte[] data = KeyData.of(KeyData.ZONE_KEY, algorithm.number(), key.publicKey());
     var messages = IntStream.range(0, 50).mapToObj(i -> new byte[i * 11]).toList();
-    var made =
-        messages.parallelStream().map(each -> hsm.sign(key.name(), algorithm, each)).toList();
+    var made = messages.parallelStream().map(each -> hsm.sign(key.name(), data, each)).toList();
     for (int i = 0; i < messages.size(); i++) {
       var signature = Signature.getInstance(algorithm.signatures());
       signature.initVerify(KeyData.publicKey(data));
       signature.update(messages.get(i));
       assertTrue(signature.verify(made.get(i)), algorithm + " " + i);
     }
-    assertEquals(Optional.empty(), hsm.probe(Map.of(key.name(), algorithm)));
+    assertEquals(Optional.empty(), hsm.probe(Map.of(key.name(), data)));
     assertTrue(hsm.hasPrivateKey(key.name(), data));
     byte[] other = KeyData.of(KeyData.ZONE_KEY, algorithm.number(), other(algorithm));
     assertFalse(hsm.hasPrivateKey(key.name(), other));
+    assertThrows(HsmException.class, () -> hsm.sign(key.name(), other, new byte[1]));
+    assertTrue(hsm.probe(Map.of(key.name(), other)).orElseThrow().contains("does not match"));
+    assertEquals(Optional.empty(), hsm.probe(Map.of(key.name(), data)));
     hsm.delete(key.name());
     assertEquals(
         Optional.of("the HSM has no key with the label or ID " + key.name()),
-        hsm.probe(Map.of(key.name(), algorithm)));
+        hsm.probe(Map.of(key.name(), data)));
   }
 
   private static byte[] other(SigningAlgorithm algorithm) {
