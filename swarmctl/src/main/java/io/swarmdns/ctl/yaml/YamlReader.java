@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.composer.Composer;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
@@ -54,6 +55,7 @@ public final class YamlReader {
   /// Counts the values that aliases repeat, too.
   private static final int VALUES_MAX = 2_000_000;
 
+  private static final Pattern NO_BREAK_SPACE = Pattern.compile("(?m)^[ -]*+(?:[\\w-]++:)?\\u00a0");
   private static final String TAG_ADVICE =
       "put a value that starts with ! or * in quotes, as in \"!10.0.0.0/8\"";
 
@@ -94,6 +96,13 @@ public final class YamlReader {
   }
 
   private CommandFailure syntaxError(MarkedYamlEngineException e, String text) {
+    // The parser reads a no-break space as text, and can fail several lines later.
+    var spaces = NO_BREAK_SPACE.matcher(text);
+    if (spaces.find()) {
+      return CommandFailure.refused(
+          "%s:%d: invalid YAML: replace the no-break spaces (U+00A0) with ordinary spaces"
+              .formatted(file, text.substring(0, spaces.end()).lines().count()));
+    }
     var line =
         text.lines().skip(e.getProblemMark().map(Mark::getLine).orElse(0)).findFirst().orElse("");
     var advice =

@@ -149,6 +149,7 @@ final class SettingsFilesIT {
           views: [{name: a, from: &x [*x]}]                      | nested more than 32
           catalog-templates: [{name: a, key: never}]             | add 'from'
           zones: [{name: b.test, primaries: {from: 127.0.0.78, compare-key: never}}] | requires compare-with
+          views:\u00a0[{name: a, from: any}]                     | no-break spaces
           views: [{name: a, name: b}]                            | occurs twice
           views: [{name: a}, {name: a}]                          | more than once
           "\tviews: []"                                          | tabs
