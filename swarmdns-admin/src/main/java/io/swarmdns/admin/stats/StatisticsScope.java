@@ -90,7 +90,7 @@ record StatisticsScope(
       return DEFAULT_PERIOD;
     }
     try {
-      var period = Duration.ofSeconds(TtlInput.parse(text));
+      var period = Duration.ofSeconds(TtlInput.parse(text.equalsIgnoreCase("1y") ? "365d" : text));
       if (period.isPositive()
           && period.compareTo(Resolution.RETENTION) <= 0
           && !text.strip().matches(".*\\d")) {

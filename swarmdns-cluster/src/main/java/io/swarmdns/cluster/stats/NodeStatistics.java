@@ -21,8 +21,8 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +42,7 @@ public final class NodeStatistics {
   private final TopLists lists;
   private final UsageRates rates;
   private final TailSessions tails;
-  private final Map<ZoneId, Tally> metricCounts = new HashMap<>();
+  private final CountCollector counts;
   final ObservationTracker observation;
   final LastQueryTimes times;
   final AliasCredits aliases;
@@ -59,6 +59,7 @@ public final class NodeStatistics {
     this.clock = clock;
     sink = new TrafficSink(file.keys());
     lists = new TopLists(served, history);
+    counts = new CountCollector(sink, served, history, clock.millis());
     rates = new UsageRates(clock.millis());
     tails = new TailSessions(sink, served.epochs());
     observation = new ObservationTracker(clock.millis());
@@ -156,42 +157,23 @@ public final class NodeStatistics {
     });
   }
 
-  private synchronized void collectCounts() {
-    long nowMillis = clock.millis();
+  private synchronized void collectCounts(Predicate<ZoneId> isNeeded) {
     if (served.knowsAllZones()) {
       sink.countPostponed();
     }
-    var total = new Tally();
-    sink.drainCounts((zone, counts) -> {
-      total.add(counts);
-      zone.ifPresent(id -> addCounts(id, counts, nowMillis));
-    });
-    if (total.queries() > 0) {
-      history.addCounts(TrafficHistory.ALL_QUERIES, total, Resolution.minute(nowMillis));
-    }
+    counts.collect(clock.millis(), isNeeded, options.metricZones());
   }
 
-  private void addCounts(ZoneId id, long[] counts, long nowMillis) {
-    var zone = id.toString();
-    history.addCounts(zone, new Tally().add(counts), Resolution.minute(nowMillis));
-    history.markQueried(zone, nowMillis);
-    if (served.isPrivate(id)) {
-      history.markPrivate(zone, nowMillis);
-    } else if (options.metricZones().contains(id)) {
-      metricCounts.computeIfAbsent(id, _ -> new Tally()).add(counts);
-    }
-  }
-
-  private synchronized void collectAll() {
+  private synchronized void collectAll(Predicate<ZoneId> isNeeded) {
     collectSamples();
-    collectCounts();
+    collectCounts(isNeeded);
     lists.flush();
   }
 
   /// Collects the counts, and enforces the limits. One thread must call this method every few
   /// seconds, once the node has loaded its zones.
   public void maintain() {
-    collectCounts();
+    collectCounts(_ -> false);
     boolean hasAllZones = served.knowsAllZones() && served.freshness() == Freshness.CURRENT;
     if (served.knowsAllZones()) {
       aliases.collect();
@@ -221,7 +203,8 @@ public final class NodeStatistics {
       return report.setTail(tails.poll(request.getTail(), clock.millis()));
     }
     if (request.hasTraffic()) {
-      collectAll();
+      var zone = request.getTraffic().getZone();
+      collectAll(zone.equals(TrafficHistory.ALL_QUERIES) ? _ -> false : ZoneId.parse(zone)::equals);
       history.report(request.getTraffic(), report);
     } else {
       collectSamples();
@@ -251,10 +234,10 @@ public final class NodeStatistics {
     samples.add(Metric.STATISTICS_BYTES, times.bytes(), "usage");
     for (var zone : options.metricZones()) {
       if (served.current().get(zone) != null && served.knowsAllZones() && !served.isPrivate(zone)) {
-        var counts = metricCounts.getOrDefault(zone, new Tally());
+        var sums = counts.sinceStart(zone);
         ResponseClass.ALL.forEach(response ->
             samples.add(
-                Metric.ZONE_QUERIES, counts.queries(response), zone.toString(), response.label()));
+                Metric.ZONE_QUERIES, sums.queries(response), zone.toString(), response.label()));
       }
     }
   }
@@ -262,7 +245,7 @@ public final class NodeStatistics {
   /// Holds no lock while it writes. Only one thread may call this method.
   public void save() throws IOException {
     sink.countPostponed();
-    collectAll();
+    collectAll(_ -> true);
     var observed = observation.get();
     file.write(
         sink.keys,

@@ -23,6 +23,7 @@ public final class StatisticsJob implements MetricSource, AutoCloseable {
   private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(1);
   private static final Duration MAINTENANCE_INTERVAL = Duration.ofSeconds(3);
   private static final Duration SAVE_INTERVAL = Duration.ofMinutes(4);
+  private static final Duration FIRST_SAVE_DELAY = Duration.ofSeconds(15);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
   private final NodeStatistics statistics;
@@ -86,7 +87,8 @@ public final class StatisticsJob implements MetricSource, AutoCloseable {
             statistics.maintain();
           }
         });
-    timer.repeatOn(disk, SAVE_INTERVAL, SAVE_INTERVAL, this::save);
+    // The early save lets a new node that is killed report a short gap instead of a lost file.
+    timer.repeatOn(disk, FIRST_SAVE_DELAY, SAVE_INTERVAL, this::save);
   }
 
   private void save() {

@@ -27,6 +27,8 @@ import io.swarmdns.zone.store.ZoneChange;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
 import io.swarmdns.zone.text.TextSource;
+import io.swarmdns.zone.usage.ResponseClass;
+import io.swarmdns.zone.usage.ZoneCounters;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -136,15 +138,23 @@ class NodeStatisticsTest {
   }
 
   private NodeReport.Builder traffic() {
+    return traffic(ZONE.toString());
+  }
+
+  private NodeReport.Builder traffic(String zone) {
     return statistics.report(
         NodeReportRequest.newBuilder()
-            .setTraffic(NodeReportRequest.Period.newBuilder().setZone(ZONE.toString()))
+            .setTraffic(NodeReportRequest.Period.newBuilder().setZone(zone))
             .build());
   }
 
   private long queries() {
+    return queries(ZONE.toString());
+  }
+
+  private long queries(String zone) {
     var sum = new Tally();
-    traffic().getCountsList().forEach(sum::add);
+    traffic(zone).getCountsList().forEach(sum::add);
     return sum.queries();
   }
 
@@ -285,5 +295,23 @@ class NodeStatisticsTest {
         LocalDate.ofInstant(Instant.ofEpochMilli(usage(0).getLastQueryMillis()), ZoneOffset.UTC)
             .toString());
     assertEquals(0, usage(1).getLastQueryMillis());
+  }
+
+  @Test
+  void totalsAreExactWhileMostZonesWaitForTheEndOfTheMinute() {
+    start(1);
+    var others =
+        IntStream.range(0, 3_000)
+            .mapToObj(i -> new ZoneCounters(ZoneId.parse("z" + i + ".")))
+            .toList();
+    for (int round = 1; round <= 8; round++) {
+      others.forEach(zone -> statistics.sink().count(zone, ResponseClass.NODATA.index(), 1));
+      query(0);
+      statistics.maintain();
+      aheadMillis.addAndGet(20_000);
+      assertEquals(3_001L * round, queries(""));
+      assertEquals(round, queries("z" + round + "."));
+      assertEquals(round, queries());
+    }
   }
 }

@@ -2,15 +2,12 @@ package io.swarmdns.zone.usage;
 
 import io.swarmdns.system.Internal;
 import io.swarmdns.zone.limit.Network;
-import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -65,10 +62,12 @@ public final class TrafficSink {
     due.forEach(Runnable::run);
   }
 
-  public void drainCounts(BiConsumer<Optional<ZoneId>, long[]> collector) {
+  public void takeChanged(Consumer<ZoneCounters> collector) {
     var next = changed.getAndSet(null);
     while (next != null) {
-      next = next.drain(collector);
+      var taken = next;
+      next = taken.unlink();
+      collector.accept(taken);
     }
   }
 

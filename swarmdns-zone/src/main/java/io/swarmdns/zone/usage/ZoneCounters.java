@@ -7,7 +7,6 @@ import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// The queries of one zone that have not been collected yet, by [ResponseClass]. All event loops
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class ZoneCounters {
   private static final VarHandle VALUES = MethodHandles.arrayElementVarHandle(int[].class);
 
-  /// The index of the flag that is 1 while the counters are in the stack of changed zones.
+  /// The index of the flag that is 1 from the first query until the next [#drain].
   private static final int IS_LISTED = ResponseClass.ALL.size();
 
   private final @Nullable ZoneId zone;
@@ -39,17 +38,32 @@ public final class ZoneCounters {
     }
   }
 
-  /// Passes the counts on and resets them. Returns the next element of the stack.
-  @Nullable ZoneCounters drain(BiConsumer<Optional<ZoneId>, long[]> collector) {
+  /// Returns the next element of the stack.
+  @Nullable ZoneCounters unlink() {
     var following = next;
     next = null;
+    return following;
+  }
+
+  public Optional<ZoneId> zone() {
+    return Optional.ofNullable(zone);
+  }
+
+  public void addTo(long[] sums) {
+    for (int i = 0; i < IS_LISTED; i++) {
+      sums[i] += Integer.toUnsignedLong((int) VALUES.getVolatile(values, i));
+    }
+  }
+
+  /// Returns the counts and resets them. Until then, [TrafficSink#takeChanged] does not return
+  /// these counters again.
+  public long[] drain() {
     // The flag is cleared first, so a concurrent query is either read below or lists the zone
     // again.
     VALUES.setVolatile(values, IS_LISTED, 0);
     long[] counts = new long[IS_LISTED];
     Arrays.setAll(
         counts, index -> Integer.toUnsignedLong((int) VALUES.getAndSet(values, index, 0)));
-    collector.accept(Optional.ofNullable(zone), counts);
-    return following;
+    return counts;
   }
 }
