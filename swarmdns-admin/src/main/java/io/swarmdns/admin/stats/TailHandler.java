@@ -54,7 +54,7 @@ public record TailHandler(AdminContext context) {
     if (request.getCursor().isEmpty()) {
       valid.setCursor(HexFormat.of().toHexDigits(context.random().nextLong()));
     } else if (!request.getCursor().matches("[0-9a-f]{16}")) {
-      throw Arguments.invalid("the cursor must be that of the previous reply");
+      throw Arguments.invalid("the cursor must come from the previous reply");
     }
     return valid.build();
   }

@@ -116,15 +116,17 @@ public final class XdpBench extends BenchCommand {
     rounds = rounds > 0 ? rounds : quick ? 3 : 5;
     IdleMachineCheck.warnIfBusy();
     bench.printVersions(List.of(BenchServer.OURS, BenchServer.KNOT));
-    var other = paired == null ? null : bench.unpack(paired, "paired");
+
     try (var _ = GracefulShutdown.install()) {
       for (BenchZone zone : zones) {
         for (SigningMode signing : mixes.stream().map(QueryMix::signing).distinct().toList()) {
           try (var network = VethNetwork.create()) {
-            if (other == null) {
+            if (paired == null) {
               measureZone(network, zone, signing);
             } else {
-              compare(other, network, zone, signing);
+              // Preparing the other build needs the loopback interface, which the network has
+              // enabled.
+              compare(bench.unpack(paired, "paired"), network, zone, signing);
             }
           }
         }

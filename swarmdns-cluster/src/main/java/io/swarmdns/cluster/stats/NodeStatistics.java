@@ -111,7 +111,7 @@ public final class NodeStatistics {
     }
   }
 
-  /// Adds the saved statistics. After any damage, the observation starts anew.
+  /// Adds the saved statistics. After any damage, a new observation starts.
   public void load() {
     boolean isComplete = file.clearComplete();
     long startMillis = observation.get().getSinceMillis();

@@ -69,8 +69,8 @@ public final class StatisticsPeers {
     LAST_HOLDER
   }
 
-  /// Sends this node's last-query times to all peers. Each peer keeps those of the zones that it
-  /// holds.
+  /// Sends this node's last-query times to all peers. Each peer keeps the times for the zones that
+  /// it holds.
   public void handOver(Departure departure) {
     if (peers.isEmpty() || !own.isAvailable()) {
       return;

@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /// The counts and top lists of every queried zone over time. At the memory limit, the resolution
-/// falls, first for the zones with the fewest queries. No count is dropped, except those of deleted
-/// zones. Thread-safe.
+/// falls, first for the zones with the fewest queries. Only deleted zones lose their counts.
+/// Thread-safe.
 final class TrafficHistory {
   /// Stands in for a zone's ID, for all queries of the node.
   static final String ALL_QUERIES = "";

@@ -8,8 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
 
-/// The outcome of a query. The order is that of the protobuf message `ResponseCounts`, and is
-/// stored.
+/// The outcome of a query. The order matches the protobuf message `ResponseCounts`, and is stored.
 @Internal
 @SuppressWarnings("EnumOrdinal")
 public enum ResponseClass {
