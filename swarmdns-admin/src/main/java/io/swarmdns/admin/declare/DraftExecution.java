@@ -6,6 +6,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.declare.Draft.Phase;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.acl.ZoneSelection;
+import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Setting;
@@ -21,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /// Commits a draft. Most settings change before the zone files are imported, so that a new zone is
@@ -83,21 +85,30 @@ final class DraftExecution {
     return all;
   }
 
-  /// A view that is added at the end takes its clients from the default view, so they gain no
-  /// public zone.
+  /// Clients gain no public zone through an additional reference, or through a view that is added
+  /// at the end.
   private boolean exposesGrants(SettingDifference change) {
     if (change.kind() != Kind.VIEW) {
       return change.isRemoval() && change.before().getGrant().getException();
     }
-    return !change.isCreation()
-        || draft.before.views().stream()
-            .anyMatch(view -> view.getPosition() >= change.after().getView().getPosition());
+    var before = change.before().getView();
+    var after = change.after().getView();
+    if (change.isCreation()) {
+      return draft.before.views().stream()
+          .anyMatch(view -> view.getPosition() >= after.getPosition());
+    }
+    return !after.getReferencesList().containsAll(before.getReferencesList())
+        || !before.toBuilder()
+            .clearReferences()
+            .addAllReferences(after.getReferencesList())
+            .build()
+            .equals(after);
   }
 
   /// An undeclared grant cannot be withheld, because a repeated run could not restore it.
   private void requireDeclaredGrants() {
     for (var grant : draft.now().all(Kind.GRANT)) {
-      if (!draft.isDeclared(grant.getKey()) && fallsThrough(grant.getGrant())) {
+      if (!draft.isDeclared(grant.getKey()) && fallsThrough(grant.getGrant(), this::isMorePublic)) {
         throw Arguments.failedPrecondition(
             ("grant %s could let requests for a new internal zone reach a public zone while the views or grants change;"
                     + " declare that grant too, or create the zones in a separate run")
@@ -106,17 +117,31 @@ final class DraftExecution {
     }
   }
 
+  /// Whether the clients of a new zone see the granted zone too, and that zone has a wider
+  /// audience.
+  private boolean isMorePublic(ZoneId granted, ZoneId created) {
+    if (granted.view().equals(created.view())) {
+      return draft.newZones.getOrDefault(created, false) && !draft.now().isPrivate(granted);
+    }
+    var view = ViewSettings.views(draft.now()).named(created.view());
+    return granted.isInDefaultView() && view != null && view.serves(granted);
+  }
+
   /// Returns the state of a setting while the zones are being changed.
   private Setting interim(SettingDifference change) {
     if (change.kind() == Kind.SIGNING_POLICY && change.isRemoval()) {
       return change.before();
     }
-    return fallsThrough(change.after().getGrant()) ? SettingDifference.ABSENT : change.after();
+    return fallsThrough(change.after().getGrant(), (_, _) -> true)
+        ? SettingDifference.ABSENT
+        : change.after();
   }
 
   /// Whether an UPDATE or a transfer request for a zone that does not exist yet could reach a more
   /// public zone.
-  private boolean fallsThrough(Grant grant) {
+  ///
+  /// @param applies selects pairs of a granted zone and a new zone
+  private boolean fallsThrough(Grant grant, BiPredicate<ZoneId, ZoneId> applies) {
     boolean updates = grant.getVerbsList().contains(Grant.Verb.UPDATE);
     boolean transfers = grant.getVerbsList().contains(Grant.Verb.TRANSFER);
     return !grant.getException()
@@ -124,6 +149,7 @@ final class DraftExecution {
         && ZoneSelection.parse(grant.getZonesList(), grant.getIncludePrivate()).zones().stream()
             .anyMatch(granted ->
                 shadowsBelow.getOrDefault(granted.origin(), List.of()).stream()
+                    .filter(zone -> applies.test(granted, zone))
                     .anyMatch(zone ->
                         updates
                             ? !zone.equals(granted)

@@ -120,7 +120,13 @@ final class RandomViewsIT {
       var file = home.resolve("named.conf");
       try {
         var ports = List.of(FreePort.choose(), FreePort.choose());
-        compare(config, importAndQueryBind(config, file, ports));
+        var expected = importAndQueryBind(config, file, ports);
+        if (expected.isEmpty()) {
+          counts.merge("second import refused", 1, Integer::sum);
+          clear();
+          continue;
+        }
+        compare(config, expected);
         var updates =
             IntStream.range(0, UPDATES)
                 .mapToObj(number -> RandomUpdate.draw(config, number))
@@ -146,11 +152,15 @@ final class RandomViewsIT {
             "forwarded: applied",
             "released: applied",
             "secondary zones");
+    assertTrue(
+        counts.getOrDefault("second import refused", 0) <= CONFIGURATIONS / 20, counts::toString);
     assertTrue(CONFIGURATIONS < IN_CI || counts.keySet().containsAll(kinds), counts::toString);
   }
 
   /// BIND listens only on addresses that an interface has. It therefore runs once for each list of
   /// local addresses, with 127.0.0.1 in that list. Each import adds the views that it can reach.
+  /// Returns nothing if the second import is refused, because it would change a view while a
+  /// private zone is missing.
   private Map<Probe, Expectation> importAndQueryBind(
       RandomViewConfig config, Path file, List<Integer> ports) throws Exception {
     var probes = Stream.generate(config::probe).limit(PROBES).toList();
@@ -159,6 +169,9 @@ final class RandomViewsIT {
       try (var bind = startBind(config, file, local, ports.get(local))) {
         var result =
             nodes.get(local).ctl("import-config", file.toString(), "--yes", "--timeout", "2m");
+        if (local > 0 && result.text().contains("reach a public zone while the views")) {
+          return Map.of();
+        }
         assertTrue(
             result.code() == 0 || result.text().contains("nothing was imported"), result.text());
         assertFalse(
