@@ -101,7 +101,8 @@ export class RecordList {
   }
 
   #showCoverage({ coverage }) {
-    const isRelevant = coverage && (this.#unused.value || this.#sort.endsWith("usage") || coverage.missing_nodes.length > 0);
+    const isRelevant =
+      coverage && (this.#unused.value || this.#sort.endsWith("usage") || coverage.missing_nodes.length > 0);
     update(
       this.coverage,
       isRelevant && [

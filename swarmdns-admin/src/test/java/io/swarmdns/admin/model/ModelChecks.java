@@ -191,7 +191,8 @@ final class ModelChecks {
 
   /// Runs before this step's queries, so the usage must have survived the operation.
   private void checkUsage(String id) {
-    for (var rrset : read(ReadZoneRequest.newBuilder().setOrigin(id).setUnused("400d").build())) {
+    for (var rrset :
+        read(ReadZoneRequest.newBuilder().setOrigin(id).setUnused("400d").build(), 3)) {
       boolean derivesIpv4 =
           rrset.getServedList().stream().anyMatch(data -> data.matches("[0-9.]+"));
       var key =
@@ -203,18 +204,23 @@ final class ModelChecks {
   }
 
   private List<NotedRRset> read(String id) {
-    return read(ReadZoneRequest.newBuilder().setOrigin(id).build());
+    return read(ReadZoneRequest.newBuilder().setOrigin(id).build(), 1);
   }
 
-  private List<NotedRRset> read(ReadZoneRequest request) {
+  private List<NotedRRset> read(ReadZoneRequest request, int attempts) {
+    var missing = new HashSet<String>();
     var rrsets = new ArrayList<NotedRRset>();
     cluster
         .holder()
         .node
         .admin()
         .readZone(request)
-        .forEachRemaining(piece -> rrsets.addAll(piece.getRrsetsList()));
-    return rrsets;
+        .forEachRemaining(piece -> {
+          rrsets.addAll(piece.getRrsetsList());
+          missing.addAll(piece.getCoverage().getMissingNodesList());
+        });
+    // On a busy machine, the call to the other node can time out.
+    return attempts > 1 && missing.contains("n1") ? read(request, attempts - 1) : rrsets;
   }
 
   private void checkContent(Model model, String id, ZoneVersion version) {

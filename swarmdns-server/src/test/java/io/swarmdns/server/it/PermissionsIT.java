@@ -108,8 +108,6 @@ class PermissionsIT {
             "GetDiff",
             "ListDeletedZones",
             "GetAudit",
-            "GetStatistics",
-            "TailQueries",
             "ListGroups",
             "ListAdmins",
             "GetSockets",
@@ -137,6 +135,8 @@ class PermissionsIT {
             "GetSteeringUses",
             "ExplainSteering",
             "ListViews"));
+    GROUPS.put("`stats`", Set.of("GetStatistics"));
+    GROUPS.put("`tail`", Set.of("TailQueries"));
     GROUPS.put(
         "Edit zones",
         Set.of(

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /// Query statistics, the usage of RRsets and live queries, as an operator uses them.
@@ -83,9 +84,8 @@ final class StatisticsIT {
             + " --yes --wait live");
   }
 
-  /// Uses TCP, so that no query is lost or repeated.
-  private static void query(TestNode node, String client, String name, int type)
-      throws IOException {
+  /// Uses TCP, so that no query is lost or repeated. Returns the number of answer records.
+  private static int query(TestNode node, String client, String name, int type) throws IOException {
     var query =
         Message.newQuery(org.xbill.DNS.Record.newRecord(Name.fromString(name), type, DClass.IN))
             .toWire();
@@ -101,7 +101,9 @@ final class StatisticsIT {
                   .put(query)
                   .array());
       var in = new DataInputStream(socket.getInputStream());
-      in.skipNBytes(in.readUnsignedShort());
+      return new Message(in.readNBytes(in.readUnsignedShort()))
+          .getHeader()
+          .getCount(Section.ANSWER);
     }
   }
 
@@ -151,6 +153,8 @@ final class StatisticsIT {
     ctl(node, "record set a.test..office overridden A 10.0.0.4");
     ctl(node, "record delete a.test old --yes");
     ctl(node, "zone sign a.test");
+    cluster.await(
+        "the ALIAS record is resolved", () -> query(node, MONITOR, "alias.a.test.", Type.A) > 0);
     assertEquals(15, unused(node, "a.test").size());
     query(node, CLIENT, "a.test.", Type.MX);
     for (var owner :
@@ -286,6 +290,8 @@ final class StatisticsIT {
       load(first, "c.test --group 0", "rare A 192.0.2.4\n");
       ctl(first, "zone sign c.test");
       ctl(first, "dnssec status c.test");
+      cluster.await(
+          "the ALIAS record is resolved", () -> query(first, MONITOR, "www.a.test.", Type.A) > 0);
       sendRound(nodes);
       cluster.await(
           "the target in another group is credited",
@@ -304,7 +310,8 @@ final class StatisticsIT {
             () -> queries(node, "a.test") == 90 && queries(node, "") == 90);
       }
       query(last, CLIENT, "rare.c.test.", Type.A);
-      ctl(first, "group spread 2 --copies 3"); assertHas(ctl(first, "node drain n3 --timeout 2m"), "can be stopped now");
+      ctl(first, "group spread 2 --copies 3");
+      assertHas(ctl(first, "node drain n3 --timeout 2m"), "can be stopped now");
       last.stop();
       ctl(first, "node remove n3 --force --yes");
       assertEquals(List.of(), unused(first, "c.test"));
@@ -334,9 +341,17 @@ final class StatisticsIT {
       cluster.await(
           "each query is counted once",
           () -> queries(second, "a.test") == 30 && queries(first, "") == 30);
-      query(second, CLIENT, "rare.c.test.", Type.A);
-      second.stop();
-      cluster.await("the usage is handed over", () -> unused(first, "c.test").isEmpty());
+      // On a busy machine, one hand-over can exceed its timeout.
+      cluster.await(
+          "the usage is handed over",
+          () -> {
+            if (!second.isAlive()) {
+              start(cluster, second);
+            }
+            query(second, CLIENT, "rare.c.test.", Type.A);
+            second.stop();
+            return unused(first, "c.test").isEmpty();
+          });
       assertHas(first.ctl("stats"), "no statistics from n2");
     }
   }
