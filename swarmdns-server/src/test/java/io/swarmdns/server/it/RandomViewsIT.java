@@ -123,6 +123,7 @@ final class RandomViewsIT {
         var expected = importAndQueryBind(config, file, ports);
         if (expected.isEmpty()) {
           counts.merge("second import refused", 1, Integer::sum);
+          zones().forEach(zone -> ctl("zone", "release", zone));
           clear();
           continue;
         }
