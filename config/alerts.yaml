@@ -274,6 +274,20 @@ groups:
         annotations:
           summary: "The parent's DS records match no key of a signed zone, so validating resolvers reject the zone"
           description: "swarmctl status names the zone. Replace its DS records at the registrar with the output of swarmctl dnssec ds ZONE."
+      - alert: SwarmdnsChangeRefused
+        expr: max(swarmdns_guard_refusals) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A change guard has refused a change in the last hour"
+          description: "swarmctl status names the zone, the author, the records and the remedy. Correct the client, or override the guard."
+      - alert: SwarmdnsTransferHeld
+        expr: max(swarmdns_transfer_held_zones) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "A secondary zone keeps its last version, because the cluster has refused a newer one"
+          description: "swarmctl status shows the reason, and when the held zone and its signatures expire. Correct the zone on its primary server, or accept it with swarmctl zone transfer."
       - alert: SwarmdnsSigningDeviceDown
         expr: swarmdns_signing_device_up == 0
         for: 5m

@@ -153,10 +153,15 @@ export function domainName(name) {
   return unicode === name ? labels(name) : [h("bdi", labels(unicode)), " ", h("small.ascii", name)];
 }
 
-/** Shows a zone's origin, followed by its view and by marks for a private zone and an overlay. */
+/** Shows a zone's origin, followed by its view and by marks for its privacy, inheritance and protection. */
 export function zoneName(zone) {
   const { origin, view } = splitZone(zone.origin);
-  const marks = [view && `view ${view}`, zone.private && "private", zone.overlay && "overlay"];
+  const marks = [
+    view && `view ${view}`,
+    zone.private && "private",
+    zone.overlay && "overlay",
+    zone.guards?.protection.protect && "protected",
+  ];
   return [domainName(bare(origin)), marks.map((mark) => mark && [" ", h("span.mark", mark)])];
 }
 

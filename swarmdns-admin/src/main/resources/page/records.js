@@ -1,15 +1,20 @@
 // The table of a zone's records with the uncommitted changes applied, and the bar for committing those changes.
 
-import { convert, me, send } from "./api.js";
+import { convert, me, query, send } from "./api.js";
 import { button, choice, dialog, dot, field, h, put } from "./dom.js";
 import { Draft } from "./draft.js";
+import { Findings } from "./findings.js";
+import { effectFields, effectNotes, effectTexts, overrides } from "./guards.js";
 import { RecordForm } from "./record-form.js";
 import { recordRow, state } from "./record-row.js";
 import { count, warnings } from "./words.js";
 
+const BAR_EFFECTS_MAX = 3;
+
 export class Records {
   body = h("tbody");
   bar = h("div.draft", { role: "status" });
+  findings = new Findings(() => this.#draw());
   #draft;
   #zone;
   #rrsets = [];
@@ -17,6 +22,7 @@ export class Records {
   #editing;
   #problems = [];
   #warnings = [];
+  #effects;
   #checks = 0;
   #isCommitting = false;
   #reload;
@@ -104,6 +110,7 @@ export class Records {
         : "";
     this.#problems = answer instanceof Error ? (answer.message + advice).split("\n") : [];
     this.#warnings = answer instanceof Error ? [] : warnings(answer[0].summary);
+    this.#effects = answer[0]?.summary.effects;
     this.#draw();
   }
 
@@ -116,17 +123,36 @@ export class Records {
     };
     // A message that is shown in a row need not begin with the name of that row.
     const brief = (text, row) => (row ? text.replace(/^\S+: /, "") : text);
+    const effects = effectTexts(this.#effects);
     const hints = (row) => [
       this.#problems.filter((text) => about(text) === row).map((text) => h("div.hint.problem", brief(text, row))),
       this.#warnings.filter((text) => about(text) === row).map((text) => h("div.hint", brief(text, row))),
+      row
+        ? effects.filter((text) => about(text) === row).map((text) => h("div.comment", text))
+        : [
+            effects
+              .filter((text) => !about(text))
+              .slice(0, BAR_EFFECTS_MAX)
+              .map((text) => h("div.hint", text)),
+            this.#effects?.refusals.map(({ guard }) =>
+              h("div.hint.problem", `The guard ${guard} refuses this change.`),
+            ),
+            effectNotes(this.#effects),
+          ],
     ];
     this.#drawBar(changed, hints(undefined));
     if (this.#editing) return;
     put(
       this.body,
-      this.#rows().map((row) => {
+      this.#rows().map((row, i, rows) => {
+        const startsRRset = row.was && row.was.rrset !== rows[i - 1]?.was?.rrset;
         const actions = { edit: () => this.#edit(row), set: (now) => this.afterEditor(() => this.#set(row, now)) };
-        return recordRow(row, this.#zone.origin, state(row) && hints(row), this.#isEditable ? actions : undefined);
+        return recordRow(
+          row,
+          this.#zone.origin,
+          state(row) ? hints(row) : startsRRset && this.findings.hints(row.was),
+          this.#isEditable ? actions : undefined,
+        );
       }),
     );
     this.#element(focused)?.querySelector(".actions button")?.focus();
@@ -167,21 +193,28 @@ export class Records {
   #clear(changes) {
     for (const [id, row] of changes) if (this.#draft.changes.get(id) === row) this.#draft.changes.delete(id);
     this.#problems = [];
+    this.#effects = undefined;
     this.#warnings = [];
     this.#draw();
   }
 
   commit() {
-    return this.afterEditor(() => this.#commit());
+    return this.afterEditor(async () => {
+      if (this.#zone.guards) await this.#check();
+      if (!this.#effects?.refusals.length) return this.#commit();
+      dialog("Commit a guarded change", effectFields(this.#effects), "Commit anyway", (values) =>
+        this.#commit(overrides(values)),
+      );
+    });
   }
 
-  async #commit() {
+  async #commit(override) {
     if (this.#isCommitting || this.#draft.changes.size === 0) return;
     this.#isCommitting = true;
     this.#checks++;
     const sent = new Map(this.#draft.changes);
     const began = performance.now();
-    const answer = await this.#send("changesets");
+    const answer = await this.#send(override ? `changesets${query({ override })}` : "changesets");
     const millis = performance.now() - began;
     if (answer instanceof Error) {
       this.#heard(answer);

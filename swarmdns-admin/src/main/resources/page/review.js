@@ -2,6 +2,7 @@
 
 import { query, send, zonePath } from "./api.js";
 import { dialog, field, h, news } from "./dom.js";
+import { effectFields, overrides } from "./guards.js";
 import { bare, count, unicodeName, warnings } from "./words.js";
 
 const LINES_MAX = 1000;
@@ -46,8 +47,14 @@ export function difference(plan) {
   ];
 }
 
+/** @param commit receives the parameter `override` */
 export function review(title, [plan], commit) {
-  dialog(title, difference(plan), linesOf(plan).length > 0 && "Commit", commit);
+  dialog(
+    title,
+    [difference(plan), effectFields(plan.summary.effects)],
+    linesOf(plan).length > 0 && "Commit",
+    (values) => commit(overrides(values)),
+  );
 }
 
 export const textFields = () => [
@@ -77,11 +84,11 @@ export async function importText(origin, { file, text, mode, private: isPrivate 
   const { zone_is_new, from_serial } = plans[0].summary;
   const unchanged = zone_is_new ? { must_be_new: true } : { expected_serial: from_serial };
   const verb = (zone_is_new && "Create") || (merge ? "Merge into" : "Replace");
-  review(`${verb} ${unicodeName(bare(origin))}`, plans, async () =>
+  review(`${verb} ${unicodeName(bare(origin))}`, plans, async (override) =>
     done(
       await send(
         "PUT",
-        path + query({ ...unchanged, ...options, comment: `from ${file.name || "a pasted text"}` }),
+        path + query({ ...unchanged, ...options, override, comment: `from ${file.name || "a pasted text"}` }),
         body,
       ),
     ),

@@ -1,7 +1,8 @@
 // The panels next to a zone's records: history, DNSSEC, secondary servers and settings.
 
-import { get, isOwner, mayEdit, send, zonePath } from "./api.js";
+import { get, isOwner, mayEdit, query, send, zonePath } from "./api.js";
 import { button, copyable, dialog, dot, h, news, panel } from "./dom.js";
+import { effectFields, overrides } from "./guards.js";
 import { split, TYPES } from "./record-types.js";
 import { difference, linesOf, review } from "./review.js";
 import { bare, count, due, relative, sentence, unicodeName, when } from "./words.js";
@@ -56,8 +57,8 @@ export async function story(origin, length, more, undone) {
   const items = entries.slice(0, length).map(async (entry) => {
     const path = `${zonePath(origin)}/undo?serial=${entry.serial}`;
     const undo = async () =>
-      review(`Undo serial ${entry.serial}`, await send("POST", `${path}&dry_run`), async () =>
-        undone(await send("POST", path)),
+      review(`Undo serial ${entry.serial}`, await send("POST", `${path}&dry_run`), async (override) =>
+        undone(await send("POST", override ? `${path}&override=${override}` : path)),
       );
     const show = async () => dialog(`Serial ${entry.serial}`, difference(await differenceOf(origin, entry)));
     return h(
@@ -137,26 +138,36 @@ export async function signing(zone, reload) {
 
 export function settings(zone, reload) {
   const path = zonePath(zone.origin);
-  const action = (verb, text, kind, run) => [
+  const action = (verb, text, run) => [
     h("p.soft", text),
-    button(verb, () => dialog(`${verb}: ${bare(zone.origin)}`, h("p", text), verb, run), kind),
+    button(verb, () => dialog(`${verb}: ${bare(zone.origin)}`, h("p", text), verb, run)),
   ];
+  const deletion =
+    "All nodes stop serving a deleted zone. For a limited time, you can restore it under Zones > Deleted.";
+  const remove = async () => {
+    const changeset = { zones: [{ origin: zone.origin, remove: true }] };
+    // The deletion of a secondary zone or a catalog has no preview, because the zone must be detached first.
+    const [plan] = await send("POST", "changesets?dry_run", changeset).catch(() => []);
+    dialog(
+      `Delete zone: ${bare(zone.origin)}`,
+      [h("p", deletion), effectFields(plan?.summary.effects)],
+      "Delete zone",
+      async (values) => {
+        const override = overrides(values);
+        await (override ? send("POST", `changesets${query({ override })}`, changeset) : send("DELETE", path));
+        location.assign("#/zones");
+      },
+    );
+  };
   const actions = [
     zone.primaries.length > 0 &&
       !zone.awaited &&
       action(
         "Make primary",
         "Making this zone primary stops the transfers from its primary servers and allows editing.",
-        "",
         () => send("PUT", path, { kind: "Native" }).then(reload),
       ),
-    !zone.follows_node &&
-      action(
-        "Delete zone",
-        "All nodes stop serving a deleted zone. For a limited time, you can restore it under Zones > Deleted.",
-        "danger",
-        () => send("DELETE", path).then(() => location.assign("#/zones")),
-      ),
+    !zone.follows_node && [h("p.soft", deletion), button("Delete zone", remove, "danger")],
   ].filter(Boolean);
   return mayEdit() && actions.length > 0 && panel("Settings", actions);
 }

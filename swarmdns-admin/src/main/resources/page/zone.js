@@ -1,7 +1,8 @@
 // The view of one zone: its records, the user's uncommitted changes, and the side panels.
 
-import { events, mayEdit, query, request, zonePath } from "./api.js";
+import { events, get, mayEdit, query, request, zonePath } from "./api.js";
 import { button, dialog, h, heading, news, put, update, zoneName } from "./dom.js";
+import { protection } from "./guards.js";
 import { RecordList } from "./record-list.js";
 import { Records } from "./records.js";
 import { importText, modeFields, textFields } from "./review.js";
@@ -28,7 +29,7 @@ class ZoneView {
   #trouble = h("div");
   #bulk = h("span");
   #settings = h("div.panel.settings");
-  #panels = [h("div.panel"), h("div.panel"), h("div.panel")];
+  #panels = [h("div.panel"), h("div.panel"), h("div.panel"), h("div.panel")];
 
   constructor(origin, filter, signal) {
     this.#origin = origin;
@@ -92,6 +93,7 @@ class ZoneView {
     );
     put(this.#trouble, trouble(zone) && news([trouble(zone)]));
     if (zone.awaited) return;
+    this.#records.findings.show(zone);
     const more = () => {
       this.#storyLength = Math.min(this.#storyLength + 25, 1000);
       return this.#reload();
@@ -100,6 +102,7 @@ class ZoneView {
       story(this.#origin, this.#storyLength, more, isEditable && this.#committed),
       signing(zone, this.#reload),
       secondaries(this.#origin),
+      get(`${zonePath(this.#origin)}/info`).then((info) => protection(info, this.#reload)),
     ].forEach(async (part, i) => {
       const made = await part.catch((error) => h("p.problem", error.message));
       if (turn === this.#loads) update(this.#panels[i], made);
@@ -120,7 +123,7 @@ class ZoneView {
   }
 
   content() {
-    const side = h("div.story", { tabindex: -1 }, this.#panels, this.#settings);
+    const side = h("div.story", { tabindex: -1 }, this.#panels, this.#records.findings.element, this.#settings);
     const jump = button("Zone details", () => side.focus(), "bare");
     jump.classList.add("jump");
     const table = h("table.records", h("thead", this.#list.head), this.#records.body);

@@ -3,6 +3,7 @@
 import { convert, events, get, isOwner, mayEdit, query, seesAll, send } from "./api.js";
 import { isBlocked, obstacle } from "./banner.js";
 import { button, dialog, dot, field, h, heading, panel, put, table, zoneName } from "./dom.js";
+import { CHECKED_RECORDS_MAX } from "./findings.js";
 import { newZone, privacyField } from "./new-zone.js";
 import { importText, textFields } from "./review.js";
 import { count, items, number, splitZone, when } from "./words.js";
@@ -29,7 +30,7 @@ const open = (origin) => location.assign(address(origin));
 export function trouble(zone) {
   if (zone.unreachable) return `No node with this zone is reachable. Start a node of placement group ${zone.group}.`;
   if (zone.failure) return `The refresh from the primary server failed and will be retried: ${zone.failure}`;
-  return zone.awaited ? "Waiting for the first transfer from the primary server." : "";
+  return zone.awaited ? "Waiting for the first transfer from the primary server." : (zone.warnings[0]?.text ?? "");
 }
 
 export const source = (zone) => zone.primaries.join(", ") || (zone.follows_node && `a file on ${zone.follows_node}`);
@@ -176,8 +177,11 @@ export async function zones({ parameters, signal }) {
   // The node cannot decode labels with ß or ς, which IDNA2003 lacks, so the browser encodes those.
   const contains = (/[ßς]/.test(q) && URL.parse(`http://${q}`)?.hostname) || q.normalize();
   const [page, troubled] = await Promise.all([
-    only !== "deleted" && get(`overview${query({ contains, only, view, sort, offset, without_dnssec: true })}`),
-    isSmall && get("overview?only=troubled"),
+    only !== "deleted" &&
+      get(
+        `overview${query({ contains, only, view, sort, offset, without_dnssec: true, findings: only === "troubled" })}`,
+      ),
+    isSmall && get(`overview?only=troubled&findings=${cluster.records <= CHECKED_RECORDS_MAX}`),
   ]);
   const list = h("div", page ? [] : await deleted(q && (await convert({ search: q })).search));
   const none = q || only || offset || view ? h("p.soft", "No matching zones.") : welcome();

@@ -4,6 +4,7 @@ import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.swarmdns.admin.access.BootstrapEnrolment;
 import io.swarmdns.admin.access.TokenEnrolment;
+import io.swarmdns.admin.guard.NodeGuardServices;
 import io.swarmdns.admin.node.StatusHandler;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.AdminOperation;
@@ -26,6 +27,7 @@ public final class AdminService implements BindableService {
   /// @param context the context of a node that has already joined its cluster
   public AdminService(AdminContext context) {
     this.context = context;
+    context.state().setGuardServices(new NodeGuardServices(context));
     operations = new OperationTable(context);
     groups = new GroupHandlerRegistry(context, operations.calls());
     var moves = new ZoneMoveHandler(context, groups);

@@ -4,12 +4,14 @@ import static io.swarmdns.admin.rpc.Permission.EDIT;
 import static io.swarmdns.admin.rpc.Permission.MANAGE;
 import static io.swarmdns.admin.rpc.Permission.READ;
 
+import io.swarmdns.admin.check.ZoneCheckHandler;
 import io.swarmdns.admin.dnssec.DnssecCheckHandler;
 import io.swarmdns.admin.dnssec.DnssecHandler;
 import io.swarmdns.admin.dnssec.ExternalKeyHandler;
 import io.swarmdns.admin.dnssec.KeyFilesHandler;
 import io.swarmdns.admin.dnssec.ResignZoneHandler;
 import io.swarmdns.admin.dnssec.SignZoneHandler;
+import io.swarmdns.admin.guard.ProtectionHandler;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.OperationTable;
 import io.swarmdns.admin.rpc.ZoneRouting;
@@ -31,10 +33,12 @@ import io.swarmdns.admin.zone.ZoneListHandler;
 import io.swarmdns.admin.zone.ZoneMoveHandler;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.CheckSigningRequest;
+import io.swarmdns.proto.CheckZoneRequest;
 import io.swarmdns.proto.CompareZoneRequest;
 import io.swarmdns.proto.DiffRequest;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.MoveZoneRequest;
+import io.swarmdns.proto.ProtectionChange;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.SignatureRequest;
@@ -46,6 +50,7 @@ record ZoneAdminOperations(OperationTable rows, AdminContext context, GroupHandl
   void addAll(ZoneMoveHandler moves) {
     addZoneQueries();
     addZoneChanges(moves);
+    addGuards();
     addPrimaryServers();
     addSecondaryServers();
     addDnssec();
@@ -149,6 +154,21 @@ record ZoneAdminOperations(OperationTable rows, AdminContext context, GroupHandl
         .http("POST zones/{zone}/follow-file", "Makes a zone follow its file on a node");
     rows.unary(AdminGrpc.getReleaseZoneMethod(), EDIT, files::release)
         .http("POST zones/{zone}/release", "Detaches a zone from its primary servers or its file");
+  }
+
+  private void addGuards() {
+    rows.unary(AdminGrpc.getChangeProtectionMethod(), EDIT, new ProtectionHandler(context)::change)
+        .routeByZone(ProtectionChange::getOrigin)
+        .catchUpIf(request -> request.getLockCount() > 0)
+        .http(
+            "POST zones/{zone}/protection",
+            "Changes a zone's guards, exempt keys, locks or suspensions");
+    rows.unary(AdminGrpc.getCheckZoneMethod(), READ, new ZoneCheckHandler(context, groups)::check)
+        .routeByZone(CheckZoneRequest::getOrigin)
+        .http("GET zones/{zone}/findings?external", "Lists the problems of a stored zone");
+    rows.unary(AdminGrpc.getLookUpNamesMethod(), READ, groups.lookups()::local)
+        .routeByGroup((_, request) -> request.getGroup())
+        .noHttp("previews and zone checks include its results");
   }
 
   private void addPrimaryServers() {

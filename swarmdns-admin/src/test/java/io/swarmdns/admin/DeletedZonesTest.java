@@ -224,7 +224,7 @@ class DeletedZonesTest {
     var names = new ZoneNameRegistry(group, group, n1.context.settings());
     try (var base = n1.store.lease(zone).orElse(null)) {
       var outcome =
-          new TransferSubmitter(group, names, new SecureRandom())
+          new TransferSubmitter(group, names, new SecureRandom(), List.of())
               .replace("primary", "AXFR", Optional.ofNullable(base).map(Lease::get), next);
       assertInstanceOf(EditOutcome.Committed.class, outcome);
     } finally {

@@ -115,7 +115,7 @@ class ReverseZoneReplacementTest {
     try (var base = node.store.lease(ID).orElseThrow()) {
       assertInstanceOf(
           EditOutcome.Committed.class,
-          new TransferSubmitter(group, names, node.context.random())
+          new TransferSubmitter(group, names, node.context.random(), List.of())
               .replace("primary", "AXFR", Optional.of(base.get()), next));
     } finally {
       next.release();

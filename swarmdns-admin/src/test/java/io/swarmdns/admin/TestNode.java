@@ -617,7 +617,7 @@ public final class TestNode implements AutoCloseable {
         replies -> AdminGrpc.newStub(channel).import_(replies));
   }
 
-  List<PlanPiece> plan(ImportHeader.Builder header, String text) throws Exception {
+  public List<PlanPiece> plan(ImportHeader.Builder header, String text) throws Exception {
     return send(
         header,
         ByteString.copyFromUtf8(text),

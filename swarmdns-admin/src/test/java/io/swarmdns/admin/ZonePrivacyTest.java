@@ -288,7 +288,7 @@ class ZonePrivacyTest {
     var next = node.context.loader().load(source, zone, _ -> {}).version().orElseThrow();
     try (var base = node.store.lease(zone).orElse(null)) {
       var outcome =
-          new TransferSubmitter(group, names, node.context.random())
+          new TransferSubmitter(group, names, node.context.random(), List.of())
               .replace("primary", "AXFR", Optional.ofNullable(base).map(Lease::get), next);
       assertInstanceOf(EditOutcome.Committed.class, outcome);
     } finally {

@@ -226,7 +226,7 @@ final class BackupRestoreCommands {
           plan.plan().fields(json);
           steering.fields(json);
         });
-        return ExitCode.DONE;
+        return plan.plan().exitCode();
       }
       if (!session.confirmed("Restore?", yes)) {
         return ExitCode.FAILED;

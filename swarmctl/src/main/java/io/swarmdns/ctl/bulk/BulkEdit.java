@@ -99,8 +99,7 @@ public record BulkEdit(CommandSession session, EditOptions options, YesOption ye
       throws InterruptedException {
     var plan = preview(session, call, result);
     plan.printRefusal(session, "");
-    return new BulkReport.ZoneResult(
-        plan.refused() == null ? ExitCode.DONE : ExitCode.REFUSED, plan::fields);
+    return new BulkReport.ZoneResult(plan.exitCode(), plan::fields);
   }
 
   private BulkReport.ZoneResult commit(ChangesetCall call, Optional<BatchResult> result)

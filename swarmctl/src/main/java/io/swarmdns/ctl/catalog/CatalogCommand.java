@@ -160,7 +160,7 @@ public final class CatalogCommand extends CommandGroup {
 
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
-      var source = primaries.request(zone.id()).setPrivate(privacy.isGiven());
+      var source = primaries.request(session, zone.id()).setPrivate(privacy.isGiven());
       privacy.requireSupport(session);
       var request = FollowCatalogRequest.newBuilder().setSource(source).build();
       session.cluster().call(admin -> admin.followCatalog(request));
@@ -295,7 +295,7 @@ public final class CatalogCommand extends CommandGroup {
       }
       var request = CatalogTemplateSetting.newBuilder().setName(name);
       if (!delete) {
-        var given = primaries.request("");
+        var given = primaries.request(session, "");
         if (given.getUpdateKeysCount() > 0) {
           throw CommandFailure.usage(
               "--forward-updates does not apply to a template; use it with swarmctl catalog follow");
@@ -304,7 +304,8 @@ public final class CatalogCommand extends CommandGroup {
             CatalogTemplate.newBuilder()
                 .addAllAddresses(given.getAddressesList())
                 .setKey(given.getKey())
-                .setZonemd(given.getZonemd());
+                .setZonemd(given.getZonemd())
+                .setValidateDnssec(given.getValidateDnssec());
         if (given.hasTrust()) {
           template.setTrust(given.getTrust());
         }

@@ -13,6 +13,7 @@ import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Wait;
 import java.time.Duration;
+import java.util.Optional;
 
 /// An edit that fits into one request message.
 ///
@@ -74,5 +75,15 @@ public record ChangesetCall(Changeset changeset, Wait level, RequestId requestId
         .setWait(level)
         .setWaitMillis(Math.max(1, (int) liveWait.toMillis()))
         .build();
+  }
+
+  /// Prints the predicted effects without the diff.
+  public void printEffects(CommandSession session) throws InterruptedException {
+    try (var pieces = streamPlan(session)) {
+      Optional.ofNullable(pieces.next())
+          .ifPresent(first -> new EffectOutput(first.getSummary().getEffects()).print(session));
+    } catch (CommandFailure e) {
+      e.rethrowUnless(ExitCode.FAILED); // An older node cannot preview edits.
+    }
   }
 }

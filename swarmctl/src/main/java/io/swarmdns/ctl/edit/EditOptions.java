@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -70,6 +71,8 @@ public final class EditOptions {
           "Treat warnings about the input and the records as errors:"
               + " change nothing, and exit with code 3.")
   private boolean strict;
+
+  @Mixin private OverrideOption override = new OverrideOption();
 
   @Spec private @Nullable CommandSpec self;
 
@@ -131,7 +134,11 @@ public final class EditOptions {
 
   /// Returns a changeset with these options and no zone edits yet.
   public Changeset.Builder changeset(String origin) {
-    var changeset = Changeset.newBuilder().setRequestId(requestId()).setComment(comment);
+    var changeset =
+        Changeset.newBuilder()
+            .setRequestId(requestId())
+            .setComment(comment)
+            .addAllOverride(override.guards());
     if (ifSerial != null) {
       changeset.addPreconditions(Precondition.newBuilder().setOrigin(origin).setSerialIs(ifSerial));
     }
@@ -146,7 +153,8 @@ public final class EditOptions {
             .setRequestId(requestId())
             .setWait(level())
             .setComment(comment)
-            .setFileName(fileName);
+            .setFileName(fileName)
+            .addAllOverride(override.guards());
     if (ifSerial != null) {
       header.setExpectedSerial(ifSerial);
     }

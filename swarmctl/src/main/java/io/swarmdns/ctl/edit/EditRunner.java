@@ -86,7 +86,7 @@ public final class EditRunner implements EditSubmitter.Listener {
     session.printJson(plan::fields);
     plan.printRefusal(session, file);
     options.enforceStrict(session);
-    return plan.refused() == null ? ExitCode.DONE : ExitCode.REFUSED;
+    return plan.exitCode();
   }
 
   public SubmissionResult submit(EditCall call) throws InterruptedException {

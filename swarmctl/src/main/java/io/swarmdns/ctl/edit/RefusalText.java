@@ -70,6 +70,7 @@ final class RefusalText {
           case HAS_PRIMARY ->
               "rejected: the zone is maintained automatically, by transfers from a"
                   + " primary server or as a catalog zone, and cannot be edited";
+          case GUARDED -> "rejected by a change guard; nothing was changed";
           case NOT_ALLOWED -> "rejected: this identity is not permitted to change the zone";
           case NO_LEADER ->
               "rejected: there is currently no leader to accept changes; see swarmctl status";

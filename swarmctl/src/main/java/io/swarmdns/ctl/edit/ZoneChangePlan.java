@@ -75,6 +75,7 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
     if (summary.getLinesLeftOut()) {
       session.print("... further lines are omitted");
     }
+    new EffectOutput(summary.getEffects()).print(session);
     return new ZoneChangePlan(summary, null, lines);
   }
 
@@ -116,6 +117,13 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
         && summary.getRecordsRemoved() == 0;
   }
 
+  /// Returns the exit code of a dry run, which also fails if a guard would refuse the change.
+  public ExitCode exitCode() {
+    return refused == null && summary.getEffects().getRefusalsCount() == 0
+        ? ExitCode.DONE
+        : ExitCode.REFUSED;
+  }
+
   public boolean changesNothing() {
     return refused == null && unchanged(summary);
   }
@@ -153,6 +161,9 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
         .field("changes_left_out", summary.getLinesLeftOut());
     if (summary.getFromBase()) {
       json.field("from_base", true);
+    }
+    if (summary.hasEffects()) {
+      new EffectOutput(summary.getEffects()).fields(json);
     }
     if (!summary.getWarning().isEmpty()) {
       json.field("warning", summary.getWarning());

@@ -59,7 +59,9 @@ public final class RecordCommand extends CommandGroup {
         Rename.class,
         RecordBatchCommand.class,
         DeleteRecords.class,
-        RecordResetCommand.class);
+        RecordResetCommand.class,
+        RecordLockCommand.Lock.class,
+        RecordLockCommand.Unlock.class);
   }
 
   @Command(

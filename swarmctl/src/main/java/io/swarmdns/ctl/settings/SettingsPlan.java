@@ -148,7 +148,7 @@ public final class SettingsPlan {
       var summary = zone.plan().summary();
       var file = request.addZoneFilesBuilder().setOrigin(summary.getOrigin());
       if (!zone.plan().changesNothing()) {
-        file.mergeFrom(summary).clearWarning().clearWarnings().clearToSerial();
+        file.mergeFrom(summary).clearWarning().clearWarnings().clearToSerial().clearEffects();
       }
       file.setIsSigned(summary.getIsSigned())
           .setOverlay(summary.getOverlay())

@@ -34,6 +34,7 @@ final class YamlKeys {
       AddRecipientRequest recipient=public-key
       DeclaredPool pool=*
       DeclaredSteeringPolicy policy=*
+      DeclaredZone protection=*
       DeclaredPrimaries source=*
       FollowPrimariesRequest addresses=from update_keys=forward-updates trust=* origin= must_be_new= group= private=
       PtrSources zones=from

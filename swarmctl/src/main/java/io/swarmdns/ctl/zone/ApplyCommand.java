@@ -179,7 +179,11 @@ public final class ApplyCommand extends PreviewCommand {
     boolean isDone = edit.dryRun() || !differs;
     if (isDone || !session.confirmed(question(changedZones().size()), yes)) {
       writeJson(session, (_, _) -> {});
-      return isDone ? ExitCode.DONE : ExitCode.FAILED;
+      return isDone
+          ? changedZones().stream()
+              .map(file -> file.plan().exitCode())
+              .reduce(ExitCode.DONE, ExitCode::worst)
+          : ExitCode.FAILED;
     }
     var results = new LinkedHashMap<String, Result>();
     var code =

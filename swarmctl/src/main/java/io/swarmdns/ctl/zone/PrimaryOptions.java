@@ -1,6 +1,8 @@
 package io.swarmdns.ctl.zone;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.NodeVersions;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.FollowPrimariesRequest;
 import io.swarmdns.proto.PrimarySource;
@@ -55,6 +57,12 @@ public final class PrimaryOptions {
   private boolean zonemd;
 
   @Option(
+      names = "--validate-dnssec",
+      description =
+          "Accept a transfer only if the zone is signed, and its signatures and NSEC or NSEC3 chain are valid. Otherwise the last valid version is served.")
+  private boolean validateDnssec;
+
+  @Option(
       names = "--forward-updates",
       split = ",",
       paramLabel = "KEY",
@@ -76,6 +84,9 @@ public final class PrimaryOptions {
     if (addresses.isEmpty() && !(name + pin).isEmpty()) {
       throw CommandFailure.usage("--tls and --tls-pin require --from");
     }
+    if (addresses.isEmpty() && validateDnssec) {
+      throw CommandFailure.usage("--validate-dnssec requires --from");
+    }
     if (addresses.isEmpty() && zonemd) {
       throw CommandFailure.usage("--zonemd requires --from");
     }
@@ -91,13 +102,18 @@ public final class PrimaryOptions {
   }
 
   /// Returns the request that these options describe.
-  public FollowPrimariesRequest.Builder request(String origin) {
+  public FollowPrimariesRequest.Builder request(CommandSession session, String origin)
+      throws InterruptedException {
+    if (validateDnssec) {
+      NodeVersions.requireSupport(session, "--validate-dnssec");
+    }
     var request =
         FollowPrimariesRequest.newBuilder()
             .setOrigin(origin)
             .addAllAddresses(addresses)
             .setKey(key)
             .setZonemd(zonemd)
+            .setValidateDnssec(validateDnssec)
             .addAllUpdateKeys(updateKeys);
     return (name + pin).isEmpty() ? request : request.setTrust(trust());
   }

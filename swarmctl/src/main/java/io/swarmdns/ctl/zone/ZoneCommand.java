@@ -7,6 +7,7 @@ import io.swarmdns.ctl.command.ViewOption;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.connect.ZoneListPager;
 import io.swarmdns.ctl.dnssec.DnssecStatusView;
+import io.swarmdns.ctl.edit.OverrideOption;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
@@ -19,10 +20,13 @@ import io.swarmdns.proto.EndSigningRequest;
 import io.swarmdns.proto.FollowRequest;
 import io.swarmdns.proto.ListZonesRequest;
 import io.swarmdns.proto.ZoneInfo;
+import io.swarmdns.proto.ZoneProtection;
 import io.swarmdns.proto.ZoneRequest;
 import java.lang.reflect.AnnotatedElement;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,6 +55,7 @@ public final class ZoneCommand extends CommandGroup {
         ZoneDefaultsCommand.class,
         Show.class,
         ZoneSetCommand.class,
+        ZoneCheckCommand.class,
         ZoneImportCommand.class,
         ZoneExportCommand.class,
         ZoneEditCommand.class,
@@ -145,8 +150,21 @@ public final class ZoneCommand extends CommandGroup {
         "To transfer the zone only if it is newer, use swarmctl zone refresh."
       },
       footer = {"", "Example:", "  swarmctl zone transfer example.org"})
-  ExitCode transfer(@Mixin ZoneArgument zone) throws InterruptedException {
-    var request = ZoneRequest.newBuilder().setOrigin(zone.id()).setWhole(true).build();
+  ExitCode transfer(
+      @Mixin ZoneArgument zone,
+      @Option(
+              names = "--override",
+              paramLabel = "mass-deletion",
+              converter = OverrideOption.GuardConverter.class,
+              description = "Accept the zone although this guard refuses it.")
+          @Nullable String guard)
+      throws InterruptedException {
+    var request =
+        ZoneRequest.newBuilder()
+            .setOrigin(zone.id())
+            .setWhole(true)
+            .addAllOverride(Stream.ofNullable(guard).toList())
+            .build();
     return new ZoneRefreshWaiter(session)
         .awaitAnySerial(session.cluster().call(admin -> admin.refreshZone(request)));
   }
@@ -190,7 +208,7 @@ public final class ZoneCommand extends CommandGroup {
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
       if (primaries.areGiven()) {
-        var given = primaries.request(zone.id()).build();
+        var given = primaries.request(session, zone.id()).build();
         return new ZoneRefreshWaiter(session)
             .awaitAnySerial(session.cluster().call(admin -> admin.followPrimaries(given)));
       }
@@ -353,7 +371,9 @@ public final class ZoneCommand extends CommandGroup {
             .withTableOnly("FLAGS", ZoneColumns::flags)
             .withDetail("VIEW", "view", zone -> Cells.orNull(ZoneOrigins.view(zone.getOrigin())))
             .withDetail("PRIVATE", "private", zone -> zone.getPrivate() ? true : null)
-            .withDetail("OVERLAY", "overlay", zone -> zone.getOverlay() ? true : null);
+            .withDetail("OVERLAY", "overlay", zone -> zone.getOverlay() ? true : null)
+            .withDetail(
+                "PROTECTED", "protected", zone -> protection(zone).getProtect() ? true : null);
 
     /// The columns of the detail view. Zone lists omit the values that require a scan of the zone.
     static final Columns<ZoneInfo> DETAILS =
@@ -363,6 +383,17 @@ public final class ZoneCommand extends CommandGroup {
                 "ptr_sources",
                 zone -> Cells.orNull(String.join(",", zone.getPtrSourcesList())))
             .withDetail("PTR NETWORK", "ptr_network", zone -> Cells.orNull(zone.getPtrNetwork()))
+            .withDetail(
+                "IN-USE SECONDS",
+                "in_use_seconds",
+                zone -> protection(zone).getProtect() ? protection(zone).getInUseSeconds() : null)
+            .withDetail(
+                "EXEMPT KEYS", "exempt_keys", zone -> ifAny(protection(zone).getExemptKeysList()))
+            .withDetail(
+                "EXEMPT API KEYS",
+                "exempt_api_keys",
+                zone -> ifAny(protection(zone).getExemptApiKeysList()))
+            .withDetail("LOCKS", "locks", zone -> ifAny(protection(zone).getLocksList()))
             .withDetail("DIGEST", "digest", zone -> digest(zone))
             .withDetail(
                 "PRESIGNED UNTIL",
@@ -372,10 +403,20 @@ public final class ZoneCommand extends CommandGroup {
     private ZoneColumns() {}
 
     private static String flags(ZoneInfo zone) {
-      if (zone.getOverlay()) {
-        return zone.getPrivate() ? "private,overlay" : "overlay";
-      }
-      return zone.getPrivate() ? "private" : "";
+      return Stream.of(
+              zone.getPrivate() ? "private" : "",
+              zone.getOverlay() ? "overlay" : "",
+              protection(zone).getProtect() ? "protected" : "")
+          .filter(flag -> !flag.isEmpty())
+          .collect(Collectors.joining(","));
+    }
+
+    private static ZoneProtection protection(ZoneInfo zone) {
+      return zone.getGuards().getProtection();
+    }
+
+    private static @Nullable List<String> ifAny(List<String> items) {
+      return items.isEmpty() ? null : items;
     }
 
     private static String primaries(ZoneInfo zone) {

@@ -175,7 +175,7 @@ final class ZoneCreateCommand extends SwarmCommand {
   private ExitCode createSecondary(CommandSession session) throws InterruptedException {
     var request =
         placement
-            .applyTo(primaries.request(zone.id()))
+            .applyTo(primaries.request(session, zone.id()))
             .setMustBeNew(true)
             .setPrivate(privacy.isGiven())
             .build();

@@ -2,6 +2,7 @@ package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.NamePrompt;
+import io.swarmdns.ctl.command.NodeVersions;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Cells;
@@ -37,7 +38,8 @@ final class ZoneDefaultsCommand extends SwarmCommand {
       Columns.<ZoneDefaults>none()
           .with("NAME SERVERS", "name_servers", ZoneDefaults::getNameServersList)
           .with("CONTACT", "contact", defaults -> Cells.orNull(defaults.getContact()))
-          .with("SERIALS", "serials", defaults -> serials(defaults).name());
+          .with("SERIALS", "serials", defaults -> serials(defaults).name())
+          .with("PROTECT", "protect", ZoneDefaults::getProtect);
 
   @Option(
       names = "--ns",
@@ -65,6 +67,13 @@ final class ZoneDefaultsCommand extends SwarmCommand {
       })
   private @Nullable Serial serials;
 
+  @Option(
+      names = "--protect",
+      negatable = true,
+      description =
+          "Protect all new and existing zones, except those with swarmctl zone set --no-protect.")
+  private @Nullable Boolean protect;
+
   private static Serial serials(ZoneDefaults defaults) {
     return defaults.getDatedSerials() ? Serial.date : Serial.count;
   }
@@ -73,7 +82,7 @@ final class ZoneDefaultsCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = GetZoneDefaultsRequest.getDefaultInstance();
     var now = session.cluster().call(admin -> admin.getZoneDefaults(request));
-    if (nameServers.isEmpty() && contact == null && serials == null) {
+    if (nameServers.isEmpty() && contact == null && serials == null && protect == null) {
       session.show(COLUMNS, now);
       return ExitCode.DONE;
     }
@@ -89,6 +98,10 @@ final class ZoneDefaultsCommand extends SwarmCommand {
     }
     if (serials != null) {
       next.setDatedSerials(serials == Serial.date);
+    }
+    if (protect != null) {
+      NodeVersions.requireSupport(session, "--protect");
+      next.setProtect(protect);
     }
     session.cluster().call(admin -> admin.setZoneDefaults(next.build()));
     session.done("zone defaults updated; the records of existing zones are unchanged");

@@ -94,6 +94,7 @@ final class ZoneDeletionCommands {
     private String question(CommandSession session) throws InterruptedException {
       var request = zone.request();
       ZoneInfo info = session.cluster().call(admin -> admin.getZone(request));
+      new ChangesetCall(deletion(zone.id()), edit.level()).printEffects(session);
       return "Delete %s with %,d records, serial %d?"
           .formatted(zone.id(), info.getRecords(), Integer.toUnsignedLong(info.getSerial()));
     }

@@ -159,7 +159,7 @@ final class ZoneEditCommand extends SwarmCommand {
       }
       if (edit.dryRun()) {
         session.printJson(plan.plan()::fields);
-        return new Result(plan.plan().refused() == null ? ExitCode.DONE : ExitCode.REFUSED, true);
+        return new Result(plan.plan().exitCode(), true);
       }
       switch (promptAction(session, plan.plan())) {
         case COMMIT -> {

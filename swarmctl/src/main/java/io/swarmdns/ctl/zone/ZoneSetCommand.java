@@ -13,8 +13,10 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "set",
-    description = "Makes a zone private or public.",
+    description = "Protects a zone against dangerous changes, or makes it private or public.",
     footer = {
+      "",
+      "A protected zone refuses to remove an answer that was queried recently (in-use), and to delete more than 10 RRsets and 30 percent of the zone within ten minutes (mass-deletion).",
       "",
       "A private zone answers only clients with a query grant. Other clients are answered as if"
           + " the zone did not exist. Grants, secondary servers, catalogs and API keys cover a"
@@ -22,6 +24,8 @@ import picocli.CommandLine.Option;
           + " not change.",
       "",
       "Examples:",
+      "  swarmctl zone set example.org --protect --exempt-key dhcp",
+      "  swarmctl zone set example.org --suspend mass-deletion --for 5m",
       "  swarmctl zone set corp.example --private",
       "  swarmctl zone set corp.example --public"
     })
@@ -34,17 +38,23 @@ final class ZoneSetCommand extends SwarmCommand {
   @Option(names = "--public", description = "Answer all clients.")
   private boolean isPublic;
 
+  @Mixin private ProtectionOptions protection = new ProtectionOptions();
+
   @Override
   protected void checkArguments() {
-    if (isPrivate == isPublic) {
+    if (protection.areGiven() ? isPrivate || isPublic : isPrivate == isPublic) {
       throw CommandFailure.usage(
-          "specify either --private or --public; to change records, use swarmctl record set");
+          "specify either --private, --public, or --protect and its options; to change records, use swarmctl record set");
     }
   }
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var id = zone.id();
+    if (protection.areGiven()) {
+      protection.apply(session, id);
+      return ExitCode.DONE;
+    }
     var request = ZonePrivacyRequest.newBuilder().setOrigin(id).setPrivate(isPrivate).build();
     var reply = session.cluster().call(admin -> admin.setZonePrivacy(request));
     session.printJson(json ->

@@ -4,6 +4,9 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.Sockets;
 import io.swarmdns.proto.ZoneDefaults;
@@ -33,16 +36,22 @@ public record ClusterPolicyHandler(AdminContext context) {
   /// @throws io.grpc.StatusRuntimeException if a name server or the contact is not a valid domain
   ///   name, or if there are too many name servers
   public Done setZoneDefaults(Actor actor, ZoneDefaults wanted) throws InterruptedException {
-    var checked = validate(wanted);
+
     return context.changeIfNeeded(
-        actor, now -> SettingsChanges.policy(now, policy -> policy.setZoneDefaults(checked)));
+        actor,
+        now ->
+            SettingsChanges.policy(now, policy -> policy.setZoneDefaults(validate(now, wanted))));
   }
 
-  public static ZoneDefaults validate(ZoneDefaults wanted) {
+  public static ZoneDefaults validate(Settings now, ZoneDefaults wanted) {
     if (wanted.getNameServersCount() > NAME_SERVERS_MAX) {
       throw Arguments.invalid("too many default name servers; the limit is " + NAME_SERVERS_MAX);
     }
-    var checked = wanted.toBuilder().clearNameServers();
+    var checked = wanted.toBuilder().clearNameServers().clearProtect();
+    if ((wanted.hasProtect() ? wanted : now.zoneDefaults()).getProtect()) {
+      SettingsWriter.requireLevel(now, FeatureLevel.GUARDS);
+      checked.setProtect(true);
+    }
     for (var server : wanted.getNameServersList()) {
       checked.addNameServers(Arguments.owner(server, DomainName.ROOT).toString());
     }

@@ -5,6 +5,7 @@ import io.swarmdns.admin.zone.MetadataHandler;
 import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.ZoneMetadata;
+import io.swarmdns.proto.ZoneProtection;
 import io.swarmdns.zone.text.Prefix;
 import java.util.List;
 import java.util.Set;
@@ -41,12 +42,26 @@ final class AccessWidening {
       case VIEW -> true; // Clients that leave a view enter another one.
       case PRIVATE_ZONE -> change.isRemoval();
       case TSIG_KEY -> change.replacesSecret();
-      case SWARM -> after.getSwarm().getHmacMd5Allowed() && !before.getSwarm().getHmacMd5Allowed();
+      case SWARM ->
+          (after.getSwarm().getHmacMd5Allowed() && !before.getSwarm().getHmacMd5Allowed())
+              || (before.getSwarm().getZoneDefaults().getProtect()
+                  && !after.getSwarm().getZoneDefaults().getProtect());
+      case ZONE_PROTECTION -> weakens(before.getZoneProtection(), after.getZoneProtection());
       case API_KEY -> !change.isRemoval() && !isWithin(after.getApiKey(), before.getApiKey());
       case ZONE_METADATA -> widens(before.getZoneMetadata(), after.getZoneMetadata());
       case POOL, STEERING_POLICY, SIGNING_POLICY -> false;
       default -> !change.isRemoval();
     };
+  }
+
+  static boolean weakens(ZoneProtection old, ZoneProtection next) {
+    boolean isDisabled =
+        next.hasProtect() && !next.getProtect() && (!old.hasProtect() || old.getProtect());
+    return isDisabled
+        || (old.getProtect() && old.getInUseSeconds() != next.getInUseSeconds())
+        || !next.getLocksList().containsAll(old.getLocksList())
+        || !old.getExemptKeysList().containsAll(next.getExemptKeysList())
+        || !old.getExemptApiKeysList().containsAll(next.getExemptApiKeysList());
   }
 
   static boolean widens(ZoneMetadata old, ZoneMetadata next) {

@@ -36,7 +36,8 @@ record ClusterDeclarations(Draft draft, GroupHandlerRegistry groups) {
                       draft.now(),
                       policy ->
                           withDefaults(
-                              policy, ClusterPolicyHandler.validate(wanted.getZoneDefaults())))
+                              policy,
+                              ClusterPolicyHandler.validate(draft.now(), wanted.getZoneDefaults())))
                   .ifPresent(draft::apply));
     }
     addServers();
@@ -136,7 +137,10 @@ record ClusterDeclarations(Draft draft, GroupHandlerRegistry groups) {
 
   private static void requireAddresses(CatalogTemplate template) {
     if (template.getAddressesCount() == 0
-        && (!template.getKey().isEmpty() || template.hasTrust() || template.getZonemd())) {
+        && (!template.getKey().isEmpty()
+            || template.hasTrust()
+            || template.getZonemd()
+            || template.getValidateDnssec())) {
       throw Arguments.invalid(
           "a template's key, tls and zonemd apply only to its own primary servers; add 'from'");
     }

@@ -1,6 +1,8 @@
 package io.swarmdns.admin.declare;
 
 import io.swarmdns.admin.declare.Draft.Phase;
+import io.swarmdns.admin.guard.ProtectionHandler;
+import io.swarmdns.admin.guard.ProtectionValidator;
 import io.swarmdns.admin.http.pdns.MetadataRoutes;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.GrantValidator;
@@ -22,12 +24,14 @@ import io.swarmdns.proto.EndSigningRequest;
 import io.swarmdns.proto.FollowedCatalog;
 import io.swarmdns.proto.MetadataChange;
 import io.swarmdns.proto.PlanSummary;
+import io.swarmdns.proto.ProtectionChange;
 import io.swarmdns.proto.PtrSources;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneMetadata;
 import io.swarmdns.proto.ZonePrivacyRequest;
+import io.swarmdns.proto.ZoneProtection;
 import io.swarmdns.zone.input.ReverseNames;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.SerialArithmetic;
@@ -96,6 +100,9 @@ final class ZoneDeclaration {
     if ((prunes || wanted.getMetadataCount() > 0)
         && !wanted.getMetadataList().equals(present.getMetadataList())) {
       changeMetadata();
+    }
+    if (prunes || wanted.hasProtection()) {
+      changeProtection();
     }
     if (prunes) {
       reportUndeclaredState();
@@ -398,6 +405,61 @@ final class ZoneDeclaration {
       draft.remove(setting);
     } else {
       draft.set(setting.toBuilder());
+    }
+  }
+
+  /// Omitting `protect` never removes the protection.
+  private void changeProtection() {
+    var old = present.getProtection();
+    var next = draft.prunes("zones") ? ZoneProtection.newBuilder() : old.toBuilder();
+    if (old.getProtect()) {
+      next.setProtect(true);
+    }
+    wanted.getProtection().getAllFields().forEach(next::setField);
+    if (next.build().equals(old)) {
+      return;
+    }
+    rejectIf(
+        draft.context.state().isFromFile(id),
+        "the zone is served directly from a file on the node; first run swarmctl zone release "
+            + id);
+    rejectIf(
+        next.getLocksCount() > old.getLocksCount()
+            && (wanted.hasPrimaries() || info.getPrimariesCount() > 0),
+        "the records of a secondary zone cannot be locked");
+    var setting = new ProtectionValidator(draft.now(), id).setting(next.build());
+    var after = setting.getZoneProtection();
+    after.getExemptApiKeysList().stream()
+        .filter(name -> draft.now().get(Kind.API_KEY, name).isEmpty())
+        .forEach(name ->
+            draft.reply.addWarnings(
+                "zone %s exempts the API key %s, which does not exist".formatted(id, name)));
+    if (exists
+        && !(Draft.changesRecords(file) && !old.getLocksList().containsAll(after.getLocksList()))) {
+      draft.apply(ProtectionHandler.store(draft.now(), setting));
+      return;
+    }
+    // New locks must not refuse the import of the same run, so the call that follows the imports
+    // stores them.
+    preview(zone().setProtection(old), zone().setProtection(after))
+        .setWidensAccess(AccessWidening.weakens(old, after));
+    if (wanted.hasPrimaries() || file.getOrigin().isEmpty()) {
+      var request =
+          ProtectionChange.newBuilder()
+              .setOrigin(id.toString())
+              .setInUseSeconds(after.getInUseSeconds())
+              .addAllExemptKeys(after.getExemptKeysList())
+              .addAllExemptApiKeys(after.getExemptApiKeysList());
+      if (after.hasProtect()) {
+        request.setProtect(after.getProtect());
+      }
+      call(
+          Phase.CONFIGURE,
+          admin -> {
+            (wanted.hasPrimaries() ? admin : all.calls.whenPresent(admin, id))
+                .changeProtection(request.build());
+            return List.of();
+          });
     }
   }
 

@@ -56,6 +56,7 @@ public final class ApiException extends RuntimeException {
               OTHER_GROUP,
               EXPIRED,
               HAS_PRIMARY,
+              GUARDED,
               KIND_UNSPECIFIED,
               UNRECOGNIZED ->
               422;

@@ -6,6 +6,7 @@ import io.swarmdns.admin.steer.SteeringWarnings;
 import io.swarmdns.admin.zone.ViewWarnings;
 import io.swarmdns.authority.catalog.CatalogWarnings;
 import io.swarmdns.authority.dnssec.operator.SigningReport;
+import io.swarmdns.authority.guard.GuardWarnings;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.settings.Settings;
@@ -93,6 +94,10 @@ final class StatusWarnings {
             .ifPresent(text ->
                 add(quorum.isLeaderless() ? "group-without-leader" : "placement-group", text)));
     addAll("hsm", new HsmReport(context).warnings());
+    new GuardWarnings(settings, now.toEpochMilli())
+        .all()
+        .limit(COUNT_MAX / 2)
+        .forEach(warnings::add);
     warnings.addAll(CatalogWarnings.problems(settings));
     warnings.addAll(new SigningReport(settings).problems(now));
     context.parents().missingDelegations().limit(COUNT_MAX).forEach(warnings::add);

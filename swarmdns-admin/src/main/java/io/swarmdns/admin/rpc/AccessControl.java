@@ -11,6 +11,7 @@ import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.AdminPolicy.Level;
+import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import java.util.HexFormat;
 import java.util.function.Supplier;
@@ -70,7 +71,12 @@ record AccessControl(Supplier<Settings> settings) {
             .getApiKey();
     var limits = new ApiKeyScope(key);
     var scope = limits.isUnrestricted() ? ZoneScope.ALL : new ZoneScope(false, limits.zones());
-    return new Actor(ApiKeys.author(key), key.getLevel(), scope, forwardedBy());
+    return new Actor(
+        ApiKeys.author(key),
+        key.getLevel(),
+        scope,
+        forwardedBy(),
+        key.getPurpose() == ApiKey.Purpose.PROGRAM ? name : "");
   }
 
   Actor adminActor(CertifiedSubject subject) {

@@ -15,7 +15,14 @@ import java.util.Locale;
 /// @param scope the zones that an editor may change
 /// @param forwardedBy the node that received the call and forwarded it; empty if the client called
 ///   this node directly
-public record Actor(String author, Level level, ZoneScope scope, String forwardedBy) {
+/// @param apiKey the name of the caller's API key; empty for other callers, and for sessions of the
+///   web page
+public record Actor(
+    String author, Level level, ZoneScope scope, String forwardedBy, String apiKey) {
+  public Actor(String author, Level level, ZoneScope scope, String forwardedBy) {
+    this(author, level, scope, forwardedBy, "");
+  }
+
   /// @throws io.grpc.StatusRuntimeException PERMISSION_DENIED if the actor's level is lower than
   ///   `least`
   public Actor require(Level least) {
@@ -58,6 +65,8 @@ public record Actor(String author, Level level, ZoneScope scope, String forwarde
         .setChangeset(changeset)
         .setAuthor(author)
         .setNode(forwardedBy)
+        .setByOwner(level == Level.OWNER)
+        .setApiKey(apiKey)
         .setAllZonesAllowed(scope.all())
         .addAllZonesAllowed(scope.zoneTexts())
         .setIncludePrivate(scope.selection().includesPrivate())

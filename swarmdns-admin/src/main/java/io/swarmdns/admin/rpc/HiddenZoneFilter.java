@@ -16,6 +16,7 @@ import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.TextPiece;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.proto.ZoneFinding;
 import io.swarmdns.proto.ZonePiece;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
@@ -38,6 +39,7 @@ record HiddenZoneFilter(ZoneVisibility visibility) {
           PlanPiece.getDescriptor(),
           TextPiece.getDescriptor(),
           TextProblem.getDescriptor(),
+          ZoneFinding.getDescriptor(),
           ZonePiece.getDescriptor());
 
   static final String WITHHELD = "the details concern a private zone or a view outside your scope";

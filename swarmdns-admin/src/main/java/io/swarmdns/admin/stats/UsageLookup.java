@@ -5,18 +5,11 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.cluster.stats.Resolution;
-import io.swarmdns.cluster.stats.StatisticsPeers;
-import io.swarmdns.proto.NodeReport;
-import io.swarmdns.proto.NodeReportRequest;
 import io.swarmdns.proto.NodeReportRequest.RRsetName;
 import io.swarmdns.proto.NotedRRset;
-import io.swarmdns.proto.RRsetUsage;
 import io.swarmdns.proto.StatisticsCoverage;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
-import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.store.OverlayRules;
-import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
@@ -24,13 +17,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 
 /// Adds the usage at all nodes to the RRsets of one zone. The caller must hold a lease on the zone
 /// version. Blocks; not thread-safe.
 public final class UsageLookup {
-  private static final int NAMES_PER_CALL = 4_000;
+
   private static final Set<Integer> DNSSEC_TYPES =
       Set.of(
           RrType.DS,
@@ -43,22 +34,21 @@ public final class UsageLookup {
           RrType.CDNSKEY,
           RrType.ZONEMD);
 
-  private final ServedZones served;
   private final ZoneVersion zone;
   private final StatisticsScope scope;
   private final boolean selectsUnused;
-  private final StatisticsPeers nodes;
+  private final UsageReader reader;
   private final CoverageReport coverage;
-  private final List<ZoneId> twins;
+
   private final Map<RRsetName, Long> addedMillis = new HashMap<>();
-  private List<NodeReport> reports;
+
   private boolean hasSelectedNewRRset;
 
   /// @param unused the period of `ReadZoneRequest.unused`; empty to keep all RRsets
   public UsageLookup(AdminContext context, Actor actor, ZoneVersion zone, String unused)
       throws InterruptedException {
     this.zone = zone;
-    served = context.served();
+
     selectsUnused = !unused.isEmpty();
     scope =
         StatisticsScope.of(
@@ -67,34 +57,20 @@ public final class UsageLookup {
             zone.id().toString(),
             selectsUnused ? unused : Resolution.RETENTION.toDays() + "d");
     coverage = new CoverageReport(context, scope);
-    nodes = context.statistics();
-    reports = nodes.read(request().build());
-    twins =
-        served.views().names().stream()
-            .map(view -> new ZoneId(zone.origin(), view))
-            .filter(id ->
-                zone.id().isInDefaultView()
-                    && !id.isInDefaultView()
-                    && (served.current().get(id) != null
-                        || StatisticsScope.heldState(context, zone.id())
-                            .flatMap(state -> state.history(id))
-                            .isPresent()))
-            .toList();
+    reader = new UsageReader(context, zone.id(), context.statistics()::read);
+    reader.call(List.of());
     for (var record : scope.history()) {
       record.getChanges().getChangesList().stream()
           .filter(change -> !change.hasBefore())
           .forEach(change ->
               addedMillis.putIfAbsent(
-                  name(zone.id(), change.getOwner(), change.getType()), record.getTimeMillis()));
+                  UsageReader.name(zone.id(), change.getOwner(), change.getType()),
+                  record.getTimeMillis()));
     }
   }
 
-  private NodeReportRequest.Builder request() {
-    return NodeReportRequest.newBuilder().setObservedZone(scope.origin());
-  }
-
   public StatisticsCoverage coverage() {
-    var usage = coverage.ofUsage(reports).toBuilder();
+    var usage = coverage.ofUsage(reader.reports()).toBuilder();
     if (selectsUnused && usage.getSinceMillis() > scope.sinceMillis()) {
       usage.addWarnings(
           "the observation is shorter than the period: it starts at %s, so the listed records may still be in use"
@@ -108,22 +84,18 @@ public final class UsageLookup {
 
   /// Returns the selected RRsets with their usage.
   public List<NotedRRset> select(List<NotedRRset> rrsets) throws InterruptedException {
-    var answers = rrsets.stream().map(this::answeringRRsets).toList();
-    var known = read(answers.stream().flatMap(List::stream).distinct().toList());
+    var known = reader.read(rrsets.stream().map(this::answeringRRsets).toList());
     var selected = new ArrayList<NotedRRset>();
     for (int i = 0; i < rrsets.size(); i++) {
       var rrset = rrsets.get(i);
       var owner = DomainName.parse(rrset.getOwner());
       int type = Arguments.type(rrset.getType());
       var usage =
-          answers.get(i).stream()
-              .map(known::get)
-              .reduce(RRsetUsage.getDefaultInstance(), UsageLookup::sum)
-              .toBuilder()
+          known.get(i).toBuilder()
               .setRequired(isRequired(owner, type) || isLuaLibrary(owner, type))
               .setAddedMillis(
                   addedMillis.getOrDefault(
-                      name(zone.id(), ByteString.copyFrom(owner.wire()), type), 0L));
+                      UsageReader.name(zone.id(), ByteString.copyFrom(owner.wire()), type), 0L));
       if (usage.getLastQueryMillis() < scope.notBeforeMillis()) {
         usage.clearLastQueryMillis().clearQueriesPerMinute();
       }
@@ -160,43 +132,6 @@ public final class UsageLookup {
                 .filter(derived -> SourceRecord.isDerived(zone, owner, derived))
                 .toList()
             : List.of(type);
-    var wire = ByteString.copyFrom(owner.wire());
-    return Stream.concat(
-            Stream.of(zone.id()), twins.stream().filter(twin -> inherits(twin, owner, type)))
-        .flatMap(id -> types.stream().map(each -> name(id, wire, each)))
-        .toList();
-  }
-
-  /// The clients of a deleted overlay now get all records from its base.
-  private boolean inherits(ZoneId twin, DomainName owner, int type) {
-    try (var overlay = served.lease(twin).orElse(null)) {
-      return overlay == null
-          ? served.current().get(twin) == null
-          : OverlayRules.isInherited(overlay.get(), owner, type);
-    }
-  }
-
-  private static RRsetName name(ZoneId id, ByteString owner, int type) {
-    return RRsetName.newBuilder().setZone(id.toString()).setOwner(owner).setType(type).build();
-  }
-
-  private Map<RRsetName, RRsetUsage> read(List<RRsetName> names) throws InterruptedException {
-    var known = new HashMap<RRsetName, RRsetUsage>();
-    for (var batch : names.stream().gather(Gatherers.windowFixed(NAMES_PER_CALL)).toList()) {
-      reports = nodes.read(request().addAllUsage(batch).build());
-      for (var report : reports) {
-        for (int i = 0; i < batch.size(); i++) {
-          known.merge(batch.get(i), report.getUsage(i), UsageLookup::sum);
-        }
-      }
-    }
-    return known;
-  }
-
-  private static RRsetUsage sum(RRsetUsage one, RRsetUsage other) {
-    return RRsetUsage.newBuilder()
-        .setLastQueryMillis(Math.max(one.getLastQueryMillis(), other.getLastQueryMillis()))
-        .setQueriesPerMinute(one.getQueriesPerMinute() + other.getQueriesPerMinute())
-        .build();
+    return types.stream().flatMap(each -> reader.withCopies(owner, each).stream()).toList();
   }
 }

@@ -8,6 +8,7 @@ import io.swarmdns.admin.rpc.ZoneListCheck;
 import io.swarmdns.authority.acl.ZoneSelection;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZonePrivacy;
 import io.swarmdns.proto.CatalogInfo;
 import io.swarmdns.proto.CatalogTemplateSetting;
@@ -233,6 +234,9 @@ public record CatalogHandler(AdminContext context, PrimaryServerHandler primarie
   /// Validates a template, and returns its setting.
   public Setting.Builder template(Settings now, CatalogTemplateSetting request) {
     var template = request.getTemplate().toBuilder();
+    if (template.getValidateDnssec()) {
+      SettingsWriter.requireLevel(now, FeatureLevel.GUARDS);
+    }
     if (template.getAddressesCount() > 0) {
       var addresses = primaries.externalAddresses(template.getAddressesList(), template.hasTrust());
       template.clearAddresses().addAllAddresses(addresses);

@@ -1,6 +1,7 @@
 package io.swarmdns.admin.xfr;
 
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.guard.ProtectionHandler;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
@@ -10,6 +11,7 @@ import io.swarmdns.admin.zone.ZoneNotFound;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.edit.ZoneCreationChecks;
 import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Guard;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneLifetimes;
@@ -140,7 +142,11 @@ public record PrimaryServerHandler(AdminContext context) {
         PrimarySource.newBuilder()
             .addAllAddresses(externalAddresses(request.getAddressesList(), request.hasTrust()))
             .setKey(key(now, request.getKey()))
-            .setZonemd(request.getZonemd());
+            .setZonemd(request.getZonemd())
+            .setValidateDnssec(request.getValidateDnssec());
+    if (request.getValidateDnssec()) {
+      context.requireLevel(FeatureLevel.GUARDS);
+    }
     for (var name : request.getUpdateKeysList()) {
       context.requireLevel(FeatureLevel.ONE_LIFE_CYCLE);
       source.addUpdateKeys(
@@ -254,6 +260,13 @@ public record PrimaryServerHandler(AdminContext context) {
           var source = now.primarySource(zone).orElseThrow(() -> noPrimaryFailure(zone));
           long asked = source.getAsked() + 1;
           var next = source.toBuilder().setAsked(asked);
+          for (var guard : ProtectionHandler.guards(request.getOverrideList())) {
+            if (guard != Guard.MASS_DELETION) {
+              throw Arguments.invalid("only the guard mass-deletion applies to transfers");
+            }
+            context.requireLevel(FeatureLevel.GUARDS);
+            next.setOverridden(asked);
+          }
           return change(now, zone, request.getWhole() ? next.setGiven(asked) : next);
         });
     return status(zone);

@@ -17,6 +17,7 @@ import io.swarmdns.proto.ImportProgress;
 import io.swarmdns.proto.LiveOutcome;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
+import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.Wait;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.system.ExceptionText;
@@ -164,6 +165,9 @@ public record EditHandler(
   ///   larger values than the maximum are capped
   private void sendOutcome(
       EditOutcome outcome, Wait wait, int waitMillis, ResponseStream<EditProgress> responses) {
+    if (outcome instanceof EditOutcome.Committed committed) {
+      sendGuardWarnings(committed, responses);
+    }
     long index =
         outcome instanceof EditOutcome.Committed committed ? awaitAliases(committed, responses) : 0;
     responses.send(
@@ -174,6 +178,19 @@ public record EditHandler(
       awaitLive(index, liveTimeoutMillis(waitMillis), responses);
     } else {
       responses.complete();
+    }
+  }
+
+  private static void sendGuardWarnings(
+      EditOutcome.Committed committed, ResponseStream<EditProgress> responses) {
+    for (var zone : committed.zones()) {
+      if (!zone.getWarning().isEmpty()) {
+        responses.send(
+            EditReplies.of(
+                ImportProgress.newBuilder()
+                    .addWarnings(TextProblem.newBuilder().setMessage(zone.getWarning()))
+                    .build()));
+      }
     }
   }
 

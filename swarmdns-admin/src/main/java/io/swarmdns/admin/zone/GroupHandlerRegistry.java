@@ -2,6 +2,7 @@ package io.swarmdns.admin.zone;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.guard.NameLookups;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
@@ -22,6 +23,7 @@ import java.util.Optional;
 public final class GroupHandlerRegistry {
   private final AdminContext context;
   private final CallExecutor calls;
+  private final NameLookups lookups;
   private final GroupHandlers rootGroup;
   private final Map<Integer, GroupHandlers> byGroup = new HashMap<>();
 
@@ -29,7 +31,12 @@ public final class GroupHandlerRegistry {
   public GroupHandlerRegistry(AdminContext context, CallExecutor calls) {
     this.context = context;
     this.calls = calls;
-    rootGroup = GroupHandlers.of(context.rootGroup(), context, calls);
+    lookups = new NameLookups(context);
+    rootGroup = GroupHandlers.of(context.rootGroup(), context, calls, lookups);
+  }
+
+  public NameLookups lookups() {
+    return lookups;
   }
 
   /// Returns the handlers of a placement group; empty if this node does not hold the group or has
@@ -49,7 +56,7 @@ public final class GroupHandlerRegistry {
     // If this node dropped the group and later received it again, the group has a new store and
     // needs new handlers.
     if (handlers == null || handlers.group().store() != group.store()) {
-      handlers = GroupHandlers.of(group, context, calls);
+      handlers = GroupHandlers.of(group, context, calls, lookups);
       byGroup.put(group.number(), handlers);
     }
     return handlers;

@@ -1,5 +1,6 @@
 package io.swarmdns.admin.zone;
 
+import io.swarmdns.admin.guard.NameLookups;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.authority.submit.GroupContext;
@@ -19,7 +20,8 @@ public record GroupHandlers(
     UndeleteHandler undelete,
     ZoneImport imports) {
   /// @param calls runs the edits that require blocking steps
-  static GroupHandlers of(GroupContext group, AdminContext context, CallExecutor calls) {
+  static GroupHandlers of(
+      GroupContext group, AdminContext context, CallExecutor calls, NameLookups lookups) {
     var index = ZoneIndex.of(group.store());
     var names = new ZoneNameRegistry(group, context.rootGroup(), context.settings());
     var edits = new EditHandler(context, group, names, calls);
@@ -32,7 +34,7 @@ public record GroupHandlers(
             group.store(), group.state(), context.locator(), new ViewWarnings(context)),
         new ExportHandler(group.store(), group.state(), context.locator()),
         edits,
-        new PlanHandler(group, context::clusterSettings, new ViewWarnings(context)),
+        new PlanHandler(group, context::clusterSettings, new ViewWarnings(context), lookups),
         new UndeleteHandler(group, imports, edits, context.timer()),
         imports);
   }

@@ -135,7 +135,7 @@ public final class ImportHandler {
             handlers
                 .plans()
                 .planImport(
-                    header, zone, source(actor, handlers, header, text), tracker, responses);
+                    actor, header, zone, source(actor, handlers, header, text), tracker, responses);
           }
 
           @Override

@@ -1,8 +1,12 @@
 package io.swarmdns.admin.zone;
 
+import io.swarmdns.admin.guard.EffectPreview;
+import io.swarmdns.admin.guard.NameLookups;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.HistoryAccess;
+import io.swarmdns.authority.edit.ChangesetRefused;
+import io.swarmdns.authority.edit.GuardedAuthors;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.SourcePlans;
 import io.swarmdns.authority.submit.GroupContext;
@@ -13,15 +17,18 @@ import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.submit.RrsigLookup;
 import io.swarmdns.authority.submit.ZoneSource;
 import io.swarmdns.gossip.channel.ResponseStream;
+import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
+import io.swarmdns.proto.Wait;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SourceRecord;
@@ -30,6 +37,7 @@ import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RecordTypes;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +47,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /// Reports the changes that an edit or an import would make, without applying them. Blocks.
-public record PlanHandler(GroupContext group, Supplier<Settings> cluster, ViewWarnings ofViews) {
+public record PlanHandler(
+    GroupContext group, Supplier<Settings> cluster, ViewWarnings ofViews, NameLookups lookups) {
   /// The record type that marks the name of a DHCP client (RFC 4701).
   private static final int DHCID = 49;
 
@@ -55,6 +64,8 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster, ViewWa
       throws InterruptedException {
     var changeset = request.getChangeset();
     var plans = new ArrayList<ZonePlan>();
+    var effects = new HashMap<String, EffectPreview.Pending>();
+    var preview = effectPreview(actor, changeset.getOverrideList());
     var refused =
         HistoryAccess.ofCaller(cluster.get())
             .rejection(group.state(), changeset)
@@ -68,8 +79,10 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster, ViewWa
                         proposal ->
                             proposal
                                 .resultsInViews()
-                                .forEach(result ->
-                                    plans.add(plan(result.zone(), result.value(), proposal)))));
+                                .forEach(result -> {
+                                  plans.add(plan(result.zone(), result.value(), proposal));
+                                  analyze(preview, proposal, result, effects);
+                                })));
     if (refused.isPresent()) {
       responses.complete(
           PlanBuilder.refusal(
@@ -91,9 +104,46 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster, ViewWa
       }
     }
     for (var plan : plans) {
+      plan.summary.setEffects(
+          effects.getOrDefault(plan.summary.getOrigin(), EffectPreview.Pending.NONE).complete());
       plan.lines.send(plan.summary.addAllWarnings(plan.ofAliases.get()), responses);
     }
     responses.complete();
+  }
+
+  private EffectPreview effectPreview(Actor actor, List<String> overrides) {
+    var request =
+        actor.submission(Changeset.newBuilder().addAllOverride(overrides).build(), Wait.COMMITTED);
+    try {
+      return new EffectPreview(
+          ofViews.context(), group.state(), lookups, actor, GuardedAuthors.of(request.build()));
+    } catch (ChangesetRefused e) {
+      var reason = Refusals.text(e.refused());
+      throw e.refused().getKind() == Refused.Kind.NOT_ALLOWED
+          ? Arguments.denied(reason)
+          : Arguments.invalid(reason);
+    }
+  }
+
+  private void analyze(
+      EffectPreview preview,
+      Proposal proposal,
+      InView<ZoneResult> result,
+      Map<String, EffectPreview.Pending> byZone) {
+    group
+        .store()
+        .inspect(
+            proposal,
+            result.zone(),
+            (before, after) ->
+                byZone.put(
+                    result.zone().toString(),
+                    result.value() instanceof ZoneResult.Edited edited
+                        ? preview.ofEdit(
+                            Objects.requireNonNull(before),
+                            Objects.requireNonNull(after),
+                            edited.changes())
+                        : preview.ofWholeZone(before, after)));
   }
 
   private ZonePlan emptyPlan(ZoneId id) {
@@ -148,6 +198,7 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster, ViewWa
   }
 
   void planImport(
+      Actor actor,
       ImportHeader header,
       ZoneId zone,
       ZoneSource source,
@@ -176,7 +227,7 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster, ViewWa
                 .addAllWarnings(tracker.warnings())
                 .addAllWarnings(ofViews.ofProposed(loaded.version()))
                 .addAllWarnings(aliasWarnings(loaded.version()).get());
-        sendPlan(base, loaded, summary, responses);
+        sendPlan(base, loaded, effectPreview(actor, header.getOverrideList()), summary, responses);
       }
     }
   }
@@ -212,6 +263,7 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster, ViewWa
   private static void sendPlan(
       ImportBase base,
       LoadedZoneText loaded,
+      EffectPreview effects,
       PlanSummary.Builder summary,
       ResponseStream<PlanPiece> responses)
       throws InterruptedException {
@@ -222,7 +274,10 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster, ViewWa
         .setPrivate(loaded.isMarkedPrivate())
         .setIsSigned(version.isSigned());
     if (base.isNew()) {
-      summary.setZoneIsNew(true).setToSerial(loaded.serial());
+      summary
+          .setZoneIsNew(true)
+          .setEffects(effects.ofWholeZone(null, version).complete())
+          .setToSerial(loaded.serial());
       PlanBuilder.ofNewZone(loaded.version()).send(summary, responses);
     } else if (isUnchanged(base, loaded)) {
       summary.setFromSerial(base.serial()).setToSerial(base.serial());
@@ -233,6 +288,7 @@ public record PlanHandler(GroupContext group, Supplier<Settings> cluster, ViewWa
         responses.send(PlanBuilder.refusal(broken.get()));
       } else {
         summary.setFromSerial(base.serial()).setToSerial(loaded.serial());
+        summary.setEffects(effects.ofWholeZone(base.version().orElseThrow(), version).complete());
         compare(base, loaded.version(), summary).send(summary, responses);
       }
     }

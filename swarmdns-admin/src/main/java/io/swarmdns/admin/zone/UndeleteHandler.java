@@ -66,6 +66,7 @@ public record UndeleteHandler(
             .setMustBeNew(true)
             .setRestoreKeys(true)
             .setPrivate(changeset.getZones(0).getPrivate())
+            .addAllOverride(changeset.getOverrideList())
             .setComment(changeset.getComment().isEmpty() ? COMMENT : changeset.getComment())
             .build();
     var job =

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.ZoneVisibility;
+import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.ListZonesReply;
 import io.swarmdns.proto.ListZonesRequest;
@@ -78,9 +79,12 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
   public ZoneInfo get(ZoneId id) {
     try (var zone =
         group.store().lease(id).orElseThrow(() -> ZoneNotFound.failure(context.locator(), id))) {
-      return info(zone.get(), true).toBuilder()
-          .setPresignedUntilMillis(presignedUntilMillis(zone.get()))
-          .build();
+      var info = info(zone.get(), true).toBuilder();
+      if (info.hasGuards()) {
+        info.setGuards(
+            Protection.of(context.clusterSettings(), id).status(context.clock().millis()));
+      }
+      return info.setPresignedUntilMillis(presignedUntilMillis(zone.get())).build();
     }
   }
 
@@ -134,6 +138,11 @@ public record ZoneInfoHandler(AdminContext context, GroupContext group, ZoneInde
     AutomaticPtrs.sources(version).stream()
         .filter(source -> !AutomaticPtrs.accepts(version, source, settings.isPrivate(source)))
         .forEach(source -> info.addPtrWithheld(source.toString()));
+    var protection = Protection.of(settings, zone);
+    if ((protection.isEnabled() || protection.own().getSerializedSize() > 0)
+        && !state.isFromFile(zone)) {
+      info.getGuardsBuilder().getProtectionBuilder().setProtect(protection.isEnabled());
+    }
     if (withDigest) {
       info.setDigest(ByteString.copyFrom(version.digest().bytes()));
     }

@@ -8,6 +8,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
 import io.swarmdns.admin.rpc.HistoryAccess;
 import io.swarmdns.admin.rpc.ZoneVisibility;
+import io.swarmdns.authority.guard.GuardWarnings;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.DeletedZone;
 import io.swarmdns.proto.ListDeletedZonesReply;
@@ -46,7 +47,14 @@ public record ZoneListHandler(AdminContext context, GroupHandlerRegistry groupHa
         ZoneInfoHandler.pending(context, zone)
             .orElseGet(() -> groupHandlers.current().zones().get(zone));
     return request.getWarnings()
-        ? info.toBuilder().addAllWarnings(new ViewWarnings(context).about(zone)).build()
+        ? info.toBuilder()
+            .addAllWarnings(new ViewWarnings(context).about(zone))
+            .addAllWarnings(
+                new GuardWarnings(context.clusterSettings(), context.clock().millis())
+                    .all()
+                    .filter(each -> each.getZone().equals(zone.toString()))
+                    .toList())
+            .build()
         : info;
   }
 

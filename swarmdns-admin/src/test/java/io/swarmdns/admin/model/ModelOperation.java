@@ -38,6 +38,7 @@ enum ModelOperation {
   TOGGLE_PRIVACY(3, ZoneOperations::togglePrivacy),
   TOGGLE_SIGNING(3, ZoneOperations::toggleSigning),
   ADD_OWN_SETTINGS(1, ZoneOperations::addOwnSettings),
+  GUARD(2, GuardOperations::guard),
   CHANGE_POOL(1, ClusterOperations::changePool),
   FAIL_TARGET(1, ClusterOperations::failTarget),
   TOGGLE_DRAIN(3, ClusterOperations::toggleDrain),

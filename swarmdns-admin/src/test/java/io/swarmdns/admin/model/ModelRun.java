@@ -97,9 +97,10 @@ record ModelRun(long seed, Path directory, ClusterCa authority, Set<Enum<?>> see
       for (var draw : draws) {
         done.add(draw);
         trace.append("\n  ").append(draw.operation());
-        model =
-            run(draw.operation(), new Step(cluster, model, backups, draw.seed(), trace), checks);
+        var step = new Step(cluster, model, backups, draw.seed(), trace);
+        model = run(draw.operation(), step, checks);
         checks.check(model);
+        step.prediction.ifPresent(Prediction::check);
       }
       seen.addAll(checks.seen);
       return Optional.empty();

@@ -49,6 +49,9 @@ final class SettingSamples {
           POOL,
           STEERING_POLICY,
           TARGET_DRAIN,
+          ZONE_PROTECTION,
+          GUARD_SUSPENSION,
+          GUARD_REFUSAL,
           PRIVATE_ZONE ->
           Optional.empty();
       case SWARM -> sample(kind, "", "swarm {hmac_md5_allowed: true}", Restored.AS_SAVED);

@@ -11,6 +11,7 @@ import io.swarmdns.admin.model.ModelRRset.RRsetKey;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
+import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.ZoneEdit;
 import java.util.ArrayList;
@@ -36,6 +37,10 @@ final class Step {
   final List<ModelBackup> backups;
   Model model;
   TestNode at;
+
+  /// The preview of the step's last change.
+  Optional<Prediction> prediction = Optional.empty();
+
   private final StringBuilder trace;
   private Optional<String> focus = Optional.empty();
   private boolean mustBeRefused;
@@ -152,9 +157,21 @@ final class Step {
         .getChangesetBuilder()
         .setRequestId(at.requestId())
         .addZones(parse(ZoneEdit.class, edit).toBuilder().setOrigin(id));
+    if (edit.startsWith("operations") || edit.startsWith("roll_back") || edit.startsWith("undo")) {
+      predict(id, List.of(at.admin().planEdit(request.build()).next()));
+    }
     var replies = new ArrayList<EditProgress>();
     at.admin().edit(request.build()).forEachRemaining(replies::add);
     return judge(id, replies.getLast());
+  }
+
+  void predict(String id, List<PlanPiece> plan) {
+    prediction =
+        plan.stream()
+            .findFirst()
+            .filter(first ->
+                first.hasSummary() && before.zones.containsKey(id) && model.zones.containsKey(id))
+            .map(first -> new Prediction(this, id, first.getSummary().getEffects()));
   }
 
   EditProgress judge(String id, EditProgress outcome) {
@@ -171,6 +188,7 @@ final class Step {
 
   void refused(Object reason) {
     note("(refused)");
+    prediction = Optional.empty();
     assertTrue(mustBeRefused || mayBeRefused, () -> "refused: " + reason);
     throw new NoChange();
   }

@@ -125,7 +125,9 @@ final class ZoneOperations {
     if (step.model.zone(id).isOverlay) {
       step.model.keepAliasesWithAddresses(file);
     }
-    step.judge(id, step.at.importText(step.at.header(id), text(step, file, 1)).getLast());
+    var text = text(step, file, 1);
+    step.predict(id, step.at.plan(step.at.header(id), text));
+    step.judge(id, step.at.importText(step.at.header(id), text).getLast());
   }
 
   /// Returns whether an RRset of a zone file without export comments overrides the base zone.

@@ -66,7 +66,8 @@ record MemberZoneConfig(
       origin
           .addAllAddresses(other.get().getAddressesList())
           .setKey(other.get().getKey())
-          .setZonemd(other.get().getZonemd());
+          .setZonemd(other.get().getZonemd())
+          .setValidateDnssec(other.get().getValidateDnssec());
     } else {
       origin
           .addAllAddresses(source.getAddressesList())

@@ -45,6 +45,11 @@ public final class DnsResponseReader extends RecordReader {
     left = number(8);
   }
 
+  /// Like [#beginAuthority], but includes the additional section, which must have no OPT record.
+  void beginRemainder() {
+    left = number(8) + number(10);
+  }
+
   /// Returns the value of the message's EDNS EXPIRE option (RFC 7314); empty if the option is
   /// absent or unreadable. Does not change the position of this reader.
   public OptionalLong expireSeconds() throws TransferFailed {

@@ -63,7 +63,7 @@ public record StubResolver(DnsClient client, Supplier<List<ServerAddress>> serve
 
   /// Returns the addresses of a name, from the first resolver that gives a definite response.
   ///
-  /// @param type A or AAAA
+  /// @param type A or AAAA, or NS for the name servers
   /// @return empty for NXDOMAIN
   /// @throws TransferFailed if every resolver fails
   public Optional<Answer> query(DomainName name, int type) throws TransferFailed {

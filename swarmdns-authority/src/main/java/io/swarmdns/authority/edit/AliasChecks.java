@@ -164,8 +164,6 @@ record AliasChecks(GroupContents state, EditRequest request, Proposal proposal) 
     if (proposal.resultsInViews().stream().anyMatch(result -> result.zone().equals(id))) {
       return proposal.version(id) != null;
     }
-    try (var zone = state.leaseInAnyGroup(id).orElse(null)) {
-      return zone != null || state.clusterSettings().placedZone(id).getGroup() != 0;
-    }
+    return state.existsInAnyGroup(id);
   }
 }

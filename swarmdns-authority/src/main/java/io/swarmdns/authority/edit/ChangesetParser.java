@@ -6,6 +6,7 @@ import static io.swarmdns.authority.edit.OperationParser.preconditions;
 import static io.swarmdns.authority.edit.OperationParser.zoneId;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.guard.GuardedAuthor;
 import io.swarmdns.authority.state.SizeThresholds;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.authority.update.UpdateMessage;
@@ -77,13 +78,17 @@ public final class ChangesetParser {
     this.serialAfter = serialAfter;
   }
 
-  /// Parses a changeset that this node has received from a client.
+  /// Parses a changeset that this node has received from a client, without its overrides.
   ///
   /// @param author the client's authenticated identity
   public EditRequest parse(Changeset changeset, String author, ZoneScope scope)
       throws ChangesetRefused {
     check(changeset);
-    var request = SubmitRequest.newBuilder().setChangeset(changeset).setAuthor(author).build();
+    var request =
+        SubmitRequest.newBuilder()
+            .setChangeset(changeset.toBuilder().clearOverride())
+            .setAuthor(author)
+            .build();
     return request(request, scope, preconditions(changeset), zones(changeset));
   }
 
@@ -140,8 +145,6 @@ public final class ChangesetParser {
           new ZoneEditRequest.FullZone(
               content.read(), isNew, ByteString.EMPTY, header.getHistoryList());
       return request(header, ZoneScope.of(header), preconditions, List.of(zone));
-    } catch (ChangesetRefused e) {
-      throw malformed("", notOneZone);
     } catch (BadZoneStream e) {
       throw malformed("", "invalid zone stream: " + e.getMessage());
     }
@@ -224,8 +227,16 @@ public final class ChangesetParser {
       SubmitRequest request,
       ZoneScope scope,
       List<InView<Precondition>> preconditions,
-      List<ZoneEditRequest> zones) {
+      List<ZoneEditRequest> zones)
+      throws ChangesetRefused {
     var changeset = request.getChangeset();
+    GuardedAuthor guarded;
+    try {
+      guarded = GuardedAuthors.of(request);
+    } catch (ChangesetRefused e) {
+      EditRequest.release(zones);
+      throw e;
+    }
     return new EditRequest(
         changeset.getRequestId(),
         changeset.getMadeMillis(),
@@ -234,6 +245,7 @@ public final class ChangesetParser {
         scope,
         changeset.getComment(),
         EditSource.of(request),
+        guarded,
         preconditions,
         zones);
   }

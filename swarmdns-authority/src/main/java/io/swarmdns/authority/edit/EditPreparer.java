@@ -11,6 +11,7 @@ import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.Refusal;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +24,7 @@ final class EditPreparer {
   private final GroupState state;
   private final ProposedVersions proposedVersions;
   private final RequestTranslator translator;
+  private final ChangeGuards guards;
   private final InstantSource clock;
   private final int bodyBytesMax;
 
@@ -34,6 +36,9 @@ final class EditPreparer {
 
   /// An earlier attempt of the same request has already been committed.
   record Repeated(EditOutcome outcome) implements Result {}
+
+  /// The guards need evidence. The request keeps its zone versions, and must be prepared again.
+  record Deferred(CompletableFuture<ChangeGuards.Evidence> evidence) implements Result {}
 
   record Invalid(EditOutcome rejection) implements Result {}
 
@@ -51,12 +56,18 @@ final class EditPreparer {
     this.clock = clock;
     this.bodyBytesMax = bodyBytesMax;
     translator = new RequestTranslator(state);
+    guards = new ChangeGuards(state, clock);
+  }
+
+  /// Starts a period of leadership, in which no earlier proposal is pending.
+  void begin() {
+    guards.reset();
   }
 
   /// Validates an edit and proposes it in the zone store. Takes ownership of the zone versions in
   /// the request. If this method throws, no proposal remains.
-  Result prepare(EditRequest request) {
-    boolean ownsVersions = true;
+  Result prepare(EditRequest request, ChangeGuards.Evidence evidence) {
+    Result result = null;
     try {
       var done = state.outcome(request.requestId());
       if (done.isPresent()) {
@@ -68,23 +79,26 @@ final class EditPreparer {
       }
       var changes = translator.translate(request);
       var preconditions = translator.preconditions(request);
-      ownsVersions = false; // the store releases the versions, even if it throws
-      return switch (proposedVersions.propose(changes, preconditions)) {
-        case null -> new Deposed();
-        case Refusal refusal ->
-            new Invalid(new EditOutcome.Rejected(ZoneMessages.refused(refusal, request.zoneIds())));
-        case Proposal proposal -> encode(request, proposal);
-      };
+      request.retain(); // the store releases the versions, even if it throws
+      result =
+          switch (proposedVersions.propose(changes, preconditions)) {
+            case null -> new Deposed();
+            case Refusal refusal ->
+                new Invalid(
+                    new EditOutcome.Rejected(ZoneMessages.refused(refusal, request.zoneIds())));
+            case Proposal proposal -> encode(request, proposal, evidence);
+          };
+      return result;
     } catch (ChangesetRefused e) {
       return new Invalid(new EditOutcome.Rejected(e.refused()));
     } finally {
-      if (ownsVersions) {
+      if (!(result instanceof Deferred)) {
         request.release();
       }
     }
   }
 
-  private Result encode(EditRequest request, Proposal proposal) {
+  private Result encode(EditRequest request, Proposal proposal, ChangeGuards.Evidence evidence) {
     Result result = null;
     var pending = proposal;
     try {
@@ -103,8 +117,15 @@ final class EditPreparer {
         changeset = translator.toLogMessage(request, pending);
         tooLarge = checkSize(changeset);
       }
+      if (tooLarge.isPresent()) {
+        return new Invalid(tooLarge.get());
+      }
       result =
-          tooLarge.isPresent() ? new Invalid(tooLarge.get()) : new Accepted(changeset, pending);
+          switch (guards.judge(request, pending, evidence)) {
+            case ChangeGuards.Passed(var accept) -> new Accepted(accept.apply(changeset), pending);
+            case ChangeGuards.Stopped(var rejection) -> new Invalid(rejection);
+            case ChangeGuards.Undecided(var next) -> new Deferred(next);
+          };
       return result;
     } finally {
       if (!(result instanceof Accepted)) {

@@ -46,7 +46,9 @@ final class EditQueue {
     }
 
     /// An edit of one or more zones.
-    record Edit(EditRequest request, CompletableFuture<EditOutcome> outcome) implements Task {}
+    record Edit(
+        EditRequest request, ChangeGuards.Evidence evidence, CompletableFuture<EditOutcome> outcome)
+        implements Task {}
 
     /// A change of the cluster's settings.
     record Setting(SettingsChange change, CompletableFuture<EditOutcome> outcome) implements Task {}
@@ -111,6 +113,11 @@ final class EditQueue {
     return Optional.empty();
   }
 
+  /// Puts a task back at the head of the queue. Its request is still registered.
+  synchronized void resume(Task task) {
+    queue.addFirst(task);
+  }
+
   /// Removes and returns the first task if it is eligible; otherwise returns null.
   synchronized @Nullable Task pollIf(Predicate<Task> eligible) {
     var first = queue.peekFirst();
@@ -153,7 +160,7 @@ final class EditQueue {
       queue.clear();
     }
     for (var task : left) {
-      if (task instanceof Task.Edit(var request, var _)) {
+      if (task instanceof Task.Edit(var request, _, _)) {
         request.release();
       }
       finish(task, outcome);

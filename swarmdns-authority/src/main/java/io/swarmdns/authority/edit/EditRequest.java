@@ -1,6 +1,7 @@
 package io.swarmdns.authority.edit;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.guard.GuardedAuthor;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.Precondition;
@@ -27,6 +28,7 @@ public record EditRequest(
     ZoneScope scope,
     String comment,
     EditSource source,
+    GuardedAuthor guarded,
     List<InView<Precondition>> preconditions,
     List<ZoneEditRequest> zones) {
   /// The length of a request ID.
@@ -52,7 +54,16 @@ public record EditRequest(
         new ZoneEditRequest.FullZone(
             whole.version(), whole.mustBeNew(), requestId, whole.history());
     return new EditRequest(
-        requestId, 0, author, node, scope, comment, source, preconditions, List.of(uploaded));
+        requestId,
+        0,
+        author,
+        node,
+        scope,
+        comment,
+        source,
+        guarded,
+        preconditions,
+        List.of(uploaded));
   }
 
   /// Returns a copy of this request in which each full zone version is replaced by the result of
@@ -73,7 +84,16 @@ public record EditRequest(
       throw e;
     }
     return new EditRequest(
-        requestId, createdMillis, author, node, scope, comment, source, preconditions, changed);
+        requestId,
+        createdMillis,
+        author,
+        node,
+        scope,
+        comment,
+        source,
+        guarded,
+        preconditions,
+        changed);
   }
 
   /// Returns the zones that the request changes or has preconditions for.
@@ -81,6 +101,15 @@ public record EditRequest(
     return Stream.concat(
             zones.stream().map(ZoneEditRequest::zone), preconditions.stream().map(InView::zone))
         .toList();
+  }
+
+  /// Acquires a further reference to each zone version.
+  void retain() {
+    for (var zone : zones) {
+      if (zone instanceof ZoneEditRequest.FullZone whole) {
+        whole.version().retain();
+      }
+    }
   }
 
   /// Releases the zone versions that this request holds. Call this method if the request is not

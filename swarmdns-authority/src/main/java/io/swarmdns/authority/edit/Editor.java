@@ -145,7 +145,7 @@ public final class Editor {
 
   /// Submits an edit of zones. The editor takes ownership of the zone versions in the request.
   public CompletableFuture<EditOutcome> submit(EditRequest request) {
-    var task = new Task.Edit(request, new CompletableFuture<>());
+    var task = new Task.Edit(request, ChangeGuards.Evidence.NONE, new CompletableFuture<>());
     var known = queue.offer(task);
     known.ifPresent(_ -> request.release());
     return known.orElse(task.outcome());
@@ -284,6 +284,7 @@ public final class Editor {
     sequence = 0;
     stalled = false;
     proposedVersions.begin(leadership);
+    preparer.begin();
     work();
   }
 
@@ -377,7 +378,7 @@ public final class Editor {
   /// Adds an edit to the batch, or decides its outcome without a log entry. If this method throws,
   /// no proposal of the edit remains.
   private void add(Task.Edit edit, Batch batch) {
-    switch (preparer.prepare(edit.request())) {
+    switch (preparer.prepare(edit.request(), edit.evidence())) {
       case EditPreparer.Accepted(var changeset, var proposal) -> {
         try {
           batch.changesets.addChangesets(changeset);
@@ -391,10 +392,26 @@ public final class Editor {
       }
       case EditPreparer.Repeated(var outcome) -> queue.finish(edit, outcome);
       case EditPreparer.Invalid(var rejection) -> rejections.addInvalid(edit, rejection);
+      case EditPreparer.Deferred(var evidence) -> {
+        var _ =
+            evidence.whenComplete(
+                (gathered, failure) -> runSerially(() -> resume(edit, gathered, failure)));
+      }
       case EditPreparer.Deposed _ -> {
         stalled = true;
         queue.finish(edit, notLeader());
       }
+    }
+  }
+
+  /// Continues with an edit for which the guards have gathered evidence.
+  private void resume(Task.Edit edit, ChangeGuards.Evidence evidence, @Nullable Throwable failure) {
+    if (isLeader && failure == null) {
+      queue.resume(new Task.Edit(edit.request(), evidence, edit.outcome()));
+      work();
+    } else {
+      edit.request().release();
+      queue.finish(edit, failure == null ? notLeader() : editorFailed(failure));
     }
   }
 

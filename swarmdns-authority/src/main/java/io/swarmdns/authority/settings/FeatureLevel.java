@@ -77,6 +77,10 @@ public final class FeatureLevel {
   /// suspended.
   public static final int DRAINS = 11;
 
+  /// From this level on, zones can be protected, and incoming transfers can be validated with
+  /// DNSSEC.
+  public static final int GUARDS = 11;
+
   /// The highest feature level that this build supports.
   public static final int CURRENT = 11;
 

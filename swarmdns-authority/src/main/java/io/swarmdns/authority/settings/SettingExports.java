@@ -115,6 +115,7 @@ final class SettingExports {
             .addAllAddresses(source.getAddressesList())
             .setKey(source.getKey())
             .setZonemd(source.getZonemd())
+            .setValidateDnssec(source.getValidateDnssec())
             .addAllUpdateKeys(source.getUpdateKeysList());
     if (source.hasTrust()) {
       declared.setTrust(source.getTrust());
@@ -140,5 +141,9 @@ final class SettingExports {
 
   private static String name(Setting setting) {
     return setting.getKey().getName();
+  }
+
+  static void protection(Setting setting, Declarations.Builder to) {
+    zone(setting, to).setProtection(setting.getZoneProtection());
   }
 }

@@ -70,6 +70,7 @@ public final class SettingKinds {
           new SettingKind(Restore.NEVER, FeatureLevel.FIRST).notExported(STATUS);
       case SWARM ->
           new SettingKind(Restore.REVOCABLE, FeatureLevel.FIRST)
+              .affects(Effect.EDITS)
               .audit(SettingTexts::policy, "")
               .exported(SettingExports::policy);
       case NODE ->
@@ -261,6 +262,29 @@ public final class SettingKinds {
               .audit(
                   (_, now) -> DrainSettings.describe(now.getTargetDrain()),
                   it -> DrainSettings.subject(it.getTargetDrain()) + " is no longer drained")
+              .notExported(STATUS);
+      case ZONE_PROTECTION ->
+          new SettingKind(Restore.AS_SAVED, FeatureLevel.GUARDS)
+              .named(SettingKinds::isZone)
+              .ownedBy(SettingKey::getName, Lifetime.ENDS_WITH_ZONE)
+              .affects(Effect.EDITS)
+              .refersTo(
+                  withName("the protection of zone %s"),
+                  it -> it.getZoneProtection().getExemptKeysList().stream(),
+                  _ -> List.of())
+              .audit(Protection::describeChange, "zone %s has no protection settings any longer")
+              .exported(SettingExports::protection);
+      case GUARD_SUSPENSION ->
+          new SettingKind(Restore.NEVER, FeatureLevel.GUARDS)
+              .ownedBy(Protection::zoneOfEvent, Lifetime.ENDS_WITH_ZONE)
+              .affects(Effect.EDITS)
+              .audit(
+                  (_, now) -> Protection.describeSuspension(now),
+                  "zone %s guard is no longer suspended")
+              .notExported(STATUS);
+      case GUARD_REFUSAL ->
+          new SettingKind(Restore.NEVER, FeatureLevel.GUARDS)
+              .ownedBy(Protection::zoneOfEvent, Lifetime.ENDS_WITH_ZONE)
               .notExported(STATUS);
       case POOL, STEERING_POLICY ->
           new SettingKind(Restore.AS_SAVED, FeatureLevel.STEERING)

@@ -181,7 +181,12 @@ final class SettingTexts {
       var defaults = now.getZoneDefaults();
       return "new zones have the name servers "
           + String.join(", ", defaults.getNameServersList())
-          + (defaults.getDatedSerials() ? "; serials are dates" : "");
+          + (defaults.getDatedSerials() ? "; serials are dates" : "")
+          + (defaults.getProtect() == before.getZoneDefaults().getProtect()
+              ? ""
+              : "; zones are "
+                  + (defaults.getProtect() ? "now" : "no longer")
+                  + " protected by default");
     }
     return "new zones go into "
         + (now.getPlacedGroups() == 0 ? "group 0" : now.getPlacedGroups() + " groups")

@@ -121,8 +121,18 @@ final class ChangesetApplier {
     var summary = new ReplacedTtls(earlier).add(replaced, step.getTimeMillis());
     return step.toBuilder()
         .addAllReplacedTtls(summary.entries())
+        .addAllRecentDeletions(recentDeletions(zone, result).at(step.getTimeMillis()).intervals())
         .addAllReusedSerials(zones.reusedSerials(zone).marks())
         .build();
+  }
+
+  private RecentDeletions recentDeletions(ZoneId zone, io.swarmdns.proto.ZoneResult result) {
+    if (result.getRecentDeletionsCount() > 0) {
+      return new RecentDeletions(result.getRecentDeletionsList());
+    }
+    return result.getHistoryCount() > 0
+        ? new RecentDeletions(result.getHistoryList().getLast().getRecentDeletionsList())
+        : zones.recentDeletions(zone);
   }
 
   /// Finishes the current entry, and releases the versions of deleted zones that are not kept.
@@ -279,7 +289,7 @@ final class ChangesetApplier {
   private ZoneSerial record(
       io.swarmdns.proto.ZoneResult result, HistoryRecord step, Settings settings) {
     var zone = ZoneMessages.zone(result.getOrigin());
-    var serial = ZoneSerial.newBuilder().setOrigin(zone.toString());
+    var serial = ZoneSerial.newBuilder().setOrigin(zone.toString()).setWarning(result.getWarning());
     boolean kept = keepsDeleted && !settings.isMoveCopy(zone);
     if (result.hasAfter()) {
       if (!kept) {

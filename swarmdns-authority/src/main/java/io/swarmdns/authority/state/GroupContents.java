@@ -47,6 +47,7 @@ public abstract sealed class GroupContents permits GroupState {
   private volatile Function<ZoneId, IntStream> deletedElsewhere = _ -> IntStream.empty();
   private volatile IntFunction<Optional<GroupContents>> heldGroups = _ -> Optional.empty();
   private volatile LongFunction<Verdict> verdicts = _ -> Verdict.PENDING;
+  private volatile Optional<GuardServices> guardServices = Optional.empty();
   private volatile SizeThresholds thresholds = SizeThresholds.DEFAULT;
 
   /// The zones that a standalone node loads from zone files. These zones are in the zone store, but
@@ -117,6 +118,31 @@ public abstract sealed class GroupContents permits GroupState {
   public Optional<Lease<ZoneVersion>> leaseInAnyGroup(ZoneId zone) {
     int group = cluster.get().placedZone(zone).getGroup();
     return lease(zone).or(() -> heldGroups.apply(group).flatMap(held -> held.lease(zone)));
+  }
+
+  /// Whether a zone exists on any node.
+  public boolean existsInAnyGroup(ZoneId zone) {
+    return store.current().get(zone) != null
+        || rootGroup().store.current().get(zone) != null
+        || clusterSettings().placedZone(zone).getGroup() != 0;
+  }
+
+  private GroupContents rootGroup() {
+    return heldGroups.apply(0).orElse(this);
+  }
+
+  /// Sets the services for all placement groups. Call this on group 0.
+  public void setGuardServices(GuardServices services) {
+    guardServices = Optional.of(services);
+  }
+
+  /// Returns empty while the node is starting.
+  public Optional<GuardServices> guardServices() {
+    return rootGroup().guardServices;
+  }
+
+  public RecentDeletions recentDeletions(ZoneId zone) {
+    return zones.recentDeletions(zone);
   }
 
   public void setThresholds(SizeThresholds next) {

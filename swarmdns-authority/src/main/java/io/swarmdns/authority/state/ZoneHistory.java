@@ -3,6 +3,7 @@ package io.swarmdns.authority.state;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.RRsetChange;
+import io.swarmdns.proto.RecentDeletion;
 import io.swarmdns.proto.ReplacedTtl;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ public final class ZoneHistory implements AutoCloseable {
 
   private final Usage automatic = new Usage();
   private List<ReplacedTtl> carriedTtls = List.of();
+  private List<RecentDeletion> recentDeletions = List.of();
   private ReusedSerials reusedSerials = ReusedSerials.NONE;
 
   private static final class Usage {
@@ -79,6 +81,7 @@ public final class ZoneHistory implements AutoCloseable {
         .ifPresent(state -> reusedSerials = reusedSerials.after(state, record.getAfter()));
     steps.addLast(record.toByteArray());
     carriedTtls = record.getReplacedTtlsList();
+    recentDeletions = record.getRecentDeletionsList();
     count(record, 1);
     while (authored.exceeds(COUNT_MAX, BYTES_MAX)) {
       byte[] oldest = steps.removeFirst();
@@ -133,6 +136,10 @@ public final class ZoneHistory implements AutoCloseable {
     }
     steps.close();
     steps = next;
+  }
+
+  RecentDeletions recentDeletions() {
+    return new RecentDeletions(recentDeletions);
   }
 
   ReusedSerials reusedSerials() {

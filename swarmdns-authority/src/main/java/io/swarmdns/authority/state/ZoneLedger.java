@@ -189,6 +189,11 @@ public final class ZoneLedger {
     return find(zone).map(ZoneHistory::carriedTtls).orElse(List.of());
   }
 
+  synchronized RecentDeletions recentDeletions(ZoneId id) {
+    var zone = zones.get(id);
+    return zone == null ? RecentDeletions.NONE : zone.history.recentDeletions();
+  }
+
   synchronized List<ReplacedTtl> replacedTtls(ZoneId zone) {
     return find(zone).map(ZoneHistory::replacedTtls).orElse(List.of());
   }

@@ -20,10 +20,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
-/// Looks up an ALIAS target in one zone, following RFC 1034 §4.3.2. The caller must hold a lease on
-/// the zone version. Not thread-safe.
+/// Looks up names, such as ALIAS targets, in one zone, following RFC 1034 §4.3.2. The caller must
+/// hold a lease on the zone version. Not thread-safe.
 public final class ZoneTargetLookup {
   public static final List<Integer> ADDRESS_TYPES = AliasFamilies.TYPES;
 
@@ -41,68 +40,84 @@ public final class ZoneTargetLookup {
   ///
   /// @param name a name at or below the zone's apex
   public Optional<AliasStep> find(DomainName name) {
-    return Placeholders.isSuspended(zone)
-        ? Optional.of(
-            new AliasStep.Failed("zone " + zone.origin() + " is suspended, or has no data yet"))
-        : search(name, this::step);
+    if (Placeholders.isSuspended(zone)) {
+      return Optional.of(
+          new AliasStep.Failed("zone " + zone.origin() + " is suspended, or has no data yet"));
+    }
+    var match = match(name);
+    return switch (match.kind()) {
+      case CUT -> Optional.empty();
+      case MISSING -> Optional.of(missing(name));
+      case EXACT, WILDCARD -> Optional.of(step(match.owner()));
+      case DNAME ->
+          Optional.of(
+              redirect(name, match)
+                  .<AliasStep>map(target ->
+                      new AliasStep.Redirect(
+                          target, Reach.ANY, ttl(match.owner(), RrType.DNAME), Optional.empty()))
+                  .orElseGet(() -> missing(name)));
+    };
+  }
+
+  /// The owner of the records that decide the response for a name.
+  public record Match(Kind kind, DomainName owner) {
+    public enum Kind {
+      EXACT,
+      WILDCARD,
+      DNAME,
+      CUT,
+      MISSING
+    }
+
+    /// Whether the owner's RRsets are the answers for the name.
+    public boolean answers() {
+      return kind == Kind.EXACT || kind == Kind.WILDCARD;
+    }
   }
 
   /// Returns the source record that answers a name, which may be a wildcard's.
   public Optional<SourceRecord> source(DomainName name) {
-    var found = new ArrayList<SourceRecord>();
-    var _ =
-        search(
-            name,
-            owner -> {
-              SourceRecord.at(zone, owner).ifPresent(found::add);
-              return step(owner);
-            });
-    return found.stream().findFirst();
+    var match = match(name);
+    return match.answers() ? SourceRecord.at(zone, match.owner()) : Optional.empty();
   }
 
   /// Returns the owner of the records that answer a name: the name itself, a wildcard, or an
   /// ancestor with a DNAME record.
   public Optional<DomainName> owner(DomainName name) {
-    var found = new ArrayList<DomainName>();
-    var _ =
-        search(
-            name,
-            owner -> {
-              found.add(owner);
-              return step(owner);
-            });
-    return found.stream()
-        .findFirst()
-        .or(() ->
-            name.upwards()
-                .skip(1)
-                .filter(above ->
-                    above.isAtOrBelow(zone.origin()) && target(above, RrType.DNAME).isPresent())
-                .findFirst());
+    return Optional.of(match(name))
+        .filter(match -> match.answers() || match.kind() == Match.Kind.DNAME)
+        .map(Match::owner);
   }
 
-  private Optional<AliasStep> search(DomainName name, Function<DomainName, AliasStep> atOwner) {
+  /// @param name a name at or below the zone's apex
+  public Match match(DomainName name) {
     var encloser = zone.origin();
     var path = name.upwards().takeWhile(each -> each.isAtOrBelow(zone.origin())).toList();
     for (var each : path.reversed().stream().filter(this::exists).toList()) {
       encloser = each;
       long node = nodes.find(zone, each);
       if (node != 0 && OwnerNode.has(node, OwnerNode.CUT)) {
-        return Optional.empty();
+        return new Match(Match.Kind.CUT, each);
       }
-      var dname = target(each, RrType.DNAME);
-      if (dname.isPresent() && !each.equals(name)) {
-        return Optional.of(
-            substitute(name, each, dname.get())
-                .<AliasStep>map(target ->
-                    new AliasStep.Redirect(
-                        target, Reach.ANY, ttl(each, RrType.DNAME), Optional.empty()))
-                .orElseGet(() -> missing(name)));
+      if (node != 0 && OwnerNode.rrset(node, RrType.DNAME) != 0 && !each.equals(name)) {
+        return new Match(Match.Kind.DNAME, each);
       }
     }
-    var owner =
-        encloser.equals(name) ? Optional.of(name) : substitute(ASTERISK, DomainName.ROOT, encloser);
-    return Optional.of(owner.filter(this::exists).map(atOwner).orElseGet(() -> missing(name)));
+    if (encloser.equals(name)) {
+      return new Match(Match.Kind.EXACT, name);
+    }
+    return substitute(ASTERISK, DomainName.ROOT, encloser)
+        .filter(this::exists)
+        .map(wildcard -> new Match(Match.Kind.WILDCARD, wildcard))
+        .orElse(new Match(Match.Kind.MISSING, name));
+  }
+
+  /// Returns the name to which a CNAME or DNAME record redirects a matched name.
+  public Optional<DomainName> redirect(DomainName name, Match match) {
+    return match.kind() == Match.Kind.DNAME
+        ? target(match.owner(), RrType.DNAME)
+            .flatMap(target -> substitute(name, match.owner(), target))
+        : target(match.owner(), RrType.CNAME).filter(_ -> match.answers());
   }
 
   private AliasStep missing(DomainName name) {
@@ -110,7 +125,7 @@ public final class ZoneTargetLookup {
   }
 
   /// A name with an unresolved ALIAS record has no node yet, and its parents may have none.
-  private boolean exists(DomainName name) {
+  public boolean exists(DomainName name) {
     long node = nodes.find(zone, name);
     return (node != 0 && !OwnerNode.has(node, OwnerNode.NSEC3_ONLY))
         || zone.notes().byOwner().tailMap(name, true).keySet().stream()

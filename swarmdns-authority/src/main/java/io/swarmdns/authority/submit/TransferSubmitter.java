@@ -22,8 +22,9 @@ import java.util.random.RandomGenerator;
 ///
 /// @param group the placement group that holds the zones
 /// @param names the zone name registry of that group
+/// @param overrides the guards that do not apply
 public record TransferSubmitter(
-    GroupContext group, ZoneNameRegistry names, RandomGenerator random) {
+    GroupContext group, ZoneNameRegistry names, RandomGenerator random, List<String> overrides) {
 
   /// Commits the given changes, which include the SOA change. Returns empty if the changes are too
   /// large for one edit.
@@ -101,7 +102,11 @@ public record TransferSubmitter(
       String author, String comment, ZoneId id, Optional<ZoneVersion> base, ZoneEdit.Builder zone) {
     var request = Submissions.request(author, comment, id, zone, random);
     var condition =
-        request.getChangesetBuilder().addPreconditionsBuilder().setOrigin(id.toString());
+        request
+            .getChangesetBuilder()
+            .addAllOverride(overrides)
+            .addPreconditionsBuilder()
+            .setOrigin(id.toString());
     base.ifPresentOrElse(
         before -> condition.setSerialIs(before.serial()), () -> condition.setZoneExists(false));
     return request.setFromPrimary(true);

@@ -320,6 +320,7 @@ public record ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRe
                     .setRequestId(job.header().getRequestId())
                     .setMadeMillis(job.header().getMadeMillis())
                     .setComment(job.header().getComment())
+                    .addAllOverride(job.header().getOverrideList())
                     .addPreconditions(precondition)
                     .addZones(zone)
                     .build())

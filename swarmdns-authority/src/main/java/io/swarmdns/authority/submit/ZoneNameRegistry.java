@@ -269,6 +269,7 @@ public record ZoneNameRegistry(
           TOO_LARGE,
           NO_SUCH_SERIAL,
           OTHER_GROUP,
+          GUARDED,
           INTERNAL,
           EXPIRED ->
           true;

@@ -5,8 +5,10 @@ import io.swarmdns.authority.client.NoResponseException;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.TargetServer;
 import io.swarmdns.authority.client.TransferFailed;
+import io.swarmdns.authority.guard.EffectText;
 import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.Guard;
 import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.TransferSubmitter;
@@ -18,6 +20,8 @@ import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.sign.ValidityPeriod;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,7 +97,12 @@ record RefreshJob(
               ? Optional.of(
                   new InlineSignedZone(primarySerial(zone, before, group), group, context.locks()))
               : Optional.<InlineSignedZone>empty();
-      var submitter = new TransferSubmitter(group, context.nameRegistry(group), context.random());
+      var overrides =
+          before.getAnswered() < source.getOverridden()
+              ? List.of(Guard.MASS_DELETION.toString())
+              : List.<String>of();
+      var submitter =
+          new TransferSubmitter(group, context.nameRegistry(group), context.random(), overrides);
       var outcome =
           new ZoneRefresh(this, zone, source, forced, submitter, inlineSigned, onReceived).run();
       log(zone, before, outcome);
@@ -181,14 +190,34 @@ record RefreshJob(
                       ? before.getWarning()
                       : current.warning())
               .clearFailure()
+              .clearHeld()
               .clearFailedMillis()
               .build();
-      case Outcome.Failed(var reason) ->
+      case Outcome.Failed(var reason, boolean isHeld) ->
           after
-              .setFailure(reason)
+              .setHeld(isHeld || before.getHeld())
+              .setFailure(after.getHeld() ? reason + expiry(zone, before) : reason)
               .setFailedMillis(before.getFailure().isEmpty() ? now : before.getFailedMillis())
               .build();
     };
+  }
+
+  /// Describes how long the version that is kept can be served.
+  private String expiry(ZoneId id, PrimaryContact contact) {
+    try (var zone = context.heldGroup(id).flatMap(group -> group.store().lease(id)).orElse(null)) {
+      if (zone == null || contact.getConfirmedMillis() == 0) {
+        return "";
+      }
+      var signatures =
+          ValidityPeriod.of(zone.get(), client.clock().instant())
+              .filter(_ -> context.cluster().signedZone(id).isEmpty());
+      return "; the held version expires at "
+          + EffectText.time(zones.timers(id).expiryMillis(contact))
+          + signatures
+              .map(period ->
+                  ", and its first signature at " + Instant.ofEpochSecond(period.endSeconds()))
+              .orElse("");
+    }
   }
 
   private static void log(ZoneId zone, PrimaryContact before, Outcome outcome) {
@@ -209,8 +238,8 @@ record RefreshJob(
                   warning.isEmpty() ? "" : ": " + warning);
         }
       }
-      case Outcome.Failed(var reason) -> {
-        if (!reason.equals(before.getFailure())) {
+      case Outcome.Failed(var reason, _) -> {
+        if (!before.getFailure().startsWith(reason)) {
           LOG.warn("cannot refresh zone {} from its primary servers: {}", zone, reason);
         }
       }

@@ -9,6 +9,7 @@ import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.submit.TransferSubmitter;
 import io.swarmdns.authority.xfrin.XfrClient.Received;
 import io.swarmdns.proto.PrimarySource;
+import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.canonical.ZonemdCheck;
 import io.swarmdns.zone.check.TransferChecks;
 import io.swarmdns.zone.memory.Lease;
@@ -68,7 +69,17 @@ record ZoneRefresh(
 
     /// Every primary server was unreachable, returned an error or supplied a version that was
     /// rejected.
-    record Failed(String reason) implements Outcome {}
+    ///
+    /// @param isHeld whether a guard or the DNSSEC validation has refused a version
+    record Failed(String reason, boolean isHeld) implements Outcome {}
+  }
+
+  private static final class Held extends TransferFailed {
+    private static final long serialVersionUID = 1L;
+
+    Held(String reason) {
+      super(reason);
+    }
   }
 
   private static final class OlderSerial extends TransferFailed {
@@ -103,7 +114,8 @@ record ZoneRefresh(
       return new Outcome.Failed(
           "the zone's TSIG key "
               + DomainName.parse(source.getKey())
-              + " does not exist in this cluster");
+              + " does not exist in this cluster",
+          /* isHeld= */ false);
     }
     var primaries = configured.get();
     var first = tryPrimaries(primaries);
@@ -146,6 +158,7 @@ record ZoneRefresh(
 
   private Outcome tryPrimaries(List<TargetServer> primaries) throws InterruptedException {
     var failures = new ArrayList<String>();
+    boolean isHeld = false;
     var older = new ArrayList<TargetServer>();
     for (var primary : primaries) {
       var holdDown = shared.reachability().holdDownReason(primary.address());
@@ -158,6 +171,7 @@ record ZoneRefresh(
         return refreshFrom(primary, lease.map(Lease::get));
       } catch (TransferFailed e) {
         failures.add(e.reason());
+        isHeld |= e instanceof Held;
         if (e instanceof OlderSerial) {
           older.add(primary);
         }
@@ -170,7 +184,7 @@ record ZoneRefresh(
       return new ZoneRefresh(shared, zone, source, true, submitter, inlineSigned, onReceived)
           .tryPrimaries(older);
     }
-    return new Outcome.Failed(String.join("; ", failures));
+    return new Outcome.Failed(String.join("; ", failures), isHeld);
   }
 
   private Outcome refreshFrom(TargetServer primary, Optional<ZoneVersion> local)
@@ -200,8 +214,9 @@ record ZoneRefresh(
   private Outcome.Current fetch(TargetServer primary, Optional<ZoneVersion> local, int serial)
       throws TransferFailed, InterruptedException {
     var knownSerial = knownSerial(local);
-    boolean isDigestOfOther = source.getZonemd() && inlineSigned.isPresent();
-    if (knownSerial.isPresent() && knownSerial.getAsInt() != serial && !isDigestOfOther) {
+    boolean needsOriginal =
+        (source.getZonemd() || source.getValidateDnssec()) && inlineSigned.isPresent();
+    if (knownSerial.isPresent() && knownSerial.getAsInt() != serial && !needsOriginal) {
       var changed = tryIxfr(primary, local.orElseThrow(), knownSerial.getAsInt());
       if (changed.isPresent()) {
         return changed.get();
@@ -241,10 +256,12 @@ record ZoneRefresh(
       case Received.UpToDate _ -> Optional.empty();
       case Received.Axfr whole -> Optional.of(applyAxfr(primary, Optional.of(local), whole));
       case Received.Ixfr(var changes, int serial, var expireSeconds) -> {
-        var problem = zonemdProblem(local, changes);
+        var problem = zonemdProblem(local, changes).or(() -> dnssecProblem(local, changes));
         if (problem.isPresent()) {
           LOG.warn(
-              "IXFR of {} failed the ZONEMD check, falling back to AXFR: {}", zone, problem.get());
+              "IXFR of {} failed the ZONEMD or DNSSEC check, falling back to AXFR: {}",
+              zone,
+              problem.get());
           yield Optional.empty();
         }
         var by = author(primary);
@@ -280,6 +297,12 @@ record ZoneRefresh(
       var knownSerial = knownSerial(local);
       if (knownSerial.isPresent()) {
         rejectOlder(primary, serial, knownSerial.getAsInt());
+      }
+      var bogus = dnssecProblem(next, List.of());
+      if (bogus.isPresent()) {
+        throw new Held(
+            "serial %s from %s failed the DNSSEC validation: %s"
+                .formatted(Integer.toUnsignedString(serial), primary, bogus.get()));
       }
       var dnssec =
           local.isEmpty()
@@ -356,6 +379,14 @@ record ZoneRefresh(
     return source.getZonemd() ? ZonemdCheck.problem(version, changes) : Optional.empty();
   }
 
+  private Optional<String> dnssecProblem(ZoneVersion version, List<RRsetChange> changes) {
+    return source.getValidateDnssec()
+        ? new TransferValidator(
+                submitter.group().store().hasher(), shared.client().clock().instant())
+            .problem(version, changes)
+        : Optional.empty();
+  }
+
   private boolean isSame(ZoneVersion local, ZoneVersion next) {
     return inlineSigned.isPresent()
         ? InlineSignedZone.hasSameData(local, next)
@@ -370,6 +401,8 @@ record ZoneRefresh(
       throws TransferFailed {
     return switch (outcome) {
       case EditOutcome.Committed _ -> ifCommitted;
+      case EditOutcome.Rejected(var refused) when refused.getKind() == Refused.Kind.GUARDED ->
+          throw new Held("the transfer was refused by the " + Refusals.text(refused));
       case EditOutcome.Rejected(var refused) ->
           throw new TransferFailed(
               "the cluster rejected the transferred zone: " + Refusals.text(refused));

@@ -7,6 +7,7 @@ import io.swarmdns.authority.edit.EditSource;
 import io.swarmdns.authority.edit.Editor;
 import io.swarmdns.authority.edit.ZoneEditRequest;
 import io.swarmdns.authority.edit.ZoneScope;
+import io.swarmdns.authority.guard.GuardedAuthor;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.state.ApplyResult;
 import io.swarmdns.authority.state.GroupState;
@@ -166,6 +167,7 @@ final class GroupStateModelCheck {
                 ZoneScope.ALL,
                 "",
                 new EditSource.User(HistoryRecord.Source.CLIENT),
+                GuardedAuthor.CLUSTER,
                 List.of(),
                 List.of(zone)));
     now += random.nextInt(3);

@@ -7,6 +7,7 @@ import io.swarmdns.authority.edit.EditSource;
 import io.swarmdns.authority.edit.Editor;
 import io.swarmdns.authority.edit.ZoneEditRequest;
 import io.swarmdns.authority.edit.ZoneScope;
+import io.swarmdns.authority.guard.GuardedAuthor;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.placement.GroupRoster;
@@ -564,6 +565,7 @@ final class SimNode {
         ZoneScope.ALL,
         "",
         new EditSource.User(HistoryRecord.Source.CLIENT),
+        GuardedAuthor.CLUSTER,
         edit.preconditions().stream().map(InView::of).toList(),
         zones);
   }

@@ -166,6 +166,7 @@ public record UpdateHandler(
             .setAuthor("update from " + updateRequest.requester)
             .addZonesAllowed(update.zone().toString())
             .setIncludePrivate(true)
+            .setTsigKey(updateRequest.requester.key().map(DomainName::toString).orElse(""))
             .setLive(true)
             .setResolvedIndex(settingsIndex)
             .build();
@@ -218,7 +219,7 @@ public record UpdateHandler(
     return switch (refused.getKind()) {
       case PRECONDITION -> refused.getRcode() == 0 ? Rcode.SERVFAIL : refused.getRcode();
       case NO_SUCH_ZONE -> Rcode.NOTAUTH;
-      case INVALID, MALFORMED, SERIAL, NOT_ALLOWED, FOLLOWS_FILE, HAS_PRIMARY, TOO_LARGE ->
+      case INVALID, MALFORMED, SERIAL, NOT_ALLOWED, FOLLOWS_FILE, HAS_PRIMARY, GUARDED, TOO_LARGE ->
           Rcode.REFUSED;
       default -> Rcode.SERVFAIL;
     };

@@ -44,7 +44,19 @@ public final class StatisticsPeers {
 
   /// Returns the reports of this node and of the nodes that reply.
   public List<NodeReport> read(NodeReportRequest request) throws InterruptedException {
-    var calls = start(deadline(TIMEOUT), peer -> peer.read(request));
+    var reports = read(request, TIMEOUT);
+    if (reports.isEmpty()) {
+      throw GrpcError.of(
+          Status.FAILED_PRECONDITION,
+          "no reachable node has query statistics; check statistics.enabled in the nodes' configuration");
+    }
+    return reports;
+  }
+
+  /// Like [#read(NodeReportRequest)], but the result may be empty.
+  public List<NodeReport> read(NodeReportRequest request, Duration timeout)
+      throws InterruptedException {
+    var calls = start(deadline(timeout), peer -> peer.read(request));
     var reports = new ArrayList<NodeReport>();
     if (own.isAvailable()) {
       reports.add(own.report(request).setNode(node).build());
@@ -52,11 +64,6 @@ public final class StatisticsPeers {
     reports.addAll(await(calls));
     if (Thread.interrupted()) {
       throw new InterruptedException();
-    }
-    if (reports.isEmpty()) {
-      throw GrpcError.of(
-          Status.FAILED_PRECONDITION,
-          "no reachable node has query statistics; check statistics.enabled in the nodes' configuration");
     }
     return reports;
   }

@@ -323,6 +323,14 @@ public enum Metric {
       Kind.GAUGE,
       "swarmdns_ds_mismatch_zones",
       "Signed zones whose DS records in the parent zone match no key that signs the DNSKEY RRset."),
+  GUARD_REFUSALS(
+      Kind.GAUGE,
+      "swarmdns_guard_refusals",
+      "Change guards that have refused a change in the last hour, counted once per zone."),
+  TRANSFERS_HELD(
+      Kind.GAUGE,
+      "swarmdns_transfer_held_zones",
+      "Secondary zones whose newest version was refused by a change guard or by DNSSEC validation."),
   SIGNING_DEVICE(
       Kind.GAUGE,
       "swarmdns_signing_device_up",

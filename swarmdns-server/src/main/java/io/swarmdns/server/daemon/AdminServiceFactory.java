@@ -9,6 +9,7 @@ import io.swarmdns.admin.rpc.LocalNodeInfo;
 import io.swarmdns.admin.rpc.SteeringState;
 import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.dnssec.ParentZones;
+import io.swarmdns.authority.guard.GuardWarnings;
 import io.swarmdns.authority.health.HealthView;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.notify.NotifyService;
@@ -118,9 +119,13 @@ record AdminServiceFactory(
         () -> publicWarnings(admin.warnings(), context.state().settings()));
   }
 
-  /// `/ready` has no authentication, and any warning can quote a private zone or a view.
+  /// `/ready` has no authentication, and any warning can quote a private zone or a view. A guard
+  /// quotes records and keys.
   private static List<String> publicWarnings(List<String> warnings, Settings settings) {
-    boolean isAllPublic = settings.views().isEmpty() && settings.all(Kind.PRIVATE_ZONE).isEmpty();
+    boolean isAllPublic =
+        settings.views().isEmpty()
+            && settings.all(Kind.PRIVATE_ZONE).isEmpty()
+            && new GuardWarnings(settings, System.currentTimeMillis()).all().findAny().isEmpty();
     return isAllPublic ? warnings : Collections.nCopies(warnings.size(), "see swarmctl status");
   }
 }

@@ -171,7 +171,7 @@ final class AuthorityServices {
     return notifier;
   }
 
-  private Settings settings() {
+  Settings settings() {
     return node.state().settings();
   }
 

@@ -21,6 +21,7 @@ import io.swarmdns.server.log.Logging;
 import io.swarmdns.server.observe.BackupMetrics;
 import io.swarmdns.server.observe.ClusterMetrics;
 import io.swarmdns.server.observe.ClusterReadiness;
+import io.swarmdns.server.observe.GuardMetrics;
 import io.swarmdns.server.observe.HealthMetrics;
 import io.swarmdns.server.observe.JobMetrics;
 import io.swarmdns.server.observe.Metrics;
@@ -216,6 +217,9 @@ public final class Node implements AutoCloseable {
                     .flatMap(tasks -> tasks.servers().refreshScheduler())
                     .map(RefreshScheduler::counts)));
 
+    sources.add(
+        new GuardMetrics(
+            () -> mode.tasks().map(tasks -> tasks.servers().settings()), InstantSource.system()));
     sources.add(
         new ZoneMetrics(
             totals,

@@ -1,5 +1,7 @@
 package io.swarmdns.zone.sign;
 
+import io.swarmdns.system.Internal;
+import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeRRsets;
@@ -12,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// Validates a signed zone as a resolver would: every authoritative RRset must have a currently
 /// valid signature for each algorithm in the DNSKEY RRset (RFC 4035 §2.2). The parent's DS records
@@ -38,7 +41,15 @@ public record DnssecValidator(SignatureVerifier verifier, Instant now, int verif
   ///
   /// @param zone the zone version, which the caller must keep from being freed during the call
   public Result validate(ZoneVersion zone) {
+    return validate(zone, _ -> true);
+  }
+
+  /// Like [#validate(ZoneVersion)], but verifies signatures cryptographically only at the selected
+  /// names.
+  @Internal
+  public Result validate(ZoneVersion zone, Predicate<DomainName> isVerified) {
     var run = new Run(zone, apex(zone));
+    run.isVerified = isVerified;
     var chain = new DenialChainValidator(zone, run.problems);
     run.checkAll(chain::check);
     chain.finish();
@@ -81,6 +92,7 @@ public record DnssecValidator(SignatureVerifier verifier, Instant now, int verif
     private final ZoneVersion zone;
     private final NameContent apex;
     private final int stride;
+    private Predicate<DomainName> isVerified = _ -> true;
     private int rrsets;
     private int verified;
 
@@ -125,7 +137,10 @@ public record DnssecValidator(SignatureVerifier verifier, Instant now, int verif
         return;
       }
       boolean isDnskey = name.isApex() && type == RrType.DNSKEY;
-      boolean isSampled = ++rrsets % stride == 0 || isDnskey || type == RrType.SOA;
+      boolean isSampled =
+          (++rrsets % stride == 0 && isVerified.test(name.owner()))
+              || isDnskey
+              || type == RrType.SOA;
       verified += isSampled ? 1 : 0;
       var signatures =
           records(name.signatures(), RrType.RRSIG).stream()

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -128,5 +129,14 @@ final class ProposalQueue {
         old.release();
       }
     }
+  }
+
+  boolean isNewest(Proposal proposal) {
+    return proposals.peekLast() == proposal;
+  }
+
+  /// Returns the pending step that precedes a zone's newest one.
+  Optional<ZoneStep> previousStep(ZoneId zone) {
+    return Objects.requireNonNull(stepsByZone.get(zone)).reversed().stream().skip(1).findFirst();
   }
 }

@@ -1,5 +1,6 @@
 package io.swarmdns.zone.store;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.memory.Epochs;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
@@ -11,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
@@ -479,6 +481,24 @@ public final class ZoneStore {
   /// overlays are reported as outdated instead. Returns any other proposal unchanged.
   public synchronized Proposal withoutDerivedSteps(Proposal proposal) {
     return proposals.withoutDerivedSteps(proposal);
+  }
+
+  /// Passes the old and the new version of a zone that the newest proposal creates or changes to
+  /// `reader`, under the commit lock.
+  ///
+  /// @return false if the proposal has been discarded
+  @Internal
+  public synchronized boolean inspect(
+      Proposal newest,
+      ZoneId zone,
+      BiConsumer<@Nullable ZoneVersion, @Nullable ZoneVersion> reader) {
+    if (!proposals.isNewest(newest)) {
+      return false;
+    }
+    var previous = proposals.previousStep(zone);
+    reader.accept(
+        previous.isPresent() ? previous.get().next() : currentVersion(zone), newest.version(zone));
+    return true;
   }
 
   /// Drops the newest pending proposal. Does nothing if the proposal is no longer pending.

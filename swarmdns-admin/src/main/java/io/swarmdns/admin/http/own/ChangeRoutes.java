@@ -42,18 +42,18 @@ public final class ChangeRoutes {
   public static List<Route> routes() {
     return List.of(
         Route.of(
-                "POST changesets?dry_run",
+                "POST changesets?dry_run&override",
                 ZONES,
                 "Changes one or more zones atomically, with optional preconditions",
                 ChangeRoutes::changeset)
             .withRequestType(Changeset.getDescriptor()),
         Route.of(
-            "POST zones/{zone}/undo?serial&dry_run",
+            "POST zones/{zone}/undo?serial&dry_run&override",
             ZONES,
             "Undoes the change that produced the given serial, or the latest change",
             ChangeRoutes::undo),
         Route.of(
-            "PUT zones/{zone}/import?dry_run&expected_serial&must_be_new&comment&merge&private",
+            "PUT zones/{zone}/import?dry_run&expected_serial&must_be_new&comment&merge&private&override",
             ZONES,
             "Creates or replaces a zone from the zone file in the request body;"
                 + " with 'merge', replaces only the RRsets in the file",
@@ -112,9 +112,15 @@ public final class ChangeRoutes {
 
   private static void commitOrPlan(ApiCall call, Changeset.Builder changeset) throws IOException {
     call.requireKnownParameters();
+    changeset.addAllOverride(overrides(call));
     var edits = call.edits();
     call.reply(
         call.flag("dry_run", false) ? plans(edits.plan(changeset)) : edits.commit(changeset));
+  }
+
+  private static List<String> overrides(ApiCall call) {
+    var names = call.parameter("override");
+    return names.isEmpty() ? List.of() : List.of(names.split(",", -1));
   }
 
   private static void importZone(ApiCall call) throws IOException, InterruptedException {
@@ -128,6 +134,7 @@ public final class ChangeRoutes {
         ImportHeader.newBuilder()
             .setOrigin(call.zone().toString())
             .setFileName("text")
+            .addAllOverride(overrides(call))
             .setComment(call.parameter("comment"))
             .setPrivate(call.flag("private", false))
             .setMustBeNew(call.flag("must_be_new", false));
@@ -162,6 +169,7 @@ public final class ChangeRoutes {
     var changeset =
         ApiEditSubmitter.changeset(
                 call.zone(), ZoneEdit.newBuilder().setOperations(merge.operations()))
+            .addAllOverride(overrides(call))
             .setComment(call.parameter("comment"));
     if (!call.parameter("expected_serial").isEmpty()) {
       changeset

@@ -2,12 +2,16 @@ package io.swarmdns.admin.http.own;
 
 import static io.swarmdns.admin.http.Route.RequiredScope.ZONES;
 
+import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiZonePager;
 import io.swarmdns.admin.http.Route;
+import io.swarmdns.proto.CheckZoneRequest;
 import io.swarmdns.proto.ListZonesReply;
 import io.swarmdns.proto.ListZonesRequest;
+import io.swarmdns.proto.StatusWarning;
+import io.swarmdns.proto.ZoneFinding;
 import io.swarmdns.proto.ZoneInfo;
 import java.io.IOException;
 import java.net.IDN;
@@ -30,10 +34,10 @@ final class ZoneOverview {
 
   static Route route() {
     return Route.of(
-            "GET overview?contains&only&after&sort&offset&without_dnssec&view",
+            "GET overview?contains&only&after&sort&offset&without_dnssec&view&findings",
             ZONES,
             "Lists up to 100 zones, optionally only the changed, unsigned, secondary or troubled"
-                + " ones, and sorted by name, records or changed (descending with a leading -)",
+                + " ones, and sorted by name, records or changed (descending with a leading -). With 'findings', each zone is checked, and counts as troubled if it has a finding",
             ZoneOverview::list)
         .withReplyType(ListZonesReply.getDescriptor());
   }
@@ -62,7 +66,8 @@ final class ZoneOverview {
     new ApiZonePager(call)
         .forEach(
             request,
-            zone -> {
+            listed -> {
+              var zone = call.flag("findings", false) ? withFindings(call, listed) : listed;
               if (wanted.test(zone)) {
                 found.add(zone);
               }
@@ -79,6 +84,47 @@ final class ZoneOverview {
             .build());
   }
 
+  /// Adds the most severe finding as a warning.
+  private static ZoneInfo withFindings(ApiCall call, ZoneInfo zone) {
+    if (zone.getUnreachable()) {
+      return zone;
+    }
+    List<ZoneFinding> findings;
+    try {
+      findings =
+          call.admin()
+              .checkZone(
+                  CheckZoneRequest.newBuilder()
+                      .setOrigin(zone.getOrigin())
+                      .setWithoutUsage(true)
+                      .build())
+              .getFindingsList();
+    } catch (StatusRuntimeException e) {
+      return zone.toBuilder()
+          .addWarnings(
+              StatusWarning.newBuilder()
+                  .setCode("not-checked")
+                  .setText("The zone was not checked: " + e.getStatus().getDescription()))
+          .build();
+    }
+    return findings.stream()
+        .findFirst()
+        .map(first ->
+            zone.toBuilder()
+                .addWarnings(
+                    StatusWarning.newBuilder()
+                        .setCode(first.getCode())
+                        .setText(
+                            first.getOwner()
+                                + ": "
+                                + first.getMessage()
+                                + (findings.size() > 1
+                                    ? " (and " + (findings.size() - 1) + " more)"
+                                    : "")))
+                .build())
+        .orElse(zone);
+  }
+
   private static void keepFirst(List<ZoneInfo> zones, Comparator<ZoneInfo> order, int count) {
     zones.sort(order);
     zones.subList(Math.min(count, zones.size()), zones.size()).clear();
@@ -92,7 +138,11 @@ final class ZoneOverview {
       case "unsigned" -> zone -> !zone.getIsSigned();
       case "secondary" -> zone -> zone.getPrimariesCount() > 0;
       case "troubled" ->
-          zone -> zone.getUnreachable() || zone.getAwaited() || !zone.getFailure().isEmpty();
+          zone ->
+              zone.getUnreachable()
+                  || zone.getAwaited()
+                  || zone.getWarningsCount() > 0
+                  || !zone.getFailure().isEmpty();
       default ->
           throw ApiException.invalid(
               "parameter 'only' must be changed, unsigned, secondary or troubled");

@@ -124,6 +124,7 @@ record ZonePrimaries(ApiCall call, JsonFields fields, ZoneJson now) {
             .setOrigin(now.zone().getOrigin())
             .setKey(String.join("", keys()))
             .setZonemd(before.getZonemd())
+            .setValidateDnssec(before.getValidateDnssec())
             .addAllUpdateKeys(before.getUpdateKeysList());
     if (!before.hasTrust()) {
       return request.addAllAddresses(masters());

@@ -106,6 +106,17 @@ final class ZoneRoutes {
   /// servers.
   static void remove(ApiCall call, ZoneInfo zone) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.getOrigin()).build();
+    if (zone.getGuards().getProtection().getProtect()
+        && (zone.getPrimariesCount() > 0
+            || call.settings()
+                .get(SettingKey.Kind.OFFERED_CATALOG, zone.getOrigin())
+                .isPresent())) {
+      // A guard could refuse the deletion after the zone has been detached.
+      throw ApiException.invalid(
+          "the zone is protected; an owner must first run: swarmctl zone set "
+              + zone.getOrigin()
+              + " --no-protect");
+    }
     if (call.settings().get(SettingKey.Kind.FOLLOWED_CATALOG, zone.getOrigin()).isPresent()
         || call.settings().get(SettingKey.Kind.OFFERED_CATALOG, zone.getOrigin()).isPresent()) {
       call.admin().forgetCatalog(request);

@@ -1,0 +1,206 @@
+package io.swarmdns.admin.guard;
+
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.ZoneVisibility;
+import io.swarmdns.admin.stats.AnswerUsage;
+import io.swarmdns.authority.guard.ChangeImpact;
+import io.swarmdns.authority.guard.EffectText;
+import io.swarmdns.authority.guard.GuardCheck;
+import io.swarmdns.authority.guard.GuardedAuthor;
+import io.swarmdns.authority.guard.ImpactAnalysis;
+import io.swarmdns.authority.settings.Protection;
+import io.swarmdns.authority.state.GroupContents;
+import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.proto.AnswerEffect;
+import io.swarmdns.proto.ChangeEffects;
+import io.swarmdns.proto.NameLookup;
+import io.swarmdns.proto.NameLookupReply;
+import io.swarmdns.proto.RRsetKey;
+import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.RecordTypes;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Predicts the effects of a change and the decision of the guards. Only the first step reads the
+/// zone versions, because the commit lock may be held; [Pending#complete] then calls other nodes.
+public record EffectPreview(
+    AdminContext context,
+    GroupContents state,
+    NameLookups lookups,
+    Actor actor,
+    GuardedAuthor author) {
+  private static final int LISTED_MAX = 100;
+  private static final int COMPARED_MAX = 1_000;
+  private static final int REFERENCES_MAX = 5;
+
+  private static final Comparator<AnswerEffect> ORDER =
+      Comparator.<AnswerEffect, Boolean>comparing(effect -> !effect.getLost())
+          .thenComparing(effect -> effect.getOutcome() == AnswerEffect.Outcome.ADDED)
+          .thenComparing(AnswerEffect::getUsage, EffectText.BUSIEST_FIRST);
+
+  @FunctionalInterface
+  public interface Pending {
+    Pending NONE = ChangeEffects::getDefaultInstance;
+
+    ChangeEffects complete() throws InterruptedException;
+  }
+
+  public Pending ofEdit(ZoneVersion before, ZoneVersion after, List<RRsetChange> changes) {
+    return analyze(before, after, analysis -> analysis.ofEdit(changes));
+  }
+
+  /// @param before null for a new zone
+  /// @param after null for a deleted zone
+  public Pending ofWholeZone(@Nullable ZoneVersion before, @Nullable ZoneVersion after) {
+    if (before != null) {
+      return analyze(before, after, ImpactAnalysis::ofWholeZone);
+    }
+    try (var parent =
+        ImpactAnalysis.parent(state, Objects.requireNonNull(after))
+            .filter(actor.scope()::allows)
+            .filter(ZoneVisibility.ofCaller(context))
+            .flatMap(state::leaseInAnyGroup)
+            .orElse(null)) {
+      return parent == null
+          ? Pending.NONE
+          : analyze(parent.get(), after, ImpactAnalysis::ofWholeZone);
+    }
+  }
+
+  private Pending analyze(
+      ZoneVersion before, @Nullable ZoneVersion after, Function<ImpactAnalysis, ChangeImpact> run) {
+    var zone = before.id();
+    var check =
+        new GuardCheck(
+            Protection.of(context.clusterSettings(), zone),
+            author,
+            state.recentDeletions(zone),
+            context.clock().millis());
+    var impact = run.apply(new ImpactAnalysis(state, check, before, after, COMPARED_MAX));
+    return () -> complete(check, impact);
+  }
+
+  private ChangeEffects complete(GuardCheck check, ChangeImpact impact)
+      throws InterruptedException {
+    var zone = check.protection().zone();
+    var all = Stream.concat(impact.losses().stream(), impact.others().stream()).toList();
+    var statistics = new AnswerUsage(context, zone);
+    var usage =
+        statistics.read(
+            all.stream()
+                .filter(effect -> effect.getOutcome() != AnswerEffect.Outcome.ADDED)
+                .map(ChangeImpact::usageKey)
+                .collect(Collectors.toSet()));
+    var visible = statistics.visibleTo(actor, usage);
+    var effects =
+        ChangeEffects.newBuilder()
+            .addAllRefusals(check.refusals(impact, usage))
+            .setMore(all.size() > LISTED_MAX);
+    all.stream()
+        .map(effect -> ChangeImpact.withUsage(effect, visible))
+        .sorted(ORDER)
+        .limit(LISTED_MAX)
+        .forEach(effects::addAnswers);
+    if (!impact.losses().isEmpty()) {
+      effects.addAllNotes(statistics.limits(actor, check.protection().inUsePeriod()));
+      addReferences(zone, all, effects);
+    }
+    var earlier =
+        all.isEmpty() ? Map.<RRsetKey, Integer>of() : earlierTtls(zone, check.nowMillis());
+    ToIntFunction<AnswerEffect> cached =
+        effect ->
+            Math.max(
+                effect.getCachedSeconds(), earlier.getOrDefault(ChangeImpact.usageKey(effect), 0));
+    effects
+        .getAnswersBuilderList()
+        .forEach(effect ->
+            effect
+                .setCachedSeconds(cached.applyAsInt(effect.build()))
+                .setText(EffectText.of(effect.build(), context.clock().millis())));
+    return effects
+        .setCachedSeconds(
+            all.stream()
+                .mapToInt(cached)
+                .reduce(effects.getMore() ? impact.cachedSeconds() : 0, Math::max))
+        .build();
+  }
+
+  /// Returns how long caches may still hold earlier versions of RRsets, which matters shortly after
+  /// a TTL was lowered.
+  private Map<RRsetKey, Integer> earlierTtls(ZoneId zone, long nowMillis) {
+    var left = new HashMap<RRsetKey, Integer>();
+    for (var record : state.history(zone).orElse(List.of())) {
+      for (var change : record.getChanges().getChangesList()) {
+        long seconds =
+            change.getBefore().getTtlSeconds()
+                - Math.max(0, nowMillis - record.getTimeMillis()) / 1_000;
+        if (seconds > 0 && !NoteKind.isNote(change.getType())) {
+          left.merge(
+              RRsetKey.newBuilder()
+                  .setOwner(ZoneMessages.name(change.getOwner()).toString())
+                  .setType(RecordTypes.name(change.getType()))
+                  .build(),
+              (int) seconds,
+              Math::max);
+        }
+      }
+    }
+    return left;
+  }
+
+  private void addReferences(ZoneId zone, List<AnswerEffect> all, ChangeEffects.Builder effects) {
+    var lost =
+        effects.getAnswersBuilderList().stream().filter(AnswerEffect.Builder::getLost).toList();
+    var changed =
+        all.stream()
+            .map(effect -> effect.getName() + " " + effect.getType())
+            .collect(Collectors.toSet());
+    var request =
+        NameLookup.newBuilder()
+            .setOrigin(zone.toString())
+            .addAllReferenced(lost.stream().map(AnswerEffect.Builder::getName).distinct().toList());
+    var found = NameLookupReply.newBuilder();
+    for (int group :
+        Stream.concat(Stream.of(0), context.clusterSettings().groups().keySet().stream())
+            .toList()) {
+      lookups
+          .inAnyGroup(actor, request.setGroup(group).build())
+          .ifPresentOrElse(
+              found::mergeFrom,
+              () ->
+                  effects.addNotes(
+                      "placement group " + group + " could not be searched for references"));
+    }
+    if (found.getIncomplete()) {
+      effects.addNotes(
+          "zones with more than "
+              + ReferenceIndex.RECORDS_MAX
+              + " records were not searched for references");
+    }
+    for (var effect : lost) {
+      boolean isHost = List.of("A", "AAAA", "CNAME").contains(effect.getType());
+      found.getReferencesList().stream()
+          .filter(each ->
+              each.getTarget().equals(effect.getName())
+                  && (isHost || each.getType().equals("CNAME")))
+          .filter(each ->
+              !each.getZone().equals(zone.toString())
+                  || !changed.contains(
+                      each.getOwner() + " " + each.getType().replace("ALIAS", effect.getType())))
+          .limit(REFERENCES_MAX)
+          .forEach(effect::addReferences);
+    }
+  }
+}

@@ -1,0 +1,95 @@
+// The problems that the zone check finds, as a panel and as hints beside the records.
+
+import { get, mayEdit, query, zonePath } from "./api.js";
+import { button, h, panel, put } from "./dom.js";
+import { count, relative, sentence } from "./words.js";
+
+/**
+ * @typedef {{ severity: string, owner: string, type: string, message: string, advice: string }} Finding
+ * @typedef {{ origin: string, serial: number, records: number }} CheckedZone
+ */
+
+/** A check reads every record, so a larger zone or cluster is checked only on request. */
+export const CHECKED_RECORDS_MAX = 100_000;
+
+const LISTED_MAX = 5;
+
+/** @param {Finding} finding */
+const hint = ({ severity, message, advice }) =>
+  h(severity === "ERROR" ? "div.hint.problem" : "div.hint", sentence(message), advice && `; ${advice}`);
+
+export class Findings {
+  element = h("div.panel");
+  /** @type {Finding[]} */
+  #all = [];
+  #serial = -1;
+  #checks = 0;
+  #changed;
+
+  /** @param {() => void} changed redraws the records */
+  constructor(changed) {
+    this.#changed = changed;
+  }
+
+  /** @param {{ owner: string, type: string }} record */
+  hints({ owner, type }) {
+    return this.#all.filter((each) => each.owner === owner && each.type === type).map(hint);
+  }
+
+  /** @param {CheckedZone} zone */
+  async show(zone) {
+    if (zone.serial === this.#serial) return;
+    this.#serial = zone.serial;
+    if (zone.records > CHECKED_RECORDS_MAX) this.#draw(zone, [], "This large zone is checked only on request.");
+    else await this.#check(zone, {});
+  }
+
+  /**
+   * @param {CheckedZone} zone
+   * @param {{ external?: true }} options
+   */
+  async #check(zone, options) {
+    const turn = ++this.#checks;
+    this.element.classList.add("pending");
+    const { findings, more, message } = await get(`${zonePath(zone.origin)}/findings${query(options)}`).catch(
+      (error) => error,
+    );
+    if (turn !== this.#checks) return;
+    this.element.classList.remove("pending");
+    const scope = options.external ? "including the delegation and outside targets" : "in the records";
+    this.#draw(
+      zone,
+      findings ?? [],
+      message ?? `${more ? "At least " : ""}${count(findings.length, "finding")} ${scope}.`,
+    );
+  }
+
+  /**
+   * @param {CheckedZone} zone
+   * @param {Finding[]} findings
+   * @param {string} summary
+   */
+  #draw(zone, findings, summary) {
+    const differs = JSON.stringify(findings) !== JSON.stringify(this.#all);
+    this.#all = findings;
+    const items = findings.map((each) =>
+      h("div.finding", h("code", `${relative(each.owner, zone.origin)} ${each.type}`), hint(each)),
+    );
+    put(
+      this.element,
+      panel(
+        "Problems",
+        h("p", summary),
+        items.slice(0, LISTED_MAX),
+        items.length > LISTED_MAX && h("details", h("summary", "Further findings"), items.slice(LISTED_MAX)),
+        button("Check now", () => this.#check(zone, {}), "bare"),
+        mayEdit() &&
+          h(
+            "div.panel",
+            button("Check with other servers", () => this.#check(zone, { external: true }), "bare"),
+          ),
+      ),
+    );
+    if (differs) this.#changed();
+  }
+}

@@ -1,0 +1,130 @@
+// The change guards: the effects in a preview, the overrides, and a zone's protection panel.
+
+import { isOwner, mayEdit, send, zonePath } from "./api.js";
+import { button, choice, dialog, field, h, news, panel } from "./dom.js";
+import { relative, sentence, ttl, when } from "./words.js";
+
+/**
+ * @typedef {{ guard: string, reason: string }} Refusal
+ * @typedef {{ answers: { outcome: string, text: string }[], more: boolean, cached_seconds: number,
+ *   refusals: Refusal[], notes: string[] }} Effects
+ * @typedef {{ protect: boolean, in_use_seconds: number, exempt_keys: string[], exempt_api_keys: string[],
+ *   locks: string[] }} Protection
+ * @typedef {{ origin: string, primaries: string[],
+ *   guards?: { protection: Protection, suspensions: { guard: string, time_millis: number }[] } }} GuardedZone
+ */
+
+const GUARDS = ["in-use", "mass-deletion", "locked"];
+const EFFECTS_MAX = 10;
+
+/** @param {Effects} [effects] absent in the reply of an older node */
+export const effectTexts = (effects) =>
+  (effects?.answers ?? []).filter(({ outcome }) => outcome !== "ADDED").map(({ text }) => text);
+
+/** @param {Effects} [effects] */
+export function effectNotes(effects) {
+  if (!effects?.answers.length) return false;
+  const seconds = effects.cached_seconds;
+  const delay = ttl(seconds > 60 ? 60 * Math.ceil(seconds / 60) : seconds);
+  const notes = [`caches will have dropped the old answers ${delay} after the change`, ...effects.notes];
+  return h(
+    "p.help",
+    notes.map((note) => `${sentence(note)}. `),
+  );
+}
+
+/** @param {Refusal} refusal */
+function overrideField({ guard, reason }) {
+  const mayOverride = guard !== "locked" || isOwner();
+  return h(
+    "fieldset.modes",
+    h("legend", `The guard ${guard} refuses this change`),
+    h("p.problem", reason),
+    mayOverride
+      ? h("label", h("input", { type: "checkbox", name: guard, required: true }), `Override ${guard} for this change`)
+      : h("p.help", "Only an owner can change locked records."),
+  );
+}
+
+/** @param {Effects} [effects] */
+export function effectFields(effects) {
+  const texts = effectTexts(effects);
+  return [
+    news(texts.slice(0, EFFECTS_MAX)),
+    texts.length > EFFECTS_MAX &&
+      h(
+        "details",
+        h("summary", effects?.more ? "Some further effects" : "Further effects"),
+        news(texts.slice(EFFECTS_MAX)),
+      ),
+    effectNotes(effects),
+    effects?.refusals.map(overrideField),
+  ];
+}
+
+/**
+ * Returns the parameter `override` for the values of a form with effectFields.
+ * @param {Record<string, unknown>} values
+ */
+export const overrides = (values) => GUARDS.filter((guard) => values[guard]).join(",") || undefined;
+
+/**
+ * @param {GuardedZone} zone
+ * @param {() => Promise<void>} reload
+ */
+export function protection(zone, reload) {
+  const { protect, in_use_seconds, exempt_keys = [], exempt_api_keys = [], locks = [] } = zone.guards?.protection ?? {};
+  /** @param {object} body */
+  const change = async (body) => {
+    const { warnings } = await send("POST", `${zonePath(zone.origin)}/protection`, body);
+    await reload();
+    if (warnings.length > 0) dialog("The protection has limits", news(warnings.map(sentence)));
+  };
+  const toggle = button(protect ? "On" : "Off", () => change({ protect: !protect }), "switch", "Protect this zone");
+  Object.assign(toggle, { role: "switch", ariaChecked: String(Boolean(protect)), disabled: !isOwner() });
+  const suspend = () =>
+    dialog(
+      "Suspend a guard for all clients",
+      [
+        choice("Guard", "guard", Object.fromEntries(GUARDS.map((guard) => [guard, guard]))),
+        field("Minutes", "minutes", { type: "number", min: 1, max: 1440, value: 10, required: true }),
+      ],
+      "Suspend",
+      ({ guard, minutes }) => change({ suspend: [guard], suspend_seconds: 60 * minutes }),
+    );
+  const lock = () =>
+    dialog(
+      "Lock records",
+      [
+        field("Name", "name", { required: true, help: "Such as www, or @ for the zone itself." }),
+        field("Type", "type", { help: "Leave empty for all records of the name." }),
+      ],
+      "Lock",
+      ({ name, type }) => change({ lock: [`${name} ${type}`] }),
+    );
+  const exempt = [...exempt_keys, ...exempt_api_keys];
+  const period = protect ? `in the last ${ttl(in_use_seconds)}` : "recently";
+  return panel(
+    "Protection",
+    h("p", toggle, ` Refuse mass deletions, and the removal of answers that were queried ${period}.`),
+    exempt.length > 0 && h("p.soft", `Exempt keys: ${exempt.join(", ")}`),
+    zone.guards?.suspensions.map(({ guard, time_millis }) =>
+      h(
+        "p.hint",
+        `The suspension of ${guard} ends ${when(time_millis)}. `,
+        isOwner() && button("Resume", () => change({ resume: [guard] }), "bare"),
+      ),
+    ),
+    locks.map((rrset) => {
+      const label = rrset.replace(/^\S+/, (owner) => relative(owner, zone.origin));
+      return h(
+        "p",
+        h("code", label),
+        " is locked. ",
+        isOwner() && button("Unlock", () => change({ unlock: [rrset] }), "bare", `Unlock ${label}`),
+      );
+    }),
+    (protect ? mayEdit() : isOwner()) && zone.primaries.length === 0 && button("Lock records", lock, "bare"),
+    (protect || locks.length > 0) && isOwner() && h("div.panel", button("Suspend a guard", suspend, "bare")),
+  );
+}

@@ -1,0 +1,53 @@
+package io.swarmdns.authority.guard;
+
+import io.swarmdns.authority.settings.Guard;
+import io.swarmdns.authority.settings.Protection;
+import io.swarmdns.zone.name.ZoneId;
+import java.util.Set;
+
+/// The facts about the author of a request that decide which guards apply.
+///
+/// @param tsigKey the key of an UPDATE; otherwise empty
+/// @param apiKey the name of the author's API key, or empty
+public record GuardedAuthor(Channel channel, Set<Guard> overrides, String tsigKey, String apiKey) {
+  public static final GuardedAuthor CLUSTER = new GuardedAuthor(Channel.CLUSTER, Set.of(), "", "");
+
+  /// The way in which a change arrives.
+  public enum Channel {
+    COMMAND,
+    API,
+    UPDATE,
+    FILE,
+    TRANSFER,
+    /// The cluster's own jobs, which no guard judges.
+    CLUSTER
+  }
+
+  /// Whether a guard judges this author, unless it is overridden or suspended.
+  boolean isSubjectTo(Guard guard, Protection protection) {
+    if (channel == Channel.TRANSFER && guard != Guard.MASS_DELETION) {
+      return false;
+    }
+    return guard == Guard.LOCKED
+        || (protection.isEnabled()
+            && !protection.own().getExemptKeysList().contains(tsigKey)
+            && !protection.own().getExemptApiKeysList().contains(apiKey));
+  }
+
+  String remedy(Guard guard, ZoneId zone) {
+    var command =
+        guard == Guard.LOCKED
+            ? "swarmctl record unlock %s NAME TYPE".formatted(zone)
+            : "swarmctl zone set %s --suspend %s".formatted(zone, guard);
+    return "if this is intended, "
+        + switch (channel) {
+          case COMMAND, CLUSTER ->
+              guard == Guard.LOCKED
+                  ? "an owner can add --override locked, or run: " + command
+                  : "add --override " + guard;
+          case API, UPDATE -> "an owner can run: " + command;
+          case FILE -> "run " + command + ", and reload the zone files";
+          case TRANSFER -> "run: swarmctl zone transfer %s --override %s".formatted(zone, guard);
+        };
+  }
+}

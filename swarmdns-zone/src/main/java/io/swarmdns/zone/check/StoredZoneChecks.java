@@ -1,0 +1,115 @@
+package io.swarmdns.zone.check;
+
+import io.swarmdns.system.Internal;
+import io.swarmdns.zone.name.AsciiNames;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.NodeNames;
+import io.swarmdns.zone.store.NodeRRsets;
+import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.RecordTable;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Repeats the checks of the zone file reader and of typed input on a stored zone, as far as the
+/// stored records still show the mistake.
+@Internal
+public final class StoredZoneChecks {
+  private static final String QUOTES = "\u201c\u201d\u201e\u201f\u00ab\u00bb";
+
+  /// The number of errors, and of warnings, at which one of the checks stops.
+  public static final int FINDINGS_MAX = Findings.EACH_MAX;
+
+  private final Findings records = new Findings();
+  private final Findings mail = new Findings();
+  private final MissingDots missingDots;
+
+  /// @param ofMail the findings about SPF and DMARC records
+  public record Result(List<Finding> ofRecords, List<Finding> ofMail) {}
+
+  private StoredZoneChecks(DomainName origin) {
+    missingDots = new MissingDots(origin);
+  }
+
+  /// The caller must keep the version alive.
+  public static Result of(ZoneVersion zone, Instant now, NameHash hasher) {
+    var checks = new StoredZoneChecks(zone.origin());
+    var reader = new NodeRRsets(zone.origin());
+    var nodes = zone.nodes();
+    for (long node = nodes.next(); node != 0; node = nodes.next()) {
+      reader.read(node);
+      var owner = NodeNames.absolute(node, zone.origin());
+      for (int i = 0; i < reader.count(); i++) {
+        if (reader.type(i) != RrType.RRSIG && reader.type(i) != RrType.NSEC) {
+          checks.check(owner, reader.type(i), reader.data(i).records());
+        }
+      }
+    }
+    return new Result(
+        Stream.concat(
+                ZoneChecks.ofSavedZone(zone, now, hasher).stream(), checks.records.list().stream())
+            .toList(),
+        checks.mail.list());
+  }
+
+  private void check(DomainName owner, int type, List<byte[]> rrset) {
+    if (missingDots.isIn(owner.wire(), 0, owner.wireLength())) {
+      records.warning(
+          owner,
+          type,
+          "the name ends in the zone's name twice",
+          "a trailing dot was probably missing; rename it to "
+              + missingDots.intendedName(owner.wire(), 0));
+    }
+    for (byte[] rdata : rrset) {
+      int at = missingDots.in(RecordTable.form(type), rdata, 0, rdata.length);
+      if (at >= 0) {
+        records.warning(
+            owner,
+            type,
+            ByteBuffer.wrap(rdata),
+            1,
+            "the target ends in the zone's name twice",
+            "write it with a trailing dot: " + missingDots.intendedName(rdata, at));
+      }
+    }
+    if (type == RrType.TXT) {
+      var texts = rrset.stream().map(StoredZoneChecks::text).toList();
+      texts.forEach(text -> checkText(owner, text));
+      new MailPolicyChecks(owner, mail).check(texts);
+    }
+  }
+
+  private void checkText(DomainName owner, String text) {
+    text.codePoints()
+        .filter(c -> AsciiNames.isInvisible(c) || QUOTES.indexOf(c) >= 0)
+        .findFirst()
+        .ifPresent(c ->
+            records.warning(
+                owner,
+                RrType.TXT,
+                "the text contains the unusual character " + AsciiNames.named(c),
+                "remove it unless it is intended"));
+    if (text.matches("(?s)v=DKIM1;?|\\(\\s*v=DKIM.*")) {
+      records.warning(
+          owner,
+          RrType.TXT,
+          "the DKIM record is cut off or has parentheses in its text",
+          "enclose the whole text in quotes");
+    }
+  }
+
+  /// Joins the character strings of a record (RFC 7208 §3.3).
+  private static String text(byte[] rdata) {
+    var text = new ByteArrayOutputStream();
+    for (int at = 0; at < rdata.length; at += 1 + (rdata[at] & 0xff)) {
+      text.write(rdata, at + 1, Math.min(rdata[at] & 0xff, rdata.length - at - 1));
+    }
+    return text.toString(StandardCharsets.UTF_8);
+  }
+}
