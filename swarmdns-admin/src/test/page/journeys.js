@@ -7,6 +7,7 @@ import "./zone-journeys.js";
 import "./steering-journeys.js";
 import "./view-journeys.js";
 import "./traffic-journeys.js";
+import "./guard-journeys.js";
 import "./site-journeys.js";
 
 import assert from "node:assert/strict";

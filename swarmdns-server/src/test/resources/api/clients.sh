@@ -31,6 +31,44 @@ case $1 in
       --domains example.org --domains '*.example.org' run
     names_in .lego/certificates/example.org.crt
     ;;
+  certbot)
+    start_pebble
+    printf 'dns_rfc2136_%s\n' "server = ${DNS%:*}" "port = ${DNS#*:}" 'name = robot' "secret = $SECRET" \
+      'algorithm = HMAC-SHA256' > rfc2136.ini
+    REQUESTS_CA_BUNDLE=pebble.pem quietly certbot certonly -n --server "$ACME" --agree-tos -m kim@example.org \
+      --no-eff-email --config-dir . --work-dir work --logs-dir logs --dns-rfc2136 --dns-rfc2136-credentials rfc2136.ini \
+      --dns-rfc2136-propagation-seconds 1 -d clients.test -d '*.clients.test'
+    names_in live/clients.test/cert.pem
+    ;;
+  kea)
+    cat > kea.json << JSON
+{"DhcpDdns": {"ip-address": "127.0.0.1", "port": $FREE_PORT, "dns-server-timeout": 5000,
+  "tsig-keys": [{"name": "dhcp", "algorithm": "HMAC-SHA256", "secret": "$SECRET"}],
+  "forward-ddns": {"ddns-domains": [{"name": "clients.test.", "key-name": "dhcp",
+    "dns-servers": [{"ip-address": "${DNS%:*}", "port": ${DNS#*:}}]}]}}}
+JSON
+    KEA_PIDFILE_DIR=$PWD KEA_LOCKFILE_DIR=$PWD /usr/sbin/kea-dhcp-ddns -c kea.json > kea.log 2>&1 &
+    trap 'kill $!' EXIT
+    # Sends the name change requests of a DHCP server, and queries each name before it is released.
+    /usr/bin/python3 - << 'PYTHON'
+import json, os, socket, subprocess, time
+address, port = os.environ["DNS"].split(":")
+def change(kind, host, expected):
+    name = f"pc{host}.clients.test."
+    request = json.dumps({"change-type": kind, "forward-change": True, "reverse-change": False, "fqdn": name,
+        "ip-address": "192.0.2.9", "dhcid": "000101" + f"{host:02}" * 32, "lease-expires-on": "20990101000000",
+        "lease-length": 600, "use-conflict-resolution": True}).encode()
+    for _ in range(20):
+        socket.socket(type=socket.SOCK_DGRAM).sendto(
+            len(request).to_bytes(2, "big") + request, ("127.0.0.1", int(os.environ["FREE_PORT"])))
+        time.sleep(0.2)
+        if expected in subprocess.check_output(["dig", "@" + address, "-p", port, name], text=True):
+            return True
+    return False
+leased = sum(change(0, host, "192.0.2.9") for host in range(20))
+print(f"leased {leased}, released {sum(change(1, host, 'NXDOMAIN') for host in range(20))}")
+PYTHON
+    ;;
   acme.sh)
     start_pebble
     PDNS_Url=$URL PDNS_ServerId=localhost PDNS_Token=$KEY quietly acme.sh --home "$PWD" --server "$ACME" \

@@ -9,6 +9,7 @@ import io.swarmdns.bench.change.BusyBench;
 import io.swarmdns.bench.change.CommitBench;
 import io.swarmdns.bench.change.DeletionBench;
 import io.swarmdns.bench.change.EditBench;
+import io.swarmdns.bench.change.GuardsBench;
 import io.swarmdns.bench.change.HosterBench;
 import io.swarmdns.bench.change.HttpBench;
 import io.swarmdns.bench.change.OverlayBench;
@@ -112,6 +113,7 @@ import picocli.CommandLine.Spec;
       EditBench.class,
       HostileBench.class,
       CommitBench.class,
+      GuardsBench.class,
       UpdateBench.class,
       FailoverBench.class,
       FailureDetectionBench.class,

@@ -1,5 +1,6 @@
 package io.swarmdns.admin.check;
 
+import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.swarmdns.admin.guard.RecordTarget;
 import io.swarmdns.admin.rpc.Actor;
@@ -101,7 +102,11 @@ public record ZoneCheckHandler(AdminContext context, GroupHandlerRegistry groups
     var ofTargets = new ConcurrentHashMap<RecordTarget, Finding>();
     for (var finding : stored.ofRecords()) {
       Optional.ofNullable(finding.data())
-          .flatMap(rdata -> RecordTarget.of(finding.owner(), finding.type(), rdata.array()))
+          .flatMap(rdata ->
+              RecordTarget.of(
+                  finding.owner(),
+                  finding.type(),
+                  ByteString.copyFrom(rdata.duplicate()).toByteArray()))
           .ifPresentOrElse(
               target -> ofTargets.put(target, finding), () -> add("record", finding, findings));
     }

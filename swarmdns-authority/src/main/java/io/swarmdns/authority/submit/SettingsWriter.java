@@ -113,6 +113,7 @@ public record SettingsWriter(
           INVALID,
           FOLLOWS_FILE,
           HAS_PRIMARY,
+          GUARDED,
           NO_SUCH_SERIAL,
           OTHER_GROUP,
           EXPIRED ->

@@ -244,7 +244,6 @@ public final class NodeStatistics {
 
   /// Holds no lock while it writes. Only one thread may call this method.
   public void save() throws IOException {
-    sink.countPostponed();
     collectAll(_ -> true);
     var observed = observation.get();
     file.write(
@@ -265,6 +264,7 @@ public final class NodeStatistics {
   public void close() throws IOException {
     try (times) {
       if (isAvailable()) {
+        sink.countPostponed();
         save();
         file.markComplete();
       }

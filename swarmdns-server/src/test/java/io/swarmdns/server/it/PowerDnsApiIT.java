@@ -174,7 +174,9 @@ final class PowerDnsApiIT {
     new Program(client, client).assumeInstalled();
     new Program("pebble", "pebble").assumeInstalled();
     var limited = ApiClient.of(cluster, node, client.replace('.', '-'), "--acme", "*.Example.org");
+    node.ctl("zone", "set", "example.org", "--protect").mustSucceed();
     assertBothPrint("DNS:*.example.org DNS:example.org", client, limited, home);
+    node.ctl("zone", "set", "example.org", "--no-protect").mustSucceed();
     assertEquals(answer(theirs, "GET zones/example.org."), answer(ours, "GET zones/example.org."));
   }
 

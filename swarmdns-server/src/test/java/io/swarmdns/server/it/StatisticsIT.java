@@ -1,8 +1,8 @@
 package io.swarmdns.server.it;
 
+import static io.swarmdns.server.it.Operator.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -18,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,12 +65,6 @@ final class StatisticsIT {
                 + " "
                 + record.get("type").getAsString())
         .toList();
-  }
-
-  private static void assertHas(Object output, String... parts) {
-    var text = output.toString().replace('"', '\'');
-    Stream.of(parts)
-        .forEach(part -> assertTrue(text.contains(part), () -> part + " is not in: " + text));
   }
 
   private void load(TestNode node, String zoneAndOptions, String records) throws IOException {

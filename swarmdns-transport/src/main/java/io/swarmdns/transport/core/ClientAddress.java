@@ -1,9 +1,8 @@
 package io.swarmdns.transport.core;
 
 import io.swarmdns.zone.answer.Batch;
+import io.swarmdns.zone.text.AddressBits;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.nio.ByteBuffer;
 
 /// The source address, port and transport of a query.
 ///
@@ -43,12 +42,6 @@ public record ClientAddress(
   }
 
   private static InetAddress address(long high, long low) {
-    try {
-      // getByAddress converts an IPv4-mapped address to an Inet4Address.
-      return InetAddress.getByAddress(
-          ByteBuffer.allocate(2 * Long.BYTES).putLong(high).putLong(low).array());
-    } catch (UnknownHostException e) {
-      throw new AssertionError("a 16-byte address is always valid", e);
-    }
+    return new AddressBits(high, low).address();
   }
 }

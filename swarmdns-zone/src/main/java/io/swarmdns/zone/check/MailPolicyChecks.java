@@ -60,9 +60,7 @@ record MailPolicyChecks(DomainName owner, Findings findings) {
     var spf = texts.stream().filter(text -> text.matches("(?is)\\W*v\\s*=\\s*spf1.*")).toList();
     var dmarc = texts.stream().filter(text -> text.matches("(?is)\\W*v\\s*=\\s*dmarc.*")).toList();
     if (spf.size() > 1) {
-      error(
-          "the name has " + spf.size() + " SPF records, so receivers use none of them",
-          "merge them into one record; see RFC 7208 §3.2");
+      error(NodeChecks.SEVERAL_SPF, "merge them into one record; see RFC 7208 §4.5");
     }
     if (dmarc.size() > 1) {
       error(

@@ -15,6 +15,8 @@ final class NodeChecks {
       "the behaviour of NS and DNAME records at a wildcard name is undefined";
   static final String WILDCARD_ADVICE = "list the names explicitly; see RFC 4592 §4.2 and §4.4";
 
+  static final String SEVERAL_SPF =
+      "the name has more than one SPF record, so every SPF check ends in a permanent error";
   private static final String SPF = "v=spf1 ";
 
   private NodeChecks() {}
@@ -79,10 +81,7 @@ final class NodeChecks {
     long texts = node.rrset(RrType.TXT);
     if (texts != 0 && RRset.count(texts) > 1 && spfCount(texts) > 1) {
       findings.warning(
-          node.owner(),
-          RrType.TXT,
-          "the name has more than one SPF record, so every SPF check ends in a permanent error",
-          "merge them into one record; see RFC 7208 §4.5");
+          node.owner(), RrType.TXT, SEVERAL_SPF, "merge them into one record; see RFC 7208 §4.5");
     }
   }
 

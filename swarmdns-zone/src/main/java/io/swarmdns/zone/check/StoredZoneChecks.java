@@ -50,9 +50,12 @@ public final class StoredZoneChecks {
         }
       }
     }
+    // An import only warns about several SPF records, which are an error here.
     return new Result(
         Stream.concat(
-                ZoneChecks.ofSavedZone(zone, now, hasher).stream(), checks.records.list().stream())
+                ZoneChecks.ofSavedZone(zone, now, hasher).stream()
+                    .filter(each -> !each.message().equals(NodeChecks.SEVERAL_SPF)),
+                checks.records.list().stream())
             .toList(),
         checks.mail.list());
   }

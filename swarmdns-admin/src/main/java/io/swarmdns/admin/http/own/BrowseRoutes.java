@@ -51,7 +51,8 @@ public final class BrowseRoutes {
       var previous = context.attach();
       try {
         var json = read(call.admin().readZone(request.build()), page);
-        if (!request.getUnused().isEmpty() && !json.containsKey("coverage")) {
+        if ((request.getUsage() || !request.getUnused().isEmpty())
+            && !json.containsKey("coverage")) {
           throw ApiException.invalid(
               "the zone has no records yet, or the node that holds it must be upgraded to report usage");
         }

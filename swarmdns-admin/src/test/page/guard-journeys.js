@@ -1,0 +1,42 @@
+// Journeys with the change guards and the zone check.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { api, click, confirm, dns, look, page, see, type, visit, ZONE } from "./harness.js";
+
+test("the deletion of a busy name in a protected zone needs an override", async () => {
+  await api("POST", "zones", { name: "safe.example.", kind: "Native", zone: ZONE });
+  await dns.resolve4("blog.safe.example");
+  await visit("zone?name=safe.example");
+  await page.getByRole("switch", { name: "Protect this zone" }).click();
+  await see("queries have been observed only since");
+  await confirm("Close");
+  await click("Lock records");
+  await type("Name", "mail");
+  await confirm("Lock");
+  await see("is locked");
+  await click(/^Delete www A /);
+  await see("blog.safe.example. CNAME points to it");
+  await look("guard-preview");
+  await click("Commit");
+  await page.getByLabel("Override in-use").check();
+  await look("guard-override");
+  await confirm("Commit anyway");
+  await see("[overrides in-use]");
+  await assert.rejects(dns.resolve4("www.safe.example"));
+});
+
+test("a dangling record is shown in its row and in the zone list", async () => {
+  await click(/^Delete www AAAA /);
+  await click("Commit");
+  await see("does not exist", page.locator(".records"));
+  await look("findings");
+  await visit("zones?only=troubled");
+  await see("blog.safe.example.: the target");
+  await visit("zone?name=safe.example");
+  await click("Delete zone");
+  await page.getByLabel("Override in-use").check();
+  await page.getByLabel("Override locked").check();
+  await confirm("Delete zone");
+  await page.waitForURL(/#\/zones$/);
+});

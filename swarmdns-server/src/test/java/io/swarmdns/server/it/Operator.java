@@ -1,0 +1,49 @@
+package io.swarmdns.server.it;
+
+import static io.swarmdns.server.it.Operator.assertHas;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.testkit.time.Poll;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/// Runs command lines at one node, and checks their output.
+///
+/// @param home a directory for temporary files
+record Operator(TestNode node, Path home) {
+  static final String APEX =
+      "$TTL 300\n@ SOA ns.example.net. hostmaster 1 7200 3600 1209600 300\n@ NS ns.example.net.\n";
+
+  /// Runs a command that must succeed, and whose output must contain all parts.
+  String run(String line, String... parts) {
+    return expect(0, line, parts);
+  }
+
+  String expect(int code, String line, String... parts) {
+    var result = node.ctl(line.split(" "));
+    assertEquals(code, result.code(), () -> line + ": " + result);
+    return assertHas(result, parts);
+  }
+
+  static String assertHas(Object output, String... parts) {
+    var text = output.toString().replace('"', '\'');
+    Stream.of(parts)
+        .forEach(part -> assertTrue(text.contains(part), () -> part + " is not in: " + text));
+    return text;
+  }
+
+  Path file(String text) throws IOException {
+    return Files.writeString(Files.createTempFile(home, "input", ""), text);
+  }
+
+  void load(String zoneAndOptions, String records) throws IOException {
+    run("zone import " + zoneAndOptions + " " + file(APEX + records) + " --yes --wait live");
+  }
+
+  void await(String line, String part) throws InterruptedException {
+    Poll.until(line + " shows " + part, () -> node.ctl(line.split(" ")).toString().contains(part));
+  }
+}
