@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { api, click, confirm, dns, look, page, see, type, visit, ZONE } from "./harness.js";
+import { api, click, confirm, dns, look, page, see, visit, ZONE } from "./harness.js";
 
 test("the deletion of a busy name in a protected zone needs an override", async () => {
   await api("POST", "zones", { name: "safe.example.", kind: "Native", zone: ZONE });
@@ -12,7 +12,7 @@ test("the deletion of a busy name in a protected zone needs an override", async 
   await see("queries have been observed only since");
   await confirm("Close");
   await click("Lock records");
-  await type("Name", "mail");
+  await page.getByRole("dialog").getByLabel("Name").fill("mail");
   await confirm("Lock");
   await see("is locked");
   await click(/^Delete www A /);

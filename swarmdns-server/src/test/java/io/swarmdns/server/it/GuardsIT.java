@@ -267,6 +267,7 @@ final class GuardsIT {
     Files.createDirectory(server.data().resolveSibling("zones"));
     server.start();
     var primary = new Operator(server, home);
+    cluster.awaitReady(List.of(server));
     primary.await("zone list", "no zones");
     primary.load("xfr.test", hosts(40));
     primary.run("grant transfer test --from 127.0.0.0/8");
