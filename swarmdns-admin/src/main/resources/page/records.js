@@ -128,7 +128,7 @@ export class Records {
       this.#problems.filter((text) => about(text) === row).map((text) => h("div.hint.problem", brief(text, row))),
       this.#warnings.filter((text) => about(text) === row).map((text) => h("div.hint", brief(text, row))),
       row
-        ? effects.filter((text) => about(text) === row).map((text) => h("div.comment", text))
+        ? effects.filter((text) => about(text) === row).map((text) => h("div.hint", text))
         : [
             effects
               .filter((text) => !about(text))

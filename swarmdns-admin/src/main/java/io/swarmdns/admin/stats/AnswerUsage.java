@@ -4,6 +4,7 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.state.GuardServices.Usage;
+import io.swarmdns.cluster.stats.StatisticsPeers;
 import io.swarmdns.proto.NodeReportRequest;
 import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.proto.RRsetUsage;
@@ -11,10 +12,13 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.SourceRecord;
+import io.swarmdns.zone.usage.ResponseClass;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /// Reads the usage of answers for guards, previews and checks, which must work without statistics
 /// and must not wait long for a frozen node. Blocks; not thread-safe.
@@ -23,12 +27,13 @@ public final class AnswerUsage {
 
   private final AdminContext context;
   private final ZoneId zone;
+  private final StatisticsPeers nodes;
   private final UsageReader reader;
 
   public AnswerUsage(AdminContext context, ZoneId zone) {
     this.context = context;
     this.zone = zone;
-    var nodes = context.statistics();
+    nodes = context.statistics();
     reader = new UsageReader(context, zone, request -> nodes.read(request, TIMEOUT));
   }
 
@@ -38,8 +43,36 @@ public final class AnswerUsage {
     if (!reader.reports().isEmpty()) {
       rrsets.forEach(rrset -> usage.put(rrset, sums.next()));
     }
+    var soa = RRsetKey.newBuilder().setOwner(zone.origin().toString()).setType("SOA").build();
+    var ofSoa = usage.get(soa);
+    if (ofSoa != null) {
+      usage.put(
+          soa,
+          ofSoa.toBuilder()
+              .setLastQueryMillis(Math.max(ofSoa.getLastQueryMillis(), lastNegativeAnswerMillis()))
+              .build());
+    }
     return new Usage(
         usage, CoverageReport.missingNodes(context.clusterSettings(), reader.reports()));
+  }
+
+  /// Negative answers credit no RRset, but they too end when the zone is deleted.
+  private long lastNegativeAnswerMillis() throws InterruptedException {
+    var request =
+        NodeReportRequest.newBuilder()
+            .setTraffic(NodeReportRequest.Period.newBuilder().setZone(zone.toString()));
+    long endMinute =
+        nodes.read(request.build(), TIMEOUT).stream()
+            .flatMap(report -> report.getCountsList().stream())
+            .filter(bucket ->
+                IntStream.of(ResponseClass.NODATA.index(), ResponseClass.NXDOMAIN.index())
+                    .anyMatch(index ->
+                        index < bucket.getResponsesCount() && bucket.getResponses(index) > 0))
+            .mapToLong(
+                bucket -> bucket.getStartMinute() + bucket.getMinutes() - bucket.getUnusedMinutes())
+            .max()
+            .orElse(0);
+    return Math.min(context.clock().millis(), TimeUnit.MINUTES.toMillis(endMinute));
   }
 
   private List<NodeReportRequest.RRsetName> served(RRsetKey rrset) {

@@ -152,7 +152,7 @@ public record BatchItemHandler(
     var zone = zone(actor, whole);
     var source = source(actor, whole);
     return BufferedResponses.collect(responses ->
-        handlers.plans().planImport(header, zone, source, new ImportTracker(), responses));
+        handlers.plans().planImport(actor, header, zone, source, new ImportTracker(), responses));
   }
 
   private static ZoneId zone(Actor actor, WholeImport whole) {
