@@ -149,6 +149,8 @@ final class HistoryModel {
       case PRIVATE_ZONE -> all.isPrivate(ZoneId.parse(name));
       case TSIG_KEY,
           TARGET_DRAIN,
+          ZONE_PROTECTION,
+          GUARD_EVENT,
           GRANT,
           SECONDARY,
           PRIMARY_SOURCE,
