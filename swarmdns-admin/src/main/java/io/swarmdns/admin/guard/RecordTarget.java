@@ -1,5 +1,6 @@
 package io.swarmdns.admin.guard;
 
+import io.swarmdns.zone.check.StoredZoneChecks;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.NodeNames;
@@ -54,7 +55,8 @@ public record RecordTarget(DomainName owner, int type, DomainName target) {
         if (OFFSETS.containsKey(type)) {
           var owner = NodeNames.absolute(node, zone.origin());
           reader.data(i).records().forEach(rdata -> of(owner, type, rdata).ifPresent(visitor));
-        }
+        } else if (type == RrType.TXT) { var owner = NodeNames.absolute(node, zone.origin());
+reader.data(i).records().stream().flatMap(StoredZoneChecks::spfTargets).forEach(target -> visitor.accept(new RecordTarget(owner, type, target))); }
       }
     }
     SourceRecord.in(zone).stream()

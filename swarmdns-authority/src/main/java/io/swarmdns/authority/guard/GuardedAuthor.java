@@ -45,7 +45,8 @@ public record GuardedAuthor(Channel channel, Set<Guard> overrides, String tsigKe
               guard == Guard.LOCKED
                   ? "an owner can add --override locked, or run: " + command
                   : "add --override " + guard;
-          case API, UPDATE -> "an owner can run: " + command;
+          case API -> "an owner can run: " + command;
+case UPDATE -> "an owner can run: " + command + (guard == Guard.LOCKED || tsigKey.isEmpty() ? "" : "; for a DHCP server, use --exempt-key " + tsigKey);
           case FILE -> "run " + command + ", and reload the zone files";
           case TRANSFER -> "run: swarmctl zone transfer %s --override %s".formatted(zone, guard);
         };

@@ -1,5 +1,7 @@
 package io.swarmdns.authority.guard;
 
+import java.util.stream.Stream;
+import io.swarmdns.authority.state.ZoneTargetLookup;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.zone.canonical.AuthoredDiff;
@@ -51,10 +53,10 @@ public final class ImpactAnalysis {
       int othersMax) {
     this.state = state;
     this.check = check;
-    before = new ZoneAnswers(current, state.hasher(), this::isInOtherZone);
+    before = answersOf(current);
     after =
         Optional.ofNullable(next)
-            .map(zone -> new ZoneAnswers(zone, state.hasher(), this::isInOtherZone));
+            .map(this::answersOf);
     answers = new AnswerDiff(before, after, this::isInOtherZone, othersMax);
   }
 
@@ -98,7 +100,17 @@ public final class ImpactAnalysis {
         && !SigningPlan.isOurs(change, origin);
   }
 
-  private boolean isInOtherZone(DomainName name) {
+  private ZoneAnswers answersOf(ZoneVersion zone) { return new ZoneAnswers(zone, state.hasher(), this::isInOtherZone, this::isMissingElsewhere); }
+
+/// Whether another public zone that this node holds would answer NXDOMAIN for the name.
+private boolean isMissingElsewhere(DomainName name) {
+var own = check.protection().zone();
+var holder = name.upwards().flatMap(origin -> Stream.of(own.withOrigin(origin), ZoneId.of(origin))).filter(state::existsInAnyGroup).findFirst()
+ .filter(id -> !id.equals(own) && id.equals(ZoneId.of(id.origin())) && !state.clusterSettings().isPrivate(id));
+try (var zone = holder.flatMap(state::leaseInAnyGroup).orElse(null)) {
+return zone != null && !zone.get().isPrivate() && !Placeholders.isSuspended(zone.get()) && new ZoneTargetLookup(zone.get(), state.hasher()).match(name).kind() == ZoneTargetLookup.Match.Kind.MISSING; } }
+
+private boolean isInOtherZone(DomainName name) {
     var zone = check.protection().zone();
     var settings = state.clusterSettings();
     return name.upwards()
