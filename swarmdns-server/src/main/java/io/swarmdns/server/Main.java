@@ -13,6 +13,7 @@ import io.swarmdns.server.cli.RecoverCommand;
 import io.swarmdns.server.cli.RestoreCommand;
 import io.swarmdns.server.cli.RunCommand;
 import io.swarmdns.server.cli.SampleConfigCommand;
+import io.swarmdns.server.cli.SetConfigCommand;
 import io.swarmdns.server.daemon.FailureText;
 import io.swarmdns.server.daemon.HostNameCache;
 import io.swarmdns.server.daemon.Node;
@@ -44,6 +45,7 @@ import picocli.CommandLine.Spec;
       DrillCommand.class,
       KubernetesZoneCommand.class,
       CheckConfigCommand.class,
+      SetConfigCommand.class,
       CheckZoneCommand.class,
       SampleConfigCommand.class,
       PrepareAotCommand.class

@@ -48,6 +48,10 @@ final class SystemdService implements AutoCloseable {
         wasRunning, new NodeOptions(configuration).cluster(files).adminSocket(), out);
   }
 
+  boolean wasRunning() {
+    return wasRunning;
+  }
+
   /// Returns a message that says whether the node restarts automatically or must be started
   /// manually.
   String nextStep() {

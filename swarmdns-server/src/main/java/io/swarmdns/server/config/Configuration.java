@@ -179,7 +179,7 @@ public record Configuration(
     return Nearest.to(name, known).map(near -> "did you mean " + near + "?").orElse("");
   }
 
-  private static Configuration of(ConfigValues values) {
+  static Configuration of(ConfigValues values) {
     return new Configuration(
         NodeSection.of(values),
         ListenSection.of(values),

@@ -114,7 +114,7 @@ public final class YamlFile {
     return ":" + (mark.getLine() + 1) + ":" + (mark.getColumn() + 1);
   }
 
-  private static String text(Path file) throws ConfigurationException {
+  static String text(Path file) throws ConfigurationException {
     try (var in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(SIZE_MAX + 1);
       if (bytes.length > SIZE_MAX) {
