@@ -58,6 +58,7 @@ public final class BackupCommand extends CommandGroup {
   @Override
   public List<AnnotatedElement> commands() {
     return List.of(
+        BackupSetupCommand.class,
         Keygen.class,
         BackupRecipientsCommand.class,
         Now.class,
@@ -112,6 +113,26 @@ public final class BackupCommand extends CommandGroup {
 
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
+      generate(session, name, from);
+      session.printJson(
+          json -> json.field("identity", name + ".key").field("recipient", name + ".pub"));
+      session.print(
+          name + ".key decrypts the backups; store it where it survives the loss of the cluster");
+      // With --from, the recipient need not be added: it was restored together with the cluster.
+      if (from == null) {
+        session.print(
+            "next: swarmctl backup recipients add "
+                + Path.of(name).getFileName()
+                + " "
+                + name
+                + ".pub");
+      }
+      return ExitCode.DONE;
+    }
+
+    /// Writes the files of a new key, or of the key in `from`.
+    static BackupIdentity generate(CommandSession session, String name, @Nullable Path from)
+        throws InterruptedException, IOException {
       var reply =
           session.cluster().call(admin -> admin.getBackups(BackupsRequest.getDefaultInstance()));
       if (!reply.hasSigner()) {
@@ -132,20 +153,7 @@ public final class BackupCommand extends CommandGroup {
       write(name + ".key", IdentityFile.write(identity, passphrase, random));
       write(name + ".pub", identity.recipient() + "\n");
       Arrays.fill(passphrase, ' ');
-      session.printJson(
-          json -> json.field("identity", name + ".key").field("recipient", name + ".pub"));
-      session.print(
-          name + ".key decrypts the backups; store it where it survives the loss of the cluster");
-      // With --from, the recipient need not be added: it was restored together with the cluster.
-      if (from == null) {
-        session.print(
-            "next: swarmctl backup recipients add "
-                + Path.of(name).getFileName()
-                + " "
-                + name
-                + ".pub");
-      }
-      return ExitCode.DONE;
+      return identity;
     }
 
     private static void write(String file, String text) throws IOException {
@@ -174,7 +182,7 @@ public final class BackupCommand extends CommandGroup {
   static final class Now extends SwarmCommand {
     private static final long POLL_MILLIS = 300;
     private static final long CALL_TIMEOUT_MIN_NANOS = TimeUnit.SECONDS.toNanos(2);
-    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(10);
+    static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(10);
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -193,8 +201,13 @@ public final class BackupCommand extends CommandGroup {
 
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
+      ListBackups.show(session, backUp(session, timeout()));
+      return ExitCode.DONE;
+    }
+
+    static BackupsReply backUp(CommandSession session, Duration timeout)
+        throws InterruptedException {
       var request = BackupsRequest.getDefaultInstance();
-      var timeout = timeout();
       long deadline = System.nanoTime() + timeout.toNanos();
       session.cluster().callOnce(admin -> admin.backUpNow(request));
       var reply = session.cluster().call(admin -> admin.getBackups(request));
@@ -214,8 +227,7 @@ public final class BackupCommand extends CommandGroup {
                 .call(admin ->
                     admin.withDeadlineAfter(nanos, TimeUnit.NANOSECONDS).getBackups(request));
       }
-      ListBackups.show(session, reply);
-      return ExitCode.DONE;
+      return reply;
     }
 
     private static boolean isSaved(BackupsReply reply, int requestNumber) {

@@ -269,7 +269,11 @@ final class BackupRestoreCommands {
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
       var vault = new AdminApiVault(session.cluster());
-      var keys = EpochKeys.of(vault, vault.identity(key, session.context()));
+      return drill(session, EpochKeys.of(vault, vault.identity(key, session.context())));
+    }
+
+    static ExitCode drill(CommandSession session, EpochKeys keys)
+        throws InterruptedException, IOException {
       var newest = SavedZoneRequest.getDefaultInstance();
       var request = DrillRequest.newBuilder();
       for (var epoch :
