@@ -67,6 +67,10 @@
       <artifactId>protobuf-java-util</artifactId>
     </dependency>
     <dependency>
+            <groupId>org.shredzone.acme4j</groupId>
+      <artifactId>acme4j-client</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.nimbusds</groupId>
       <artifactId>nimbus-jose-jwt</artifactId>
     </dependency>

@@ -3,6 +3,7 @@ package io.swarmdns.ctl;
 import io.swarmdns.ctl.admin.AdminCommand;
 import io.swarmdns.ctl.backup.BackupCommand;
 import io.swarmdns.ctl.catalog.CatalogCommand;
+import io.swarmdns.ctl.certificate.CertificateCommand;
 import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.ConnectionOptions;
 import io.swarmdns.ctl.command.OutputOptions;
@@ -25,6 +26,7 @@ import io.swarmdns.ctl.steer.ExplainCommand;
 import io.swarmdns.ctl.steer.PoolCommand;
 import io.swarmdns.ctl.steer.SteeringCommand;
 import io.swarmdns.ctl.swarm.AuditCommand;
+import io.swarmdns.ctl.swarm.DoctorCommand;
 import io.swarmdns.ctl.swarm.StatusCommands;
 import io.swarmdns.ctl.token.TokenCommand;
 import io.swarmdns.ctl.trail.TrailCommand;
@@ -116,6 +118,8 @@ public final class Main extends CommandGroup implements RootCommand {
         ApiKeyCommand.class,
         WebCommand.class,
         IssuerCommand.class,
+        CertificateCommand.class,
+        DoctorCommand.class,
         TsigKeyCommand.class,
         DnssecCommand.class,
         GrantCommands.AddGrant.class,

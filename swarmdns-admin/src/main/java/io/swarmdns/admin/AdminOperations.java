@@ -18,7 +18,10 @@ import io.swarmdns.admin.access.TsigKeyHandler;
 import io.swarmdns.admin.backup.BackupHandler;
 import io.swarmdns.admin.backup.BackupHistoryHandler;
 import io.swarmdns.admin.backup.BackupRestoreHandler;
+import io.swarmdns.admin.certificate.CertificateHandler;
 import io.swarmdns.admin.declare.DeclarationHandler;
+import io.swarmdns.admin.doctor.DoctorHandler;
+import io.swarmdns.admin.doctor.NodeExaminer;
 import io.swarmdns.admin.node.GroupRecoveryHandler;
 import io.swarmdns.admin.node.IssuerHandler;
 import io.swarmdns.admin.node.NodeHandler;
@@ -62,6 +65,35 @@ record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRe
     addDnsAccess();
     addBackups();
     addDeclarations(service);
+    addCertificate(service);
+    addDoctor(service);
+  }
+
+  private void addCertificate(BindableService service) {
+    var certificate = new CertificateHandler(context, service);
+    rows.unary(AdminGrpc.getRequestTlsCertificateMethod(), MANAGE, certificate::request)
+        .catchUpIf(_ -> true)
+        .http("PUT certificate", "Requests a TLS certificate from an ACME CA");
+    rows.unary(AdminGrpc.getGetTlsCertificateMethod(), READ, (actor, _) -> certificate.get(actor))
+        .http("GET certificate", "Returns the state of the TLS certificate");
+    rows.unary(
+            AdminGrpc.getRenewTlsCertificateMethod(),
+            MANAGE,
+            (actor, _) -> certificate.renew(actor))
+        .http("POST certificate/renew 202", "Starts the renewal of the TLS certificate");
+    rows.unary(
+            AdminGrpc.getRemoveTlsCertificateMethod(),
+            MANAGE,
+            (actor, _) -> certificate.remove(actor))
+        .http("DELETE certificate", "Deletes the TLS certificate and ends its renewal");
+  }
+
+  private void addDoctor(BindableService service) {
+    rows.unary(AdminGrpc.getDoctorMethod(), READ, new DoctorHandler(context, service)::report)
+        .http("GET doctor?external", "Checks whether the cluster is ready for production");
+    rows.unary(AdminGrpc.getExamineNodeMethod(), READ, new NodeExaminer(context)::examine)
+        .forwardable()
+        .noHttp("the doctor's report includes its results");
   }
 
   private void addDeclarations(BindableService service) {
@@ -247,7 +279,9 @@ record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRe
     var keys = new ApiKeys(context.settings(), context.random(), context.clock());
     var url = context.nodeInfo().webUiUrl();
     rows.unary(
-            AdminGrpc.getCreateApiKeyMethod(), MANAGE, (actor, key) -> keys.create(actor, key, url))
+            AdminGrpc.getCreateApiKeyMethod(),
+            MANAGE,
+            (actor, key) -> keys.create(actor, key, url.get()))
         .http(
             "POST api-keys 201",
             "Creates an API key, or an invitation if the purpose is LINK, and returns its secret");
@@ -258,7 +292,10 @@ record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRe
             MANAGE,
             (actor, key) -> keys.revoke(actor.author(), key.getName()))
         .http("DELETE api-keys/{name}", "Revokes an API key or a browser session");
-    rows.unary(AdminGrpc.getCreateLinkMethod(), SIGN_IN, (actor, _) -> keys.createLink(actor, url))
+    rows.unary(
+            AdminGrpc.getCreateLinkMethod(),
+            SIGN_IN,
+            (actor, _) -> keys.createLink(actor, url.get()))
         .noHttp("the session would outlive the API key; create an invitation instead");
   }
 

@@ -302,7 +302,8 @@ public final class TestNode implements AutoCloseable {
             () -> SecondaryTestNodes.refreshScheduler(this).comparer(),
             () -> clocks,
             new LocalNodeInfo(
-                Optional.empty(),
+                Optional::empty,
+                List::of,
                 () -> 0,
                 () ->
                     hasIssuerKey

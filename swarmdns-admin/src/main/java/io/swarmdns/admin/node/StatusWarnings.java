@@ -1,5 +1,6 @@
 package io.swarmdns.admin.node;
 
+import io.swarmdns.admin.certificate.CertificateSetting;
 import io.swarmdns.admin.dnssec.HsmReport;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.steer.SteeringWarnings;
@@ -87,6 +88,7 @@ final class StatusWarnings {
     ofGeoDatabases(status).ifPresent(text -> add("geo-databases", text));
     checkIssuer();
     checkAdministrators();
+    CertificateSetting.warning(settings, now).ifPresent(text -> add("tls-certificate", text));
     warnings.addAll(BackupWarnings.of(settings, isStandalone, now));
     quorums.forEach(quorum ->
         quorum

@@ -72,4 +72,12 @@ public record Actor(
         .setIncludePrivate(scope.selection().includesPrivate())
         .setLive(wait == Wait.LIVE);
   }
+
+  /// Rejects an actor who is limited to some zones.
+  public void requireAllZones() {
+    if (!scope.all()) {
+      throw Arguments.denied(
+          author + " is limited to some zones, but this operation concerns all zones");
+    }
+  }
 }

@@ -91,6 +91,12 @@ final class SettingSamples {
               "vault",
               "backup_recipient {added_millis: 1 recipient: '%s'}".formatted(RECIPIENT),
               Restored.AS_SAVED);
+      case TLS_CERTIFICATE ->
+          sample(
+              kind,
+              "",
+              "tls_certificate {request {names: 'ns.example'} due_millis: 9000000000000}",
+              Restored.NEWEST);
       case SIGNING_POLICY ->
           sample(kind, "unused", "signing_policy {two_keys: true}", Restored.NEWEST);
       case API_KEY ->

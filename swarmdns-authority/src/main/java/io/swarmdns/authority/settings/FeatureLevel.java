@@ -81,6 +81,9 @@ public final class FeatureLevel {
   /// DNSSEC.
   public static final int GUARDS = 11;
 
+  /// From this level on, the cluster can obtain its TLS certificate with ACME.
+  public static final int CERTIFICATES = 11;
+
   /// The highest feature level that this build supports.
   public static final int CURRENT = 11;
 

@@ -282,6 +282,11 @@ public final class SettingKinds {
                   (_, now) -> Protection.describeSuspension(now),
                   "zone %s guard is no longer suspended")
               .notExported(STATUS);
+      // An earlier certificate might have expired.
+      case TLS_CERTIFICATE ->
+          new SettingKind(Restore.NEWEST, FeatureLevel.CERTIFICATES)
+              .audit(SettingTexts::certificate, "the TLS certificate was removed")
+              .notExported(GENERATED);
       case GUARD_REFUSAL ->
           new SettingKind(Restore.NEVER, FeatureLevel.GUARDS)
               .ownedBy(Protection::zoneOfEvent, Lifetime.ENDS_WITH_ZONE)

@@ -237,4 +237,14 @@ final class SettingTexts {
   private static String lowerCase(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT);
   }
+
+  /// Omits the names, which can be private, and the steps of an order.
+  static String certificate(Optional<Setting> before, Setting now) {
+    var old = before.orElse(Setting.getDefaultInstance()).getTlsCertificate();
+    var next = now.getTlsCertificate();
+    if (!old.getRequest().equals(next.getRequest())) {
+      return "a TLS certificate was requested from " + next.getRequest().getDirectory();
+    }
+    return old.getIssued().equals(next.getIssued()) ? "" : "a TLS certificate was issued";
+  }
 }

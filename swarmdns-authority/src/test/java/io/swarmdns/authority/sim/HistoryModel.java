@@ -151,6 +151,7 @@ final class HistoryModel {
           TARGET_DRAIN,
           ZONE_PROTECTION,
           GUARD_EVENT,
+          TLS_CERTIFICATE,
           GRANT,
           SECONDARY,
           PRIMARY_SOURCE,

@@ -3,6 +3,7 @@ package io.swarmdns.cluster.node;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
+import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
 import io.swarmdns.authority.leader.EditCounts;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.leader.PeerGroupDispatcher;
@@ -185,6 +186,11 @@ public final class ClusterNode implements AutoCloseable {
   /// Returns the TLS credentials with which this node and its peers authenticate each other.
   public ClusterTrust trust() {
     return trust;
+  }
+
+  /// Returns the access to the keys that only primary nodes can decrypt.
+  public ZoneKeyGenerator zoneKeys() {
+    return signing.keys();
   }
 
   /// Returns the timer for delayed tasks, which must not block.

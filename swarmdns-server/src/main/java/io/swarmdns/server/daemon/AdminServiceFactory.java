@@ -1,6 +1,7 @@
 package io.swarmdns.server.daemon;
 
 import io.swarmdns.admin.AdminService;
+import io.swarmdns.admin.certificate.CertificateJob;
 import io.swarmdns.admin.node.ScaleDownJob;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.AdminContext.IssuerStore;
@@ -65,7 +66,8 @@ record AdminServiceFactory(
     }
   }
 
-  /// Creates the service, and starts the job that removes nodes on behalf of an orchestrator.
+  /// Creates the service, and starts the jobs that renew the certificate and remove nodes on behalf
+  /// of an orchestrator.
   AdminService create(ClusterContext context) {
     var trust = context.trust();
     var admin =
@@ -107,7 +109,9 @@ record AdminServiceFactory(
             Thread::sleep,
             context.random());
     context.options().bootstrap().ifPresent(plan -> new ScaleDownJob(admin, plan).start());
-    return new AdminService(admin);
+    var service = new AdminService(admin);
+    new CertificateJob(admin, service).start();
+    return service;
   }
 
   static ControlServices controlServices(

@@ -78,14 +78,14 @@ final class ClusterTasks {
   private volatile Optional<WebServices> web = Optional.empty();
 
   /// @param node the cluster node, already opened
-  /// @param configuration the configuration at startup
+  /// @param options the configuration at startup
   /// @param file the configuration file, which is included in backups
   /// @param loadListener receives the report of each load of the zone files
   /// @param servers handles the exchanges with other DNS servers
   ClusterTasks(
       ClusterNode node,
       Path dataDirectory,
-      Configuration configuration,
+      NodeOptions options,
       Optional<Path> file,
       Consumer<LoadReport> loadListener,
       PoolHealth pools,
@@ -94,8 +94,8 @@ final class ClusterTasks {
     this.facts = facts;
     this.node = node;
     this.dataDirectory = dataDirectory;
-    this.configuration = configuration;
-    options = new NodeOptions(configuration);
+    this.options = options;
+    configuration = options.configuration();
     this.file = file;
     this.loadListener = loadListener;
     this.pools = pools;
@@ -197,7 +197,7 @@ final class ClusterTasks {
   /// node has loaded its zones.
   void openWeb(ApiMetrics counts, Supplier<String> metrics) throws IOException {
     var services =
-        new WebServices(configuration, view.orElseThrow().context(), adminService.orElseThrow());
+        new WebServices(options, view.orElseThrow().context(), adminService.orElseThrow());
     web = Optional.of(services);
     services.open(counts, metrics);
   }

@@ -35,7 +35,7 @@ record NodeContext(
     SharedTimer timer,
     Consumer<NodeState> stateListener) {
   NodeOptions options() {
-    return new NodeOptions(configuration);
+    return new NodeOptions(configuration, queries.certificate());
   }
 
   /// The free disk space below which the node rejects changes.
@@ -46,6 +46,7 @@ record NodeContext(
   /// Call this before the cluster node is opened, because queries may arrive from then on.
   void prepareFor(ClusterNode member) {
     queries.expectHandlers();
+    queries.certificate().follow(member.zoneKeys());
     pools.drains().follow(member.state());
   }
 
@@ -54,7 +55,7 @@ record NodeContext(
     return new ClusterTasks(
         member,
         files.dataDirectory(),
-        configuration,
+        options(),
         file,
         loadStatus::update,
         pools,
@@ -66,7 +67,8 @@ record NodeContext(
             CheckRunners.resolver(configuration),
             pools.view()),
         new LocalNodeInfo(
-            options().webUrl(),
+            options()::webUrl,
+            new ServedCertificates(options())::selfSignedServices,
             queries::count,
             () -> BackupSigners.of(member.trust().identity()).map(PointSigner::keys),
             this::diskReserveBytes,

@@ -32,16 +32,25 @@ import io.swarmdns.zone.limit.Network;
 import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// Translates the configuration into the option types of each component, so that the components do
 /// not depend on the configuration format.
-public record NodeOptions(Configuration configuration) {
+///
+/// @param certificate supplies the certificate for the services without certificate files
+public record NodeOptions(
+    Configuration configuration, Supplier<Optional<KeyStore.PrivateKeyEntry>> certificate) {
   private static final String LOOPBACK = "127.0.0.1";
+
+  public NodeOptions(Configuration configuration) {
+    this(configuration, Optional::empty);
+  }
 
   FrontendOptions frontends() {
     ListenSection listen = configuration.listen();
@@ -90,9 +99,12 @@ public record NodeOptions(Configuration configuration) {
     var api = configuration.api();
     var first = api.port().addresses().getFirst();
     var place =
-        first.getAddress().isAnyLocalAddress()
-            ? nodeName() + ":" + first.getPort()
-            : SocketAddressText.of(first);
+        new ServedCertificates(this)
+            .webHost()
+            .filter(_ -> !first.getAddress().isLoopbackAddress())
+            .or(() -> Optional.of(nodeName()).filter(_ -> first.getAddress().isAnyLocalAddress()))
+            .map(host -> host + ":" + first.getPort())
+            .orElse(SocketAddressText.of(first));
     var url =
         api.url().isEmpty()
             ? (api.port().isEncrypted() ? "https://" : "http://") + place
@@ -134,7 +146,7 @@ public record NodeOptions(Configuration configuration) {
         tls.certificate().isPresent()
             ? new TlsOptions.PemFiles(
                 tls.certificate().orElseThrow(), tls.privateKey().orElseThrow())
-            : new TlsOptions.SelfSigned(nodeName());
+            : new TlsOptions.Supplied(certificate, new TlsOptions.SelfSigned(nodeName()));
     return new TlsOptions(
         tls.enabled() ? tls.addresses() : List.of(),
         identity,

@@ -48,6 +48,7 @@ final class QueryServer implements AutoCloseable {
   private final Responders responders;
   private final TopQueries topQueries;
   private final Dnstap dnstap;
+  private final ClusterCertificate certificate = new ClusterCertificate();
   private Configuration configuration;
   private boolean expectsHandlers;
   private final RequestMetrics requestCounts = new RequestMetrics();
@@ -130,7 +131,7 @@ final class QueryServer implements AutoCloseable {
   synchronized void start(Relay relay) throws IOException {
     queryLog.apply(configuration.queryLog());
     dnstap.apply(configuration.dnstap());
-    var options = new NodeOptions(configuration).frontends();
+    var options = new NodeOptions(configuration, certificate).frontends();
     var dispatcher = new RequestDispatcher(relay);
     if (expectsHandlers) {
       dispatcher.holdRequests();
@@ -224,5 +225,9 @@ final class QueryServer implements AutoCloseable {
   public void close() {
     queryLog.close();
     dnstap.close();
+  }
+
+  ClusterCertificate certificate() {
+    return certificate;
   }
 }

@@ -53,12 +53,12 @@ final class WebServices implements AutoCloseable {
     return configuration.api().port().enabled() || configuration.dyndns().enabled();
   }
 
-  WebServices(Configuration configuration, ClusterContext context, AdminService service)
+  WebServices(NodeOptions options, ClusterContext context, AdminService service)
       throws IOException {
-    this.configuration = configuration;
+    this.options = options;
     this.context = context;
     this.service = service;
-    options = new NodeOptions(configuration);
+    configuration = options.configuration();
     server = new WebServer(options.frontends().transport());
     admin = new AdminChannel(service, context.workers());
     authenticator = new ApiKeyAuthenticator(context, configuration.api().requestsPerSecond());

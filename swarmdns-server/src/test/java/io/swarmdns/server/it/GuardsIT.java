@@ -22,13 +22,17 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Type;
 
 /// Replays well-known outages against protected zones, through every entry point.
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class GuardsIT {
   private static final String SECRET = "c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0MDA=";
   private static final Program NSUPDATE = new Program("nsupdate", "bind9-dnsutils");
@@ -183,7 +187,9 @@ final class GuardsIT {
         .collect(Collectors.joining(",", "PATCH zones/batch.test. {'rrsets':[", "]}"));
   }
 
+  /// Runs last, because the restarted node can cause another election.
   @Test
+  @Order(Integer.MAX_VALUE)
   void batchesAreSummedAcrossALeaderChange() throws Exception {
     protect("batch.test", hosts(98));
     owner.run("zone sign batch.test");
@@ -360,22 +366,29 @@ final class GuardsIT {
     assertEquals(Rcode.NXDOMAIN, node.rcode("_acme-challenge.clients.test."));
   }
 
-@Test
-void indirectLossesAreRefusedOrReported() throws Exception {
-owner.load("far.test", "pay CNAME h99.near.test.\n");
-protect("near.test", hosts(150) + "www CNAME h1\npost MX 10 h1\n*.app A 192.0.2.1\n");
-assertTrue(other.query("www.near.test.", Type.A).isPresent());
-owner.expect(REFUSED, "record set near.test www CNAME post", "becomes NODATA");
-owner.expect(REFUSED, "record set near.test www CNAME typo.far.test.", "becomes NXDOMAIN");
-owner.run("record add near.test _acme-challenge.x.app TXT t", "no longer matches *.app.near.test.");
-owner.run("zone check near.test", "x.app.near.test. A: the name does not match");
-var rest = APEX + "www CNAME h1\n";
-owner.expect(REFUSED, "zone import near.test --dry-run " + owner.file(rest + hosts(2)), "pay.far.test. CNAME points to it", "131 more answers");
-owner.load("near.test", "www CNAME h1\n" + hosts(120));
-owner.load("near.test --override mass-deletion", "www CNAME h1\n" + hosts(5));
-owner.run("record delete near.test h4 --yes");
+  @Test
+  void indirectLossesAreRefusedOrReported() throws Exception {
+    owner.load("far.test", "pay CNAME h99.near.test.\n");
+    protect("near.test", hosts(150) + "www CNAME h1\npost MX 10 h1\n*.app A 192.0.2.1\n");
+    assertTrue(other.query("www.near.test.", Type.A).isPresent());
+    owner.expect(REFUSED, "record set near.test www CNAME post", "becomes NODATA");
+    owner.expect(REFUSED, "record set near.test www CNAME typo.far.test.", "becomes NXDOMAIN");
+    owner.run(
+        "record add near.test _acme-challenge.x.app TXT t", "no longer matches *.app.near.test.");
+    owner.run("zone check near.test", "x.app.near.test. A: the name does not match");
+    var rest = APEX + "www CNAME h1\n";
+    owner.expect(
+        REFUSED,
+        "zone import near.test --dry-run " + owner.file(rest + hosts(2)),
+        "pay.far.test. CNAME points to it",
+        "131 more answers");
+    owner.load("near.test", "www CNAME h1\n" + hosts(120));
+    owner.load("near.test --override mass-deletion", "www CNAME h1\n" + hosts(5));
+    owner.run("record delete near.test h4 --yes");
 
-owner.load("far.test", """
+    owner.load(
+        "far.test",
+"""
 @ TXT "v=spf1 include:_gone.near.test a:h1.near.test/24 include:%{d}.near.test -all"
 @ MX 0 .
 @ MX 10 h1.near.test.
@@ -384,6 +397,13 @@ sub NS ns.sub
 ns.sub A 192.0.2.1
 www.sub A 192.0.2.1
 """);
-owner.expect(1, "zone check far.test", "_gone.near.test. does not exist", "null MX", "_dmarc.far.test.", "www.sub.far.test. A", "errors: 2, warnings: 2");
-}
+    owner.expect(
+        1,
+        "zone check far.test",
+        "_gone.near.test. does not exist",
+        "null MX",
+        "_dmarc.far.test.",
+        "www.sub.far.test. A",
+        "errors: 2, warnings: 2");
+  }
 }

@@ -138,7 +138,7 @@ class PermissionsIT {
             "ExplainSteering",
             "ListViews"));
     GROUPS.put("`stats`", Set.of("GetStatistics"));
-    GROUPS.put("`tail`", Set.of("TailQueries"));
+    GROUPS.put("`tail`", Set.of("TailQueries", "Doctor", "ExamineNode", "GetTlsCertificate"));
     GROUPS.put(
         "Edit zones",
         Set.of(
@@ -199,6 +199,9 @@ class PermissionsIT {
             "ExportZoneKeys",
             "SetSigningPolicy",
             "ReplaceIssuer",
+            "RequestTlsCertificate",
+            "RenewTlsCertificate",
+            "RemoveTlsCertificate",
             "AddSecondary",
             "AppendSecondary",
             "RemoveSecondary",

@@ -153,6 +153,7 @@ class MetricsTest {
               new JobMetrics(() ->
                   List.of(new JobScheduler.JobStatus("signing", Optional.of(Duration.ZERO), 2))),
               new RequestMetrics(),
+              new GuardMetrics(Optional::empty, InstantSource.system()),
               new HealthMetrics(() -> health),
               new TransferMetrics(
                   () -> Optional.of(new SecondarySummary(1, 17, 2, 100, 3)),

@@ -71,6 +71,19 @@ public final class TrustStore implements X509TrustManager {
     return caFile.map(file -> new TrustStore(file.toString(), () -> read(file))).orElse(SYSTEM);
   }
 
+  /// Returns a store with only the CAs in the PEM text, or the system's store if the text is empty.
+  public static TrustStore ofPem(String pem) throws CertificateException {
+    if (pem.isEmpty()) {
+      return SYSTEM;
+    }
+    var certificates =
+        List.<Certificate>copyOf(
+            CertificateFactory.getInstance("X.509")
+                .generateCertificates(
+                    new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII))));
+    return new TrustStore("the CA file", () -> certificates);
+  }
+
   /// Returns the store of the system that has this environment and this root directory.
   public static TrustStore system(Map<String, String> environment, Path root) {
     return new TrustStore("the system's CA store", () -> readSystem(environment, root));

@@ -2,8 +2,11 @@ package io.swarmdns.transport.core;
 
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.security.KeyStore;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /// The options for DNS over TLS (RFC 7858, RFC 8310), which uses TLS 1.3 or 1.2 and the ALPN name
 /// `dot`.
@@ -74,4 +77,17 @@ public record TlsOptions(
   ///
   /// @param hostName the certificate's common name and DNS name
   public record SelfSigned(String hostName) implements Identity {}
+
+  /// A certificate that another component obtains and renews.
+  ///
+  /// @param source is polled like certificate files, and returns the same object while nothing has
+  ///   changed
+  /// @param fallback is used while the source is empty
+  public record Supplied(Supplier<Optional<KeyStore.PrivateKeyEntry>> source, SelfSigned fallback)
+      implements Identity {
+    @Override
+    public String toString() {
+      return source.get().isPresent() ? "the cluster's certificate" : "a self-signed certificate";
+    }
+  }
 }

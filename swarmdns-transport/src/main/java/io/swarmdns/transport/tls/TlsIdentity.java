@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -69,7 +70,7 @@ public final class TlsIdentity {
   private final Profile profile;
   private volatile SslContext current;
   private volatile Instant expiry = Instant.MAX;
-  private List<SourceFile> files;
+  private List<?> sources;
   private @Nullable OpenSslSessionTicketKey ticketKey;
   private long ticketsRotatedNanos;
 
@@ -95,7 +96,7 @@ public final class TlsIdentity {
     this.profile = profile;
     this.options = options;
     this.handshakeExecutor = handshakeExecutor;
-    this.files = files();
+    this.sources = sources();
     this.current = load();
   }
 
@@ -133,7 +134,7 @@ public final class TlsIdentity {
   /// @throws IOException if they are unusable; the previous ones stay in use
   public synchronized void reload() throws IOException {
     // Record the file metadata first, so that a change during the read triggers another reload.
-    files = files();
+    sources = sources();
     current = load();
   }
 
@@ -144,7 +145,7 @@ public final class TlsIdentity {
       rotateTicketKeys(current);
     }
     try {
-      if (!files.equals(files())) {
+      if (!sources.equals(sources())) {
         reload();
         LOG.info("new TLS certificate loaded: {}, valid until {}", options.identity(), expiry);
       }
@@ -154,9 +155,11 @@ public final class TlsIdentity {
     }
   }
 
-  private List<SourceFile> files() {
+  /// Returns a value that changes whenever the certificate may have changed.
+  private List<?> sources() {
     return switch (options.identity()) {
       case TlsOptions.SelfSigned made -> List.of();
+      case TlsOptions.Supplied supplied -> List.of(supplied.source().get());
       case TlsOptions.PemFiles(Path chain, Path key) ->
           List.of(SourceFile.look(chain), SourceFile.look(key));
     };
@@ -176,6 +179,16 @@ public final class TlsIdentity {
     ServerKey identity =
         switch (options.identity()) {
           case TlsOptions.SelfSigned(String hostName) -> SelfSignedCertificate.generate(hostName);
+          case TlsOptions.Supplied(var source, var fallback) -> {
+            var entry = source.get().orElse(null);
+            yield entry == null
+                ? SelfSignedCertificate.generate(fallback.hostName())
+                : new ServerKey(
+                    entry.getPrivateKey(),
+                    Stream.of(entry.getCertificateChain())
+                        .map(X509Certificate.class::cast)
+                        .toList());
+          }
           case TlsOptions.PemFiles(Path chain, Path key) -> PemIdentity.read(chain, key);
         };
     var context = profile.equals(Profile.DOQ) ? DoqServer.context(identity) : forTcp(identity);

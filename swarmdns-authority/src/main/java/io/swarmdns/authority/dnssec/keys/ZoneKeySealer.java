@@ -162,7 +162,7 @@ public final class ZoneKeySealer {
   /// Encrypts a private key with the newest sealing secret.
   ///
   /// @param context the AES-GCM associated data; decryption requires the same value
-  ByteString seal(byte[] secret, ByteString context, byte[] key) {
+  public ByteString seal(byte[] secret, ByteString context, byte[] key) {
     return ByteString.copyFrom(seal(secret, context.toByteArray(), key));
   }
 
@@ -182,7 +182,7 @@ public final class ZoneKeySealer {
 
   /// Decrypts sealed data. Empty if the data is corrupt or was sealed with none of the given
   /// secrets.
-  static Optional<byte[]> open(byte[] secrets, byte[] context, byte[] sealed) {
+  public static Optional<byte[]> open(byte[] secrets, byte[] context, byte[] sealed) {
     return split(secrets).stream()
         .flatMap(secret -> openWith(secret, context, sealed).stream())
         .findFirst();

@@ -1,0 +1,48 @@
+package io.swarmdns.admin.certificate;
+
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.proto.ManagedCertificate;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.SettingsChange;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/// Reads and writes the setting that holds the certificate and the state of its order.
+public final class CertificateSetting {
+  private static final SettingKey KEY =
+      Settings.key(SettingKey.Kind.TLS_CERTIFICATE, Settings.SINGLETON);
+  private static final Duration ORDER_EXPECTED = Duration.ofMinutes(30);
+
+  private CertificateSetting() {}
+
+  public static Optional<ManagedCertificate> in(Settings settings) {
+    return settings.get(KEY.getKind(), KEY.getName()).map(Setting::getTlsCertificate);
+  }
+
+  /// Returns an empty change that conflicts with any other change of the setting.
+  static SettingsChange.Builder unchangedSince(Settings now) {
+    var change = SettingsChange.newBuilder();
+    in(now).ifPresentOrElse(known -> change.addExpected(of(known)), () -> change.addAbsent(KEY));
+    return change;
+  }
+
+  static Setting of(ManagedCertificate value) {
+    return Setting.newBuilder().setKey(KEY).setTlsCertificate(value).build();
+  }
+
+  /// Omits the CA's message, because it can quote names that not every reader may see.
+  public static Optional<String> warning(Settings settings, Instant now) {
+    return in(settings)
+        .filter(it ->
+            it.getFailures() > 0
+                || now.toEpochMilli() - it.getDueMillis() > ORDER_EXPECTED.toMillis())
+        .map(it ->
+            (it.hasIssued()
+                    ? "the TLS certificate is valid until %s, and its replacement could not be obtained"
+                        .formatted(Instant.ofEpochMilli(it.getIssued().getExpiresMillis()))
+                    : "the requested TLS certificate could not be obtained")
+                + "; for the cause, run swarmctl certificate show");
+  }
+}

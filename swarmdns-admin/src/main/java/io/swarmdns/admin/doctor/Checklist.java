@@ -1,0 +1,64 @@
+package io.swarmdns.admin.doctor;
+
+import io.swarmdns.proto.DoctorCheck.State;
+import io.swarmdns.proto.DoctorReport;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/// Collects the findings of the doctor's checks. Not thread-safe.
+final class Checklist {
+  private static final int FINDINGS_MAX = 20;
+
+  private final Map<Item, List<Entry>> entries = new EnumMap<>(Item.class);
+
+  enum Item {
+    STATUS("The cluster has no warnings"),
+    ROOT_KEY("The root key is stored offline"),
+    BACKUP("Backups are stored outside the cluster"),
+    DRILL("A restore has been tested"),
+    CERTIFICATE("Encrypted services have a trusted certificate"),
+    ZONES("The zones pass their checks"),
+    NAME_SERVERS("NS records lead to several nodes"),
+    SECONDARIES("Secondary servers know all nodes");
+
+    private final String title;
+
+    Item(String title) {
+      this.title = title;
+    }
+  }
+
+  private record Entry(State state, String text, String command) {}
+
+  void add(Item item, State state, String text, String command) {
+    entries.computeIfAbsent(item, _ -> new ArrayList<>()).add(new Entry(state, text, command));
+  }
+
+  DoctorReport toMessage() {
+    var report = DoctorReport.newBuilder();
+    for (var item : Item.values()) {
+      var found =
+          entries.getOrDefault(item, List.of()).stream()
+              .sorted(Comparator.comparing(Entry::state).reversed())
+              .toList();
+      var check =
+          report
+              .addChecksBuilder()
+              .setCode(item.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+              .setTitle(item.title)
+              .setState(found.isEmpty() ? State.PASSED : found.getFirst().state());
+      found.stream()
+          .limit(FINDINGS_MAX)
+          .forEach(
+              each -> check.addFindingsBuilder().setText(each.text()).setCommand(each.command()));
+      if (found.size() > FINDINGS_MAX) {
+        check.addFindingsBuilder().setText("and " + (found.size() - FINDINGS_MAX) + " more");
+      }
+    }
+    return report.build();
+  }
+}

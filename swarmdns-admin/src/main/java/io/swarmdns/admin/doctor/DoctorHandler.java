@@ -1,0 +1,275 @@
+package io.swarmdns.admin.doctor;
+
+import io.grpc.BindableService;
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.admin.check.ClusterRecords;
+import io.swarmdns.admin.doctor.Checklist.Item;
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.AdminChannel;
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
+import io.swarmdns.proto.AdminPolicy.Level;
+import io.swarmdns.proto.BackupsReply;
+import io.swarmdns.proto.BackupsRequest;
+import io.swarmdns.proto.CheckZoneRequest;
+import io.swarmdns.proto.DoctorCheck.State;
+import io.swarmdns.proto.DoctorReport;
+import io.swarmdns.proto.DoctorRequest;
+import io.swarmdns.proto.EnrolledNode;
+import io.swarmdns.proto.ExamineNodeRequest;
+import io.swarmdns.proto.ListSecondariesRequest;
+import io.swarmdns.proto.ListZonesReply;
+import io.swarmdns.proto.ListZonesRequest;
+import io.swarmdns.proto.NodeExamination;
+import io.swarmdns.proto.Role;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.StatusRequest;
+import io.swarmdns.proto.ZoneFinding;
+import io.swarmdns.proto.ZoneInfo;
+import io.swarmdns.zone.name.ZoneId;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// Handles `swarmctl doctor` by calling other operations with the caller's identity. Blocks.
+public record DoctorHandler(AdminContext context, BindableService service) {
+  private static final int ZONES_MAX = 1_000;
+  private static final Duration ZONES_TIME_MAX = Duration.ofSeconds(10);
+  private static final Duration DRILL_AGE_MAX = Duration.ofDays(90);
+  private static final Set<String> FAILING_WARNINGS =
+      Set.of("no-leader", "group-without-leader", "node-unreachable", "disk-full");
+
+  public DoctorReport report(Actor actor, DoctorRequest request) throws IOException {
+    actor.require(request.getExternal() ? Level.EDITOR : Level.READER).requireAllZones();
+    var list = new Checklist();
+    try (var channel = AdminChannel.ofCurrentCaller(service, context.workers())) {
+      var admin = channel.stub();
+      var status = admin.getStatus(StatusRequest.getDefaultInstance());
+      var zones = admin.listZones(ListZonesRequest.newBuilder().setPageSize(ZONES_MAX).build());
+      status.getWarningDetailsList().stream()
+          .filter(warning -> !warning.getCode().equals("no-backups"))
+          .forEach(warning ->
+              list.add(
+                  warning.getCode().equals("tls-certificate") ? Item.CERTIFICATE : Item.STATUS,
+                  FAILING_WARNINGS.contains(warning.getCode()) ? State.FAILED : State.WARNING,
+                  warning.getText(),
+                  ""));
+      checkBackups(admin.getBackups(BackupsRequest.getDefaultInstance()), list);
+      checkNodes(admin, zones.getZonesList(), list);
+      checkZones(
+          admin,
+          request,
+          zones,
+          new NameServerCheck(new ClusterRecords(context, admin), status),
+          list);
+    }
+    return list.toMessage();
+  }
+
+  private void checkBackups(BackupsReply backups, Checklist list) {
+    if (backups.getRecipientsCount() == 0) {
+      list.add(Item.BACKUP, State.FAILED, "no backups are created", "swarmctl backup setup NAME");
+    }
+    // A copy is listed under the name of its node, or under the location of its external vault.
+    if (backups.getGroupsList().stream()
+        .anyMatch(group ->
+            group.getSaved().getNodesList().stream().allMatch(place -> !place.contains("/")))) {
+      list.add(
+          Item.BACKUP,
+          State.FAILED,
+          "no external vault has the newest backup; configure one on each node, and run swarmctl backup now",
+          "swarmdnsd set-config backup.vaults=/mnt/backups/dns");
+    }
+    var drill = backups.getDrill();
+    var command = "swarmctl backup drill --key FILE";
+    if (!backups.hasDrill() || !drill.getFailure().isEmpty() || drill.getDifferingCount() > 0) {
+      list.add(
+          Item.DRILL,
+          State.FAILED,
+          backups.hasDrill() ? "the last drill failed" : "no drill has been run",
+          command);
+    } else if (context.clock().millis() - drill.getTimeMillis() > DRILL_AGE_MAX.toMillis()) {
+      list.add(
+          Item.DRILL,
+          State.WARNING,
+          "the last drill is more than " + DRILL_AGE_MAX.toDays() + " days old",
+          command);
+    }
+  }
+
+  private void checkNodes(AdminBlockingStub admin, List<ZoneInfo> zones, Checklist list) {
+    var nodes =
+        examineAll(
+            admin, ExamineNodeRequest.getDefaultInstance(), list, Item.ROOT_KEY, Item.CERTIFICATE);
+    for (var node : nodes) {
+      node.getRootKeyFilesList()
+          .forEach(file ->
+              list.add(
+                  Item.ROOT_KEY,
+                  State.FAILED,
+                  "the root key is still on "
+                      + node.getNode()
+                      + "; whoever reads it controls the cluster",
+                  file.endsWith("/root.key") ? "swarmdnsd init" : "mv " + file + " /media/stick/"));
+      if (node.getSelfSignedServicesCount() > 0) {
+        list.add(
+            Item.CERTIFICATE,
+            State.FAILED,
+            "%s has a self-signed certificate for: %s"
+                .formatted(node.getNode(), String.join(", ", node.getSelfSignedServicesList())),
+            isPrimary(node.getNode())
+                ? "swarmctl certificate request NAME --accept-terms"
+                : "swarmdnsd set-config tls.certificate=FILE tls.private-key=FILE");
+      }
+    }
+    var samples = sampleZones(admin, zones);
+    if (!samples.isEmpty()) {
+      for (var node :
+          examineAll(
+              admin,
+              ExamineNodeRequest.newBuilder().addAllOrigins(samples).build(),
+              list,
+              Item.SECONDARIES)) {
+        node.getRefusingSecondariesMap()
+            .forEach((server, zone) ->
+                list.add(
+                    Item.SECONDARIES,
+                    State.FAILED,
+                    "%s refuses NOTIFY for %s from %s; list all nodes as its primary servers"
+                        .formatted(server, zone, node.getNode()),
+                    "swarmctl zone show " + zone + " --peer bind"));
+      }
+    }
+  }
+
+  private boolean isPrimary(String node) {
+    return context
+            .clusterSettings()
+            .nodes()
+            .getOrDefault(node, EnrolledNode.getDefaultInstance())
+            .getRole()
+        == Role.PRIMARY;
+  }
+
+  /// Returns one zone of each secondary server.
+  private static List<String> sampleZones(AdminBlockingStub admin, List<ZoneInfo> zones) {
+    return admin
+        .listSecondaries(ListSecondariesRequest.getDefaultInstance())
+        .getSecondariesList()
+        .stream()
+        .map(server -> server.getSetting().getZonesList())
+        .flatMap(scopes ->
+            zones.stream()
+                .filter(zone ->
+                    scopes.contains(zone.getOrigin())
+                        || (isPublic(zone)
+                            && (scopes.isEmpty()
+                                || scopes.stream()
+                                    .anyMatch(scope ->
+                                        scope.equals(".")
+                                            || zone.getOrigin().endsWith("." + scope)))))
+                .limit(1))
+        .map(ZoneInfo::getOrigin)
+        .distinct()
+        .limit(NodeExaminer.ZONES_MAX)
+        .toList();
+  }
+
+  private static boolean isPublic(ZoneInfo zone) {
+    return !zone.getPrivate() && ZoneId.parse(zone.getOrigin()).isInDefaultView();
+  }
+
+  /// @param items the checks that are incomplete if a node does not reply
+  private List<NodeExamination> examineAll(
+      AdminBlockingStub admin, ExamineNodeRequest request, Checklist list, Item... items) {
+    var nodes =
+        new ArrayList<>(context.remoteGroups().callPeers(peer -> peer.examineNode(request)));
+    nodes.add(admin.examineNode(request));
+    nodes.sort(Comparator.comparing(NodeExamination::getNode));
+    var missing = new TreeSet<>(context.clusterSettings().nodes().keySet());
+    nodes.forEach(node -> missing.remove(node.getNode()));
+    missing.forEach(node ->
+        Stream.of(items)
+            .forEach(item ->
+                list.add(
+                    item,
+                    State.UNKNOWN,
+                    node + " did not reply in time, or runs an earlier version",
+                    "swarmctl status")));
+    return nodes;
+  }
+
+  private void checkZones(
+      AdminBlockingStub admin,
+      DoctorRequest request,
+      ListZonesReply zones,
+      NameServerCheck nameServers,
+      Checklist list) {
+    var deadline = context.clock().instant().plus(ZONES_TIME_MAX);
+    int checked = 0;
+    while (checked < zones.getZonesCount() && context.clock().instant().isBefore(deadline)) {
+      var zone = zones.getZones(checked++);
+      var name = zone.getOrigin();
+      var command = "swarmctl zone check " + name + (request.getExternal() ? " --external" : "");
+      try {
+        admin
+            .checkZone(
+                CheckZoneRequest.newBuilder()
+                    .setOrigin(name)
+                    .setExternal(request.getExternal() && isPublic(zone))
+                    .setWithoutUsage(true)
+                    .build())
+            .getFindingsList()
+            .forEach(each ->
+                list.add(
+                    Item.ZONES,
+                    state(each),
+                    (each.getOwner() + " " + each.getType()).strip() + ": " + each.getMessage(),
+                    command));
+        if (isPublic(zone) && !zone.getAwaited() && !isCatalog(name)) {
+          nameServers
+              .problem(ZoneId.parse(name))
+              .ifPresent(text ->
+                  list.add(
+                      Item.NAME_SERVERS,
+                      State.WARNING,
+                      text + "; add another node to the zone and at the registrar",
+                      "swarmctl record add " + name + " @ NS NAME"));
+        }
+      } catch (StatusRuntimeException e) {
+        list.add(
+            Item.ZONES,
+            State.UNKNOWN,
+            name + " was not checked: " + e.getStatus().getDescription(),
+            command);
+      }
+    }
+    if (checked < zones.getZonesCount() || zones.getMore()) {
+      for (var item : List.of(Item.ZONES, Item.NAME_SERVERS)) {
+        list.add(
+            item,
+            State.UNKNOWN,
+            "only the first " + checked + " zones were checked",
+            "swarmctl zone check");
+      }
+    }
+  }
+
+  private boolean isCatalog(String zone) {
+    return Stream.of(SettingKey.Kind.OFFERED_CATALOG, SettingKey.Kind.FOLLOWED_CATALOG)
+        .anyMatch(kind -> context.clusterSettings().get(kind, zone).isPresent());
+  }
+
+  private static State state(ZoneFinding finding) {
+    return switch (finding.getSeverity()) {
+      case ERROR -> State.FAILED;
+      case WARNING -> State.WARNING;
+      case UNKNOWN, SEVERITY_UNSPECIFIED, UNRECOGNIZED -> State.UNKNOWN;
+    };
+  }
+}
