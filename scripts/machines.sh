@@ -1,5 +1,5 @@
 # Functions that boot Debian containers for installation tests. Each machine has a separate root directory,
-# runs systemd, and is attached to an isolated network. scripts/soaks/install sources this file as root.
+# runs systemd, and is attached to an isolated network. The soaks source this file as root.
 # shellcheck shell=bash
 
 readonly MACHINES=$PWD/target/machines
@@ -20,11 +20,11 @@ require_machine_tools() {
 
 # Creates a minimal Debian base system unless it exists. Downloads from DEBIAN_MIRROR if that is set.
 make_base() {
-  if [ ! -e "$MACHINES/base/etc/debian_version" ]; then
+  if [ ! -e "$MACHINES/base/usr/bin/dig" ]; then
     echo "creating a minimal Debian 12 system ..."
     rm -rf "$MACHINES/base"
     mkdir -p "$MACHINES"
-    debootstrap --variant=minbase --include=systemd,systemd-sysv,dbus,iproute2 \
+    debootstrap --variant=minbase --include=systemd,systemd-sysv,dbus,iproute2,bind9-dnsutils \
       bookworm "$MACHINES/base.new" ${DEBIAN_MIRROR:+"$DEBIAN_MIRROR"} > "$MACHINES/debootstrap.log"
     mv "$MACHINES/base.new" "$MACHINES/base"
   fi
