@@ -67,11 +67,13 @@ class ManualCommandsTest {
         .parseArgs(words);
   }
 
+  /// Omits the command references, which are generated from the commands themselves.
   private static List<Path> pages() throws IOException {
-    try (var docs = Files.list(Path.of("../docs"))) {
+    try (var docs = Files.walk(Path.of("../docs"))) {
       return Stream.concat(
               Stream.of(Path.of("../README.md")),
               docs.filter(file -> file.toString().endsWith(".md")))
+          .filter(file -> !file.endsWith("swarmctl.md") && !file.endsWith("swarmdnsd.md"))
           .toList();
     }
   }

@@ -2,8 +2,8 @@ package io.swarmdns.cluster.status;
 
 import java.util.List;
 
-/// The node's own metrics. The JVM metrics come from Micrometer. docs/monitoring.md lists all
-/// metrics.
+/// The node's own metrics. The JVM metrics come from Micrometer. docs/reference/metrics.md lists
+/// all metrics.
 ///
 /// The number of series is bounded: every label has a limited set of values. The zone label of
 /// [#ZONE_SERIAL] is limited by [ZoneSummary#SERIALS_MAX].

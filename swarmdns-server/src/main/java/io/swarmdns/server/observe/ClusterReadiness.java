@@ -14,7 +14,7 @@ public record ClusterReadiness(ClusterSummary summary, List<String> warnings) {
     warnings = List.copyOf(warnings);
   }
 
-  /// Appends the JSON object that is described in docs/monitoring.md.
+  /// Appends the JSON object that is described in docs/reference/monitoring.md.
   void append(StringBuilder json, NodeState phase) {
     json.append("{\"phase\":\"").append(phase).append("\",\"leader\":");
     JsonText.quote(json, summary.leader());

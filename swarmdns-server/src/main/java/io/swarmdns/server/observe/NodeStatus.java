@@ -48,7 +48,7 @@ public record NodeStatus(
     return canAnswer && (expired == 0 || expired < zonesServed);
   }
 
-  /// Returns the JSON object that is described in docs/monitoring.md.
+  /// Returns the JSON object that is described in docs/reference/monitoring.md.
   String json() {
     var json = new StringBuilder(128);
     json.append("{\"state\":\"").append(state).append("\",\"zones_served\":").append(zonesServed);

@@ -4,7 +4,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The intended differences from PowerDNS that random requests can show. `docs/api.md` lists them.
+/// The intended differences from PowerDNS that random requests can show. `docs/reference/api.md`
+/// lists them.
 enum KnownApiDifference {
   /// Records that BIND, Knot DNS or NSD would reject in a zone transfer.
   REJECTED_BY_SECONDARIES("", "20[14]", "422.*(DNAME|wildcard|secondary servers that run)"),

@@ -83,7 +83,7 @@ import org.junit.jupiter.api.Test;
 /// Probes the permissions of every kind of caller, and compares the results with the tables in the
 /// manual.
 class PermissionsIT {
-  private static final Path MANUAL = Path.of("../docs/cluster.md");
+  private static final Path MANUAL = Path.of("../docs/reference/permissions.md");
   private static final String OWN_ZONE = "own.example.";
   private static final String OTHER_ZONE = "other.example.";
   private static final String YES = "yes";

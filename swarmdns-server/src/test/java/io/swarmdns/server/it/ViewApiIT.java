@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /// Tests views and private zones in the HTTP API. The responses for views and networks are those of
-/// PowerDNS 5.1 with the LMDB backend, except where docs/api.md lists a difference.
+/// PowerDNS 5.1 with the LMDB backend, except where docs/reference/api.md lists a difference.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // initialized by start()
 final class ViewApiIT {

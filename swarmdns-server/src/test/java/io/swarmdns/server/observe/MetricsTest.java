@@ -73,7 +73,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MetricsTest {
   private static final Path ALERTS = Path.of("..", "config", "alerts.yaml");
   private static final Path DASHBOARD = Path.of("..", "config", "grafana.json");
-  private static final Path DOCUMENT = Path.of("..", "docs", "monitoring.md");
+  private static final Path DOCUMENT = Path.of("..", "docs", "reference", "metrics.md");
 
   @TempDir static Path directory;
 
