@@ -20,6 +20,7 @@
     <module>proto</module>
     <module>swarmdns-system</module>
     <module>swarmdns-zone</module>
+    <module>swarmdns-convert</module>
     <module>swarmdns-testkit</module>
     <module>swarmdns-gossip</module>
     <module>swarmdns-authority</module>
@@ -45,6 +46,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <dnsjava.version>3.6.4</dnsjava.version>
     <errorprone.version>2.52.0</errorprone.version>
+    <fastcsv.version>4.4.0</fastcsv.version>
     <grpc.version>1.85.1</grpc.version>
     <!-- The version that gRPC depends on. -->
     <gson.version>2.14.0</gson.version>
@@ -139,6 +141,11 @@
         <version>${gson.version}</version>
       </dependency>
       <dependency>
+        <groupId>de.siegmar</groupId>
+        <artifactId>fastcsv</artifactId>
+        <version>${fastcsv.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-java</artifactId>
         <version>${protobuf.version}</version>
@@ -183,6 +190,11 @@
       <dependency>
         <groupId>io.swarmdns</groupId>
         <artifactId>swarmdns-zone</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.swarmdns</groupId>
+        <artifactId>swarmdns-convert</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

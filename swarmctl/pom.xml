@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>io.swarmdns</groupId>
+      <artifactId>swarmdns-convert</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swarmdns</groupId>
       <artifactId>quantumbackup</artifactId>
     </dependency>
     <dependency>

@@ -39,25 +39,35 @@ class ArchitectureTest {
   /// `io.swarmdns`.
   private static final Map<String, List<String>> LAYERS =
       Map.of(
-          "system", List.of(),
-          "zone", List.of("system"),
-          "backup", List.of("proto", "system"),
-          "gossip", List.of("proto", "system"),
-          "authority", List.of("gossip", "zone", "proto", "system"),
-          "transport", List.of("gossip", "zone", "system"),
+          "system",
+          List.of(),
+          "zone",
+          List.of("system"),
+          "convert",
+          List.of("zone", "proto", "system"),
+          "backup",
+          List.of("proto", "system"),
+          "gossip",
+          List.of("proto", "system"),
+          "authority",
+          List.of("gossip", "zone", "proto", "system"),
+          "transport",
+          List.of("gossip", "zone", "system"),
           "cluster",
-              List.of("transport", "authority", "backup", "gossip", "zone", "proto", "system"),
+          List.of("transport", "authority", "backup", "gossip", "zone", "proto", "system"),
           "admin",
-              List.of(
-                  "cluster",
-                  "transport",
-                  "authority",
-                  "backup",
-                  "gossip",
-                  "zone",
-                  "proto",
-                  "system"),
-          "ctl", List.of("backup", "zone", "proto", "system"));
+          List.of(
+              "cluster",
+              "convert",
+              "transport",
+              "authority",
+              "backup",
+              "gossip",
+              "zone",
+              "proto",
+              "system"),
+          "ctl",
+          List.of("convert", "backup", "zone", "proto", "system"));
 
   @Test
   void packagesHaveNoCycles() {

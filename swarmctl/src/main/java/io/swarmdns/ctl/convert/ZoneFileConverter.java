@@ -1,30 +1,27 @@
 package io.swarmdns.ctl.convert;
 
-import io.swarmdns.ctl.edit.SourceLines;
+import io.swarmdns.convert.Conversion;
+import io.swarmdns.convert.ImportSource;
+import io.swarmdns.convert.SourceLines;
+import io.swarmdns.convert.ZoneConverter;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.Operations;
+import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SteeringDefinitions;
-import io.swarmdns.proto.TextProblem;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.text.ExportComments;
-import io.swarmdns.zone.text.MergedRRsets;
-import io.swarmdns.zone.text.Problem;
-import io.swarmdns.zone.text.Problems;
-import io.swarmdns.zone.text.ZoneExportReader;
-import io.swarmdns.zone.text.ZoneTextWriter;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -37,7 +34,16 @@ public final class ZoneFileConverter implements AutoCloseable {
   /// @param name the file's name in messages
   /// @param zone the zone's ID
   /// @param directories the directories from which the file may include other files
-  public record ZoneFile(Path path, String name, String zone, List<Path> directories) {}
+  public record ZoneFile(Path path, String name, String zone, List<Path> directories) {
+    /// Prints the warnings of this file's conversion, and returns the rejection if there are
+    /// errors.
+    public Optional<Refused> report(CommandSession session, Conversion<?> conversion) {
+      if (!conversion.warnings().isEmpty()) {
+        session.warn(conversion.warnings(), name);
+      }
+      return conversion.refusal(zone);
+    }
+  }
 
   private static final Pattern VIEW_IN_NAME = Pattern.compile("[^.]\\.\\.([^.]+)\\.");
 
@@ -85,115 +91,34 @@ public final class ZoneFileConverter implements AutoCloseable {
     var path = rereadable(file.path());
     var original = ZoneFileUpload.of(path, file.name());
     try {
-      var source = new ImportSource(path, file.name());
-      return source.isPlain() && !changesViews
+      var converter = converter(file, path);
+      return converter.isPlain()
           ? new Conversion<>(original, List.of(), List.of())
-          : convert(file, source);
-    } catch (IOException | UncheckedIOException e) {
+          : convert(file, converter);
+    } catch (IOException e) {
       throw CommandFailure.failed(
           "cannot read zone file " + file.name() + ": " + ExceptionText.of(e));
     }
   }
 
-  private Conversion<ZoneFileUpload> convert(ZoneFile file, ImportSource source)
+  private Conversion<ZoneFileUpload> convert(ZoneFile file, ZoneConverter converter)
       throws IOException {
-    var problems = new Problems();
-    var lines = new SourceLines(file.name());
-    var provider = new ProviderRecords(source, origin(file), problems);
     var converted = temporaryFile();
+    Conversion<SourceLines> lines;
     try (var out = Files.newBufferedWriter(converted)) {
-      var writer = new ZoneTextWriter(out);
-      var nameServers = new ArrayList<ImportedRecord>();
-      Consumer<ImportedRecord> records =
-          record -> {
-            if (provider.isProviderNameServer(record)) {
-              nameServers.add(record);
-            }
-            write(provider.asServed(record), writer, lines, problems);
-          };
-      read(file, source, records, problems);
-      for (var name : problems.namesWithAllowedErrors()) {
-        writer.allowErrors(name);
-      }
-      for (var name : problems.publicOnlyNames()) {
-        writer.publicOnly(name);
-      }
-      if (problems.isPrivate()) {
-        writer.privateZone();
-      }
-      problems.comments().check(id(file), file.name(), problems);
-      problems.comments().write(writer);
-      writer.flush();
-      warnOfNameServers(
-          nameServers,
-          "these NS records probably name the provider's servers: ",
-          "replace them, and the server in the SOA record, before you change the delegation",
-          problems);
+      lines = converter.writeZoneFile(out);
     }
-    if (Files.size(converted) == 0 && !problems.refuse()) {
-      problems.error(file.name(), 0, "the file contains no records of " + file.zone(), "");
-    }
-    var conversion = result(ZoneFileUpload.of(converted, file.name(), lines), file, problems);
-    lines.omit(conversion.warnings());
-    return conversion;
-  }
-
-  private static void write(
-      ImportedRecord record, ZoneTextWriter writer, SourceLines lines, Problems problems) {
-    if (record.ttlSeconds() == ZoneExportReader.NO_TTL) {
-      problems.error(
-          record.file(),
-          record.line(),
-          "the record has no TTL, and no default TTL is set",
-          "add a $TTL directive at the top of the file");
-      return;
-    }
-    try {
-      writer.record(
-          record.owner(), record.type(), record.ttlSeconds(), record.rdata().toByteArray());
-      lines.add(record.file(), record.line());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    collect(converter);
+    return lines.with(ZoneFileUpload.of(converted, file.name(), lines.content()));
   }
 
   /// Returns the operations that replace the RRsets in the file and leave all others unchanged.
   public Conversion<Operations> merge(ZoneFile file) throws IOException {
     checkName(file);
-    var problems = new Problems();
-    var source = new ImportSource(rereadable(file.path()), file.name());
-    var provider = new ProviderRecords(source, origin(file), problems);
-    var rrsets = new MergedRRsets(origin(file), problems);
-    var nameServers = new ArrayList<ImportedRecord>();
-    Consumer<ImportedRecord> records =
-        record -> {
-          if (provider.isProviderNameServer(record)) {
-            nameServers.add(record);
-          } else {
-            var served = provider.asServed(record);
-            rrsets.add(
-                served.file(),
-                served.line(),
-                served.owner(),
-                served.type(),
-                served.ttlSeconds(),
-                served.data());
-          }
-        };
-    read(file, source, records, problems);
-    warnOfNameServers(
-        nameServers, "the NS records for the provider's servers are skipped: ", "", problems);
-    ExportComments.checkMerge(id(file), file.name(), problems);
-    var operations = Operations.newBuilder();
-    for (var rrset : rrsets.rrsets()) {
-      var set = operations.addOperationsBuilder().getSetBuilder();
-      set.setOwner(rrset.owner()).setType(rrset.type()).addAllRecords(rrset.records());
-      rrset.ttlSeconds().ifPresent(set::setTtlSeconds);
-    }
-    if (operations.getOperationsCount() == 0 && !problems.refuse()) {
-      problems.error(file.name(), 0, "the file contains no records to merge", "");
-    }
-    return result(operations.build(), file, problems);
+    var converter = converter(file, rereadable(file.path()));
+    var operations = converter.merge();
+    collect(converter);
+    return operations;
   }
 
   /// Returns the pools and policies that the converted files need.
@@ -206,25 +131,20 @@ public final class ZoneFileConverter implements AutoCloseable {
     return includedFiles.contains(file.toAbsolutePath().normalize());
   }
 
-  private void read(
-      ZoneFile file, ImportSource source, Consumer<ImportedRecord> records, Problems problems)
-      throws IOException {
+  private ZoneConverter converter(ZoneFile file, Path path) throws IOException {
     var directories =
         Stream.concat(file.directories().stream(), includeDirectories.stream()).toList();
-    for (var included : source.read(id(file), directories, records, steering, problems)) {
-      includedFiles.add(included.path().toAbsolutePath().normalize());
-    }
+    var converter = new ZoneConverter(new ImportSource(path, file.name()), id(file), directories);
     if (changesViews) {
-      problems.comments().moveTo(id(file).view());
+      converter.allowViewChange();
     }
+    return converter;
   }
 
-  private static void warnOfNameServers(
-      List<ImportedRecord> records, String message, String advice, Problems problems) {
-    if (!records.isEmpty()) {
-      var names = String.join(", ", records.stream().map(ImportedRecord::data).toList());
-      var first = records.getFirst();
-      problems.warning(first.file(), first.line(), message + names, advice);
+  private void collect(ZoneConverter converter) {
+    steering.mergeFrom(converter.steering());
+    for (var included : converter.includedFiles()) {
+      includedFiles.add(included.path().toAbsolutePath().normalize());
     }
   }
 
@@ -238,33 +158,6 @@ public final class ZoneFileConverter implements AutoCloseable {
     } catch (IllegalArgumentException e) {
       throw CommandFailure.refused(file.name() + ": invalid zone name " + e.getMessage());
     }
-  }
-
-  private static <T> Conversion<T> result(T content, ZoneFile file, Problems problems) {
-    return new Conversion<>(
-        content,
-        texts(file, problems, Problem.Severity.ERROR, problems.errors()),
-        texts(file, problems, Problem.Severity.WARNING, problems.warnings()));
-  }
-
-  private static List<TextProblem> texts(
-      ZoneFile file, Problems problems, Problem.Severity severity, int total) {
-    var texts = new ArrayList<TextProblem>();
-    for (var problem : problems.list()) {
-      if (problem.severity() == severity) {
-        var advice =
-            problems.isFailedInclude(problem)
-                ? "name the directory of included files with --include-dir"
-                : problem.advice();
-        var text = TextProblem.newBuilder().setMessage(problem.message()).setAdvice(advice);
-        texts.add(SourceLines.locate(text.build(), file.name(), problem.file(), problem.line()));
-      }
-    }
-    if (total > texts.size()) {
-      var more = "%,d more problems are not shown".formatted(total - texts.size());
-      texts.add(TextProblem.newBuilder().setMessage(more).build());
-    }
-    return texts;
   }
 
   /// Copies a pipe to a temporary file, because the content is read several times.

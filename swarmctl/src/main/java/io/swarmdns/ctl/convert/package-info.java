@@ -1,5 +1,5 @@
-/// Prepares files for `zone import` and `apply`: resolves `$INCLUDE`, and converts the exports of
-/// DNS providers into standard zone files. Start reading at [ZoneFileConverter].
+/// Prepares files for `zone import` and `apply`: applies [io.swarmdns.convert] to local files.
+/// Start reading at [ZoneFileConverter].
 @NullMarked
 package io.swarmdns.ctl.convert;
 

@@ -3,6 +3,7 @@ package io.swarmdns.ctl.edit;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
+import io.swarmdns.convert.SourceLines;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingV2Stub;
 import io.swarmdns.proto.BatchResult;

@@ -3,6 +3,7 @@ package io.swarmdns.ctl.steer;
 import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.grpc.StatusException;
+import io.swarmdns.convert.ImportedPools;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
@@ -62,10 +63,8 @@ public record SteeringFiles(ApplySteeringRequest request, List<Change> changes) 
     }
     if (imported.getPoolsCount() > 0) {
       var existing = pools(session);
-      // An export has no health checks, so those that the operator has recreated must stay.
       for (var pool : imported.getPoolsList()) {
-        var old = existing.getOrDefault(id(pool), pool);
-        request.addPools(old.hasCheck() ? pool.toBuilder().setCheck(old.getCheck()).build() : pool);
+        request.addPools(ImportedPools.updated(existing.getOrDefault(id(pool), pool), pool));
       }
       request.addAllPolicies(imported.getPoliciesList());
     }

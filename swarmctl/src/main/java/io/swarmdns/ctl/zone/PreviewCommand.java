@@ -2,11 +2,11 @@ package io.swarmdns.ctl.zone;
 
 import io.grpc.Status;
 import io.grpc.StatusException;
+import io.swarmdns.convert.Conversion;
 import io.swarmdns.ctl.bulk.BatchRunner;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ViewOption;
-import io.swarmdns.ctl.convert.Conversion;
 import io.swarmdns.ctl.convert.ZoneFileConverter;
 import io.swarmdns.ctl.convert.ZoneFileConverter.ZoneFile;
 import io.swarmdns.ctl.convert.ZoneFileOptions;
@@ -213,7 +213,7 @@ abstract class PreviewCommand extends SwarmCommand {
                       && zones.contains(ZoneOrigins.origin(file.zone())))
               .addAllPlannedSteering(steering.plannedRecords(file.zone()));
       settings.ifPresent(plan -> plan.prepare(header));
-      var refused = text.report(session, file.zone(), file.name());
+      var refused = file.report(session, text);
       if (refused.isEmpty()) {
         calls.add(new ZoneImportCall(header.build(), text.content()));
       } else {

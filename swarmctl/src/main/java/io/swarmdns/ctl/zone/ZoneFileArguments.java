@@ -2,9 +2,9 @@ package io.swarmdns.ctl.zone;
 
 import static java.util.stream.Collectors.toSet;
 
+import io.swarmdns.convert.ImportSource;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.ViewOption;
-import io.swarmdns.ctl.convert.ImportSource;
 import io.swarmdns.ctl.convert.ZoneFileConverter;
 import io.swarmdns.ctl.convert.ZoneFileConverter.ZoneFile;
 import io.swarmdns.ctl.outcome.CommandFailure;

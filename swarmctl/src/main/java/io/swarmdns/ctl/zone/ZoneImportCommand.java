@@ -1,11 +1,11 @@
 package io.swarmdns.ctl.zone;
 
+import io.swarmdns.convert.Conversion;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.NodeVersions;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ViewOption;
-import io.swarmdns.ctl.convert.Conversion;
 import io.swarmdns.ctl.convert.ZoneFileConverter;
 import io.swarmdns.ctl.convert.ZoneFileConverter.ZoneFile;
 import io.swarmdns.ctl.convert.ZoneFileOptions;
@@ -41,8 +41,8 @@ import picocli.CommandLine.Parameters;
       "Only the records that differ are changed. To review the changes before they are"
           + " committed, use --dry-run or swarmctl apply.",
       "",
-      "FILE may also be Route 53 JSON, tinydns data, or an export of Azure DNS, Cloudflare,"
-          + " GoDaddy or Windows DNS.",
+      "FILE may also be a CSV or TSV table with a header, a hosts file, Route 53 JSON, tinydns"
+          + " data, or an export of Azure DNS, Cloudflare, GoDaddy or Windows DNS.",
       "",
       "Examples:",
       "  swarmctl zone import example.org.zone",
@@ -177,7 +177,7 @@ final class ZoneImportCommand extends SwarmCommand {
       EditCall call)
       throws InterruptedException {
     var runner = new EditRunner(session, edit, file.name());
-    var refused = conversion.report(session, file.zone(), file.name());
+    var refused = file.report(session, conversion);
     if (!steering.changes().isEmpty() && !edit.dryRun()) {
       refused =
           merge

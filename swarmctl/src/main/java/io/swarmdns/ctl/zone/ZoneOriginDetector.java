@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.convert.ImportSource;
+import io.swarmdns.convert.ImportSource;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -19,6 +19,9 @@ final class ZoneOriginDetector {
 
   /// Returns the zone name, or empty if the file has no SOA record or does not specify its origin.
   static Optional<String> of(ImportSource file) throws IOException {
+    if (!file.isZoneFile()) {
+      return Optional.empty();
+    }
     String origin = "";
     String owner = "";
     // Latin-1 decodes any byte without error, and the names are ASCII.

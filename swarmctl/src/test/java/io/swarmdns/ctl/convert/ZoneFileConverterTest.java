@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.convert.Conversion;
 import io.swarmdns.ctl.convert.ZoneFileConverter.ZoneFile;
 import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.proto.TextProblem;

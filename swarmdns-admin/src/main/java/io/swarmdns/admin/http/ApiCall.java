@@ -29,7 +29,7 @@ public final class ApiCall implements AutoCloseable {
 
   /// The size limit of a request body that is read into memory; PowerDNS accepts 2 MB. This is also
   /// the total memory that concurrent large bodies may use.
-  static final int BODY_BYTES_MAX = 4 << 20;
+  public static final int BODY_BYTES_MAX = 4 << 20;
 
   private static final int SMALL_BODY_BYTES = 16 << 10;
   private static final Duration BODY_TIMEOUT = Duration.ofSeconds(30);
@@ -223,11 +223,18 @@ public final class ApiCall implements AutoCloseable {
     }
   }
 
-  private void reserveBodyBytes(int bytes) throws InterruptedException {
+  /// Waits for memory to process the body, and holds it until [#releaseBodyBytes] or the end of the
+  /// request.
+  public void reserveBodyBytes(int bytes) throws InterruptedException {
     if (!server.bodyBytes.tryAcquire(bytes, BODY_TIMEOUT.toSeconds() / 2, TimeUnit.SECONDS)) {
       throw new ApiException(503, "this node is busy with other large requests; retry later");
     }
     reservedBytes = bytes;
+  }
+
+  public void releaseBodyBytes() {
+    server.bodyBytes.release(reservedBytes);
+    reservedBytes = 0;
   }
 
   /// Responds with the route's success status and the value as JSON.
@@ -247,6 +254,6 @@ public final class ApiCall implements AutoCloseable {
 
   @Override
   public void close() {
-    server.bodyBytes.release(reservedBytes);
+    releaseBodyBytes();
   }
 }

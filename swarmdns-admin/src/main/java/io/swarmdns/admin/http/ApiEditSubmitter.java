@@ -2,6 +2,8 @@ package io.swarmdns.admin.http;
 
 import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusException;
 import io.grpc.stub.ClientCalls;
@@ -80,22 +82,29 @@ public record ApiEditSubmitter(ApiCall call) {
         .build();
   }
 
-  public Result importZone(ImportHeader.Builder header, ChunkSource text)
+  public Result importZone(
+      ImportHeader.Builder header, ChunkSource text, ClientInterceptor... interceptors)
       throws IOException, InterruptedException {
-    return outcome(upload(AdminGrpc.getImportMethod(), header, text));
+    return outcome(upload(AdminGrpc.getImportMethod(), header, text, interceptors));
   }
 
-  public Iterator<PlanPiece> planImport(ImportHeader.Builder header, ChunkSource text)
+  public Iterator<PlanPiece> planImport(
+      ImportHeader.Builder header, ChunkSource text, ClientInterceptor... interceptors)
       throws IOException, InterruptedException {
-    return upload(AdminGrpc.getPlanImportMethod(), header, text);
+    return upload(AdminGrpc.getPlanImportMethod(), header, text, interceptors);
   }
 
   private <R> Iterator<R> upload(
-      MethodDescriptor<ImportRequest, R> method, ImportHeader.Builder header, ChunkSource text)
+      MethodDescriptor<ImportRequest, R> method,
+      ImportHeader.Builder header,
+      ChunkSource text,
+      ClientInterceptor... interceptors)
       throws IOException, InterruptedException {
     var upload =
         ClientCalls.blockingBidiStreamingCall(
-            call.admin().getChannel(), method, CallOptions.DEFAULT);
+            ClientInterceptors.intercept(call.admin().getChannel(), interceptors),
+            method,
+            CallOptions.DEFAULT);
     var part =
         ImportRequest.newBuilder()
             .setHeader(header.setRequestId(newId()).setWait(Wait.LIVE).setWaitMillis(LIVE_MILLIS));

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /// A temporary file that receives an uploaded zone file. Only the daemon's user can read the file,
 /// and closing deletes it. Must be used by one thread at a time.
-final class ImportFile implements AutoCloseable {
+public final class ImportFile implements AutoCloseable {
   /// The maximum size of an uploaded zone file.
   static final long BYTES_MAX = 2L << 30;
 
@@ -37,7 +37,11 @@ final class ImportFile implements AutoCloseable {
   ///
   /// @param reserveBytes the disk space that uploads must leave free, so that they never block
   ///   changes
-  record Spool(Path directory, LongSupplier reserveBytes) {}
+  public record Spool(Path directory, LongSupplier reserveBytes) {
+    public static Spool in(Path dataDirectory, LongSupplier reserveBytes) {
+      return new Spool(dataDirectory.resolve("imports"), reserveBytes);
+    }
+  }
 
   private ImportFile(Path file, long reserveBytes) {
     this.file = file;
@@ -47,7 +51,7 @@ final class ImportFile implements AutoCloseable {
   /// Creates an empty file in the spool directory.
   ///
   /// @throws DiskFullException if the disk is nearly full
-  static ImportFile create(Spool spool) throws IOException {
+  public static ImportFile create(Spool spool) throws IOException {
     var directory = spool.directory();
     long reserveBytes = spool.reserveBytes().getAsLong();
     // Check the space first, because on a full disk, creating the directory fails with a less
@@ -78,7 +82,7 @@ final class ImportFile implements AutoCloseable {
   }
 
   /// Indicates that the disk has too little free space for the uploaded zone file.
-  static final class DiskFullException extends IOException {
+  public static final class DiskFullException extends IOException {
     private static final long serialVersionUID = 1L;
 
     DiskFullException(String message) {
@@ -101,7 +105,7 @@ final class ImportFile implements AutoCloseable {
   }
 
   /// @throws DiskFullException if the disk is nearly full
-  void append(ByteString piece) throws IOException {
+  public void append(ByteString piece) throws IOException {
     // Open the file only for this write, so that a thousand concurrent or waiting uploads do not
     // hold a file descriptor each.
     try (var out = Files.newOutputStream(file, StandardOpenOption.APPEND)) {
@@ -115,7 +119,7 @@ final class ImportFile implements AutoCloseable {
   }
 
   /// Returns the number of bytes received so far. May be called from any thread.
-  long bytes() {
+  public long bytes() {
     return bytes.get();
   }
 
@@ -124,7 +128,11 @@ final class ImportFile implements AutoCloseable {
     return new TextSource("text", bytes(), this::open);
   }
 
-  InputStream open() throws IOException {
+  public Path path() {
+    return file;
+  }
+
+  public InputStream open() throws IOException {
     return Files.newInputStream(file);
   }
 

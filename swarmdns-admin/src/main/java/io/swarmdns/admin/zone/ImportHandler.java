@@ -42,8 +42,6 @@ public final class ImportHandler {
   private static final int SMALL_CONCURRENT_MAX = 32;
   private static final int LARGE_CONCURRENT_MAX = 4;
 
-  private static final String SPOOL_DIRECTORY = "imports";
-
   private final AdminContext context;
   private final CallExecutor calls;
   private final GroupHandlerRegistry groupHandlers;
@@ -58,9 +56,8 @@ public final class ImportHandler {
     this.context = context;
     this.groupHandlers = groupHandlers;
     this.calls = calls;
-    var directory = context.dataDirectory().resolve(SPOOL_DIRECTORY);
-    spool = new ImportFile.Spool(directory, context.nodeInfo().diskReserveBytes());
-    ImportFile.deleteLeftovers(directory);
+    spool = ImportFile.Spool.in(context.dataDirectory(), context.nodeInfo().diskReserveBytes());
+    ImportFile.deleteLeftovers(spool.directory());
   }
 
   /// Starts an import, and returns the observer for the upload; empty if the call has been

@@ -56,7 +56,7 @@ final class LoadSink implements RecordSink {
       int line) {
     boolean isNewOwner = !sameOwner(name, nameLength);
     if (nameLength >= oddLengthMin && isNewOwner && missingDots.isIn(name, 0, nameLength)) {
-      warnOfDot(missingDots.intendedName(name, 0), line);
+      missingDots.warn(name, 0, file, line, problems);
       if (rrType == RrType.SOA) {
         // Some DNS providers export the SOA owner without its trailing dot. An SOA record is valid
         // only at the apex, so move the record to the apex.
@@ -88,7 +88,7 @@ final class LoadSink implements RecordSink {
   private void checkNames(int rrType, byte[] rdata, int from, int end, int line) {
     int odd = missingDots.in(RecordTable.form(rrType), rdata, from, end);
     if (odd >= 0) {
-      warnOfDot(missingDots.intendedName(rdata, odd), line);
+      missingDots.warn(rdata, odd, file, line, problems);
     }
   }
 
@@ -105,14 +105,6 @@ final class LoadSink implements RecordSink {
     }
   }
 
-  private void warnOfDot(DomainName meant, int line) {
-    problems.warning(
-        file,
-        line,
-        meant + " is written without its trailing dot, so the zone name is appended a second time",
-        "write the name as " + meant);
-  }
-
   private boolean sameOwner(byte[] name, int length) {
     return Arrays.equals(name, 0, length, owner, 0, ownerLength);
   }
@@ -120,18 +112,13 @@ final class LoadSink implements RecordSink {
   /// Warns that the records of an RRset have different TTLs, which RFC 2181 §5.2 forbids. BIND uses
   /// the first TTL, whereas the zone builder uses the smallest.
   private void differentTtl(byte[] name, int nameLength, int ttl, int line) {
-    problems.warning(
+    problems.warnOfDifferentTtl(
         file,
         line,
-        DomainName.ofWire(name, 0, nameLength)
-            + ": TTL "
-            + ttl
-            + " differs from TTL "
-            + ttlSeconds
-            + " of the previous "
-            + RecordTypes.name(type)
-            + " record; the smallest TTL is used for the whole RRset",
-        "give all records with the same name and type the same TTL");
+        DomainName.ofWire(name, 0, nameLength).toString(),
+        RecordTypes.name(type),
+        ttl,
+        ttlSeconds);
   }
 
   /// Reports the problems that the zone builder has recorded since the last call.

@@ -1,12 +1,16 @@
 package io.swarmdns.zone.check;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.text.Problems;
 import io.swarmdns.zone.text.RdataForm;
+import io.swarmdns.zone.text.RecordTable;
 import java.util.Arrays;
 
 /// Detects names that end in the zone name twice, such as `www.example.org.example.org.`. Such a
 /// name usually results from a missing trailing dot in the zone file.
-final class MissingDots {
+@Internal
+public final class MissingDots {
   /// The zone name in wire format, without the root label.
   private final byte[] zone;
 
@@ -14,10 +18,31 @@ final class MissingDots {
   /// zones, where the repetition can be legitimate: `com.com.` exists.
   private final boolean isCheckable;
 
-  MissingDots(DomainName origin) {
+  public MissingDots(DomainName origin) {
     byte[] wire = origin.wire();
     zone = Arrays.copyOf(wire, wire.length - 1);
     isCheckable = zone.length > 0 && zone.length > 1 + zone[0];
+  }
+
+  /// Warns about the owner and the names in the data of a record, as the load of a whole zone does.
+  public void check(
+      DomainName owner, int type, byte[] rdata, String file, int line, Problems problems) {
+    if (isIn(owner.wire(), 0, owner.wireLength())) {
+      warn(owner.wire(), 0, file, line, problems);
+    }
+    int at = in(RecordTable.form(type), rdata, 0, rdata.length);
+    if (at >= 0) {
+      warn(rdata, at, file, line, problems);
+    }
+  }
+
+  void warn(byte[] name, int from, String file, int line, Problems problems) {
+    var meant = intendedName(name, from);
+    problems.warning(
+        file,
+        line,
+        meant + " is written without its trailing dot, so the zone name is appended a second time",
+        "write the name as " + meant);
   }
 
   /// Returns the length in bytes of the shortest name that ends in the zone name twice.

@@ -25,6 +25,10 @@ public record RdataInput(NameInput names, String owner, String type) {
   private static final Set<String> TEXT_TYPES =
       Set.of("TXT", "SPF", "AVC", "WALLET", "RESINFO", "CLA");
 
+  /// The other record types that have quoted fields.
+  private static final Set<String> TYPES_WITH_STRINGS =
+      Set.of("CAA", "URI", "HINFO", "NAPTR", "SVCB", "HTTPS");
+
   /// The record types with a single field. For these types, each argument is one record.
   private static final Set<String> SINGLE_FIELD_TYPES =
       Set.of(
@@ -78,6 +82,9 @@ public record RdataInput(NameInput names, String owner, String type) {
   /// @param arguments the command-line arguments after the record type, or the text of one record
   /// @throws InvalidInputException if the arguments are not valid record data
   public List<String> data(List<String> arguments) {
+    if (TYPES_WITH_STRINGS.contains(type)) {
+      arguments.forEach(this::warnOfUnusualCharacter);
+    }
     if (type.equals("PTR") && ReverseNames.address(owner).isPresent()) {
       names
           .resolver()
@@ -180,6 +187,11 @@ public record RdataInput(NameInput names, String owner, String type) {
           "the text contains a line break; write it on one line, and"
               + " remove any characters that were added to wrap it");
     }
+    warnOfUnusualCharacter(data);
+    return CharacterStrings.of(data);
+  }
+
+  private void warnOfUnusualCharacter(String data) {
     data.codePoints()
         .filter(c ->
             AsciiNames.isInvisible(c) || "\u201c\u201d\u201e\u201f\u00ab\u00bb".indexOf(c) >= 0)
@@ -191,7 +203,6 @@ public record RdataInput(NameInput names, String owner, String type) {
                     "the text contains the unusual character "
                         + AsciiNames.named(c)
                         + ", which is kept as typed"));
-    return CharacterStrings.of(data);
   }
 
   private static String strings(String data) {

@@ -196,6 +196,13 @@ public final class ExportComments {
           "the file declares comments or disabled records, which cannot be merged",
           "import the whole file");
     }
+    if (!problems.publicOnlyNames().isEmpty()) {
+      problems.error(
+          file,
+          0,
+          "the file has $PUBLIC-ONLY restrictions, which cannot be merged",
+          "import the whole file");
+    }
     if (problems.isPrivate()) {
       problems.error(
           file,

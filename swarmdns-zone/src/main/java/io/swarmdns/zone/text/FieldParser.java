@@ -1,6 +1,7 @@
 package io.swarmdns.zone.text;
 
 import io.swarmdns.zone.name.RrType;
+import org.jspecify.annotations.Nullable;
 
 /// Parses the text fields of a record's RDATA in order.
 ///
@@ -14,6 +15,22 @@ final class FieldParser {
   private byte[] origin = new byte[1];
   private ZoneTokenizer tokens = NONE;
   private int at;
+  private @Nullable OriginRule originRule;
+  private boolean splitsLongStrings;
+
+  /// Selects the origin that completes the name in a token.
+  interface OriginRule {
+    byte[] originOf(ZoneTokenizer tokens, int token);
+  }
+
+  void completeNamesWith(OriginRule rule) {
+    originRule = rule;
+  }
+
+  /// Makes [#putStrings] split strings that are longer than 255 bytes, instead of rejecting them.
+  void splitLongStrings() {
+    splitsLongStrings = true;
+  }
 
   /// Starts parsing the RDATA of a new record.
   ///
@@ -113,7 +130,8 @@ final class FieldParser {
     if (out.overflows()) {
       throw tooLong();
     }
-    int length = NameParser.parse(tokens, token, origin, out.bytes(), out.length());
+    byte[] suffix = originRule == null ? origin : originRule.originOf(tokens, token);
+    int length = NameParser.parse(tokens, token, suffix, out.bytes(), out.length());
     out.length(out.length() + length);
   }
 
@@ -148,7 +166,11 @@ final class FieldParser {
   /// Parses all remaining fields as character strings. At least one is required.
   void putStrings(String what, RdataBuffer out) throws SyntaxException {
     do {
-      putString(what, out);
+      if (splitsLongStrings && more() && tokens.length(at) > 255) {
+        putLongStrings(what, out);
+      } else {
+        putString(what, out);
+      }
     } while (more() && !out.overflows());
     if (out.overflows()) {
       throw tooLong();

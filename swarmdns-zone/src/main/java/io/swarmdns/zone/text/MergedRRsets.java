@@ -3,10 +3,12 @@ package io.swarmdns.zone.text;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 
 /// Groups the records of a file that is merged into a zone. Each resulting RRset replaces the
 /// zone's RRset of the same name and type.
@@ -17,6 +19,7 @@ public final class MergedRRsets {
   private final DomainName origin;
   private final Problems problems;
   private final Map<String, RRset> rrsets = new LinkedHashMap<>();
+  private final Set<String> seen = new HashSet<>();
   private long count;
 
   /// An RRset in presentation format.
@@ -54,14 +57,21 @@ public final class MergedRRsets {
     var rrset =
         rrsets.computeIfAbsent(
             key, _ -> new RRset(owner, type, OptionalInt.empty(), new ArrayList<>()));
-    rrset.records.add(data);
+    if (seen.add(key + " " + data)) {
+      rrset.records.add(data);
+    } else {
+      problems.warning(
+          file,
+          line,
+          "%s: duplicate record %s %s is served only once".formatted(owner, type, data),
+          "");
+    }
     if (ttlSeconds == ZoneExportReader.NO_TTL) {
       return;
     }
     int earlier = rrset.ttlSeconds.orElse(ttlSeconds);
     if (earlier != ttlSeconds) {
-      // RFC 2181 §5.2
-      problems.warning(file, line, key + " has different TTLs; the lowest is used", "");
+      problems.warnOfDifferentTtl(file, line, owner, type, ttlSeconds, earlier);
     }
     var lowest = OptionalInt.of(Math.min(earlier, ttlSeconds));
     rrsets.put(key, new RRset(owner, type, lowest, rrset.records));

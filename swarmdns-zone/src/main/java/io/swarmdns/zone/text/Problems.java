@@ -55,6 +55,24 @@ public final class Problems {
     }
   }
 
+  /// Warns that the records of an RRset have different TTLs (RFC 2181 §5.2).
+  @Internal
+  public void warnOfDifferentTtl(
+      String file, int line, String owner, String type, int ttlSeconds, int earlierSeconds) {
+    warning(
+        file,
+        line,
+        owner
+            + ": TTL "
+            + ttlSeconds
+            + " differs from TTL "
+            + earlierSeconds
+            + " of the previous "
+            + type
+            + " record; the smallest TTL is used for the whole RRset",
+        "give all records with the same name and type the same TTL");
+  }
+
   /// Returns whether the zone must be rejected because it has at least one error.
   public boolean refuse() {
     return errors > 0;

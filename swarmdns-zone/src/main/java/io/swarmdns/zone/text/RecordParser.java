@@ -33,6 +33,7 @@ final class RecordParser {
   private boolean warnedOfLastTtl;
   private boolean warnedOfAging;
   private boolean isTtlOptional;
+  private boolean isSoaMinimumDefault;
 
   // The fields that precede the RDATA in the current entry.
   private long ttl;
@@ -61,6 +62,15 @@ final class RecordParser {
   /// Gives a record for which no TTL is known the TTL [ZoneExportReader#NO_TTL].
   void makeTtlOptional() {
     isTtlOptional = true;
+  }
+
+  /// See [ExportDialect#WINDOWS].
+  void takeDefaultTtlFromSoa() {
+    isSoaMinimumDefault = true;
+  }
+
+  FieldParser fields() {
+    return fields;
   }
 
   /// Returns the owner of the previous record, so that it can be restored with [#owner(byte[])].
@@ -101,6 +111,7 @@ final class RecordParser {
   }
 
   private void warnOfRdata(ZoneTokenizer tokens) {
+    UnquotedTxtCheck.checkQuotes(tokens, at, type, warnings);
     var doubt = rdata.warning(type);
     if (!doubt.isEmpty()) {
       warnings.warn(tokens.firstLine(), doubt, "");
@@ -211,6 +222,9 @@ final class RecordParser {
   private int ttl(ZoneTokenizer tokens, RdataBuffer data) throws SyntaxException {
     if (ttl != UNSET) {
       lastTtl = ttl;
+      if (isSoaMinimumDefault && type == RrType.SOA && defaultTtl == UNSET) {
+        defaultTtl = limited(soaMinimum(data), tokens.firstLine());
+      }
     } else if (defaultTtl != UNSET) {
       lastTtl = defaultTtl;
     } else if (lastTtl != UNSET) {

@@ -40,7 +40,7 @@ public enum TextFormat {
   CSV(
       "(?i)[^\\s;,]*,[^\\s,]*,|(?=.*\\btype\\b)(?=.*\\b(ttl|value|data|content)\\b)[a-z_ \"/(),;\\t]+\\R",
       "a CSV table",
-      "write each row as a line NAME TTL TYPE VALUE, and import the result with:"
+      "name the columns Name, Type, TTL and Value in the first row, and import the table with:"
           + " swarmctl zone import ZONE FILE --merge"),
   /// A zone file, or a format that is not recognized.
   ZONE_FILE("", "a zone file", "");

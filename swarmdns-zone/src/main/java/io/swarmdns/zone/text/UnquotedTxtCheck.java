@@ -1,11 +1,14 @@
 package io.swarmdns.zone.text;
 
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.text.RecordParser.Warnings;
+import java.nio.charset.StandardCharsets;
 
 /// Warns about unquoted TXT data that will not be served as its author intended, for example
 /// because a semicolon starts a comment. This mistake mainly breaks mail policies and keys (SPF,
 /// DMARC, DKIM).
 final class UnquotedTxtCheck {
+  private static final String QUOTES = "\u2018\u2019\u201a\u201c\u201d\u201e\u201f\u00ab\u00bb";
   private static final String ADVICE = "enclose the whole text in quotes: \"v=... ...\"";
 
   private UnquotedTxtCheck() {}
@@ -14,17 +17,14 @@ final class UnquotedTxtCheck {
   ///
   /// @param first the token index of the first RDATA field
   static void check(ZoneTokenizer tokens, int first, Warnings warnings) {
-    if (tokens.quoted(first) || first >= tokens.count()) {
+    if (checkQuotes(tokens, first, RrType.TXT, warnings)
+        || tokens.quoted(first)
+        || first >= tokens.count()) {
       return;
     }
     byte[] text = tokens.bytes();
     int start = tokens.start(first);
-    if (isTypographicQuote(text, start, tokens.end(first))) {
-      warnings.warn(
-          tokens.line(first),
-          "the TXT data is enclosed in typographic quotes, which become part of the text",
-          "use plain double quotes: \"");
-    } else if (tokens.length(first) > 2 && (text[start] | 32) == 'v' && text[start + 1] == '=') {
+    if (tokens.length(first) > 2 && (text[start] | 32) == 'v' && text[start + 1] == '=') {
       int last = tokens.count() - 1;
       int end = tokens.end(last);
       if (!tokens.quoted(last) && end < tokens.next() && text[end] == ';') {
@@ -45,12 +45,31 @@ final class UnquotedTxtCheck {
     }
   }
 
-  /// Returns whether the text starts with a typographic quote (U+201C to U+201F in UTF-8), as
-  /// inserted by word processors.
-  private static boolean isTypographicQuote(byte[] text, int at, int end) {
-    return end - at > 2
-        && text[at] == (byte) 0xe2
-        && text[at + 1] == (byte) 0x80
-        && (text[at + 2] & 0xfc) == 0x9c;
+  /// Warns if a field of any record type starts with a typographic quote, as word processors insert
+  /// it. Within plain quotes, free text may start with any character.
+  ///
+  /// @return whether there was a warning
+  static boolean checkQuotes(ZoneTokenizer tokens, int first, int type, Warnings warnings) {
+    for (int i = first; i < tokens.count(); i++) {
+      if (startsWithTypographicQuote(tokens, i) && !(type == RrType.TXT && tokens.quoted(i))) {
+        warnings.warn(
+            tokens.line(i),
+            "the "
+                + RecordTypes.name(type)
+                + " data is enclosed in typographic quotes, which become part of the text",
+            "use plain double quotes: \"");
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean startsWithTypographicQuote(ZoneTokenizer tokens, int token) {
+    int start = tokens.start(token);
+    if (tokens.length(token) == 0 || tokens.bytes()[start] >= 0) {
+      return false;
+    }
+    var text = new String(tokens.bytes(), start, tokens.length(token), StandardCharsets.UTF_8);
+    return QUOTES.indexOf(text.charAt(0)) >= 0;
   }
 }

@@ -1,5 +1,6 @@
 package io.swarmdns.zone.text;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,10 +29,23 @@ public final class ZoneExportReader {
       RecordSink sink,
       Problems problems)
       throws IOException {
+    return read(text, ExportDialect.STANDARD, directories, origin, sink, problems);
+  }
+
+  /// Reads a file with the meaning that its exporter gave it.
+  @Internal
+  public static List<SourceFile> read(
+      TextSource text,
+      ExportDialect dialect,
+      List<Path> directories,
+      DomainName origin,
+      RecordSink sink,
+      Problems problems)
+      throws IOException {
     Optional<SourceDirectory> directory =
         directories.stream().findFirst().map(first -> new SourceDirectory(first, directories));
     var load = new ZoneLoad(directory, new RdataParser(), origin, sink, problems, _ -> {});
-    load.acceptExportConventions(origin);
+    load.acceptExportConventions(origin, dialect);
     try (var stream = new BoundedStream(text.opener().open(), text.bytesMax())) {
       load.read(text.name(), stream, text.bytesMax());
     }

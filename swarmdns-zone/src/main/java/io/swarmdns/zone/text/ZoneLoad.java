@@ -54,9 +54,10 @@ final class ZoneLoad {
   }
 
   /// Enables the additional syntax of [ZoneExportReader].
-  void acceptExportConventions(DomainName zone) {
+  void acceptExportConventions(DomainName zone, ExportDialect dialect) {
     conventions = new ExportConventions(zone, records, this::warn);
     records.makeTtlOptional();
+    conventions.enable(dialect);
   }
 
   /// Returns a fingerprint of each file that has been opened so far.

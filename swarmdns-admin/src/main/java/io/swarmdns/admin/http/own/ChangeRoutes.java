@@ -14,28 +14,18 @@ import io.swarmdns.proto.DiffRequest;
 import io.swarmdns.proto.HistoryEntry;
 import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.HistoryRequest;
-import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.ReadZoneRequest;
-import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.zone.name.ZoneId;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 
 /// Routes for the zone changes that `swarmctl` also offers: changesets, undo and import. Each
 /// change can be previewed with `dry_run`.
 public final class ChangeRoutes {
-
-  private static final long TEXT_BYTES_MAX = 512L << 20;
-
-  /// A file to merge is held in memory.
-  private static final long MERGE_BYTES_MAX = 2 << 20;
 
   private ChangeRoutes() {}
 
@@ -57,7 +47,7 @@ public final class ChangeRoutes {
             ZONES,
             "Creates or replaces a zone from the zone file in the request body;"
                 + " with 'merge', replaces only the RRsets in the file",
-            ChangeRoutes::importZone),
+            call -> new ImportAction(call, overrides(call)).run()),
         Route.of(
             "GET zones/{zone}/diff?from_serial&to_serial",
             ZONES,
@@ -123,69 +113,6 @@ public final class ChangeRoutes {
     return names.isEmpty() ? List.of() : List.of(names.split(",", -1));
   }
 
-  private static void importZone(ApiCall call) throws IOException, InterruptedException {
-    call.requireKnownParameters();
-    if (call.flag("merge", false)) {
-      merge(call);
-      return;
-    }
-    ApiCall.requireWithin(call.exchange().contentLength(), TEXT_BYTES_MAX);
-    var header =
-        ImportHeader.newBuilder()
-            .setOrigin(call.zone().toString())
-            .setFileName("text")
-            .addAllOverride(overrides(call))
-            .setComment(call.parameter("comment"))
-            .setPrivate(call.flag("private", false))
-            .setMustBeNew(call.flag("must_be_new", false));
-    if (!call.parameter("expected_serial").isEmpty()) {
-      header.setExpectedSerial((int) call.number("expected_serial", 0));
-    }
-    var bytes = new AtomicLong();
-    ApiEditSubmitter.ChunkSource text =
-        () -> {
-          byte[] piece = call.exchange().read();
-          ApiCall.requireWithin(bytes.addAndGet(piece.length), TEXT_BYTES_MAX);
-          return piece;
-        };
-    var edits = call.edits();
-    call.reply(
-        call.flag("dry_run", false)
-            ? plans(edits.planImport(header, text))
-            : edits.importZone(header, text));
-  }
-
-  private static void merge(ApiCall call) throws IOException {
-    if (call.flag("must_be_new", false) || call.flag("private", false)) {
-      throw ApiException.invalid(
-          "'merge' changes an existing zone, so it cannot be used with 'must_be_new' or 'private'");
-    }
-    var file = new ByteArrayOutputStream();
-    for (byte[] piece = call.exchange().read(); piece.length > 0; piece = call.exchange().read()) {
-      file.write(piece);
-      ApiCall.requireWithin(file.size(), MERGE_BYTES_MAX);
-    }
-    var merge = ZoneFileMerge.read(call, file.toByteArray());
-    var changeset =
-        ApiEditSubmitter.changeset(
-                call.zone(), ZoneEdit.newBuilder().setOperations(merge.operations()))
-            .addAllOverride(overrides(call))
-            .setComment(call.parameter("comment"));
-    if (!call.parameter("expected_serial").isEmpty()) {
-      changeset
-          .addPreconditionsBuilder()
-          .setOrigin(call.zone().toString())
-          .setSerialIs((int) call.number("expected_serial", 0));
-    }
-    if (call.flag("dry_run", false)) {
-      call.reply(plans(call.edits().plan(changeset), merge.warnings()));
-    } else {
-      var result = call.edits().commit(changeset);
-      var warnings = Stream.concat(merge.warnings().stream(), result.warnings().stream()).toList();
-      call.reply(new ApiEditSubmitter.Result(result.committed(), result.live(), warnings));
-    }
-  }
-
   private static void diff(ApiCall call) throws IOException {
     call.requireKnownParameters();
     var request =
@@ -197,12 +124,7 @@ public final class ChangeRoutes {
   }
 
   /// Assembles the streamed pieces into one plan per zone.
-  private static List<Object> plans(Iterator<PlanPiece> pieces) {
-    return plans(pieces, List.of());
-  }
-
-  /// @param warnings further warnings for the summary of each plan
-  private static List<Object> plans(Iterator<PlanPiece> pieces, List<TextProblem> warnings) {
+  static List<Object> plans(Iterator<PlanPiece> pieces) {
     var plans = new ArrayList<Object>();
     var lines = new ArrayList<String>();
     while (pieces.hasNext()) {
@@ -212,8 +134,8 @@ public final class ChangeRoutes {
       }
       if (piece.hasSummary()) {
         lines = new ArrayList<>();
-        var summary = piece.getSummary().toBuilder().addAllWarnings(warnings).build();
-        plans.add(Json.object("lines", lines, "summary", summary));
+
+        plans.add(Json.object("lines", lines, "summary", piece.getSummary()));
       }
       lines.addAll(piece.getLines().lines().toList());
     }

@@ -1,4 +1,4 @@
-package io.swarmdns.ctl.convert;
+package io.swarmdns.convert;
 
 import io.swarmdns.proto.PoolSpec;
 import io.swarmdns.proto.SteeringDefinitions;

@@ -1,4 +1,4 @@
-package io.swarmdns.ctl.convert;
+package io.swarmdns.convert;
 
 import io.swarmdns.zone.name.DomainName;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,5 @@
-package io.swarmdns.ctl.convert;
+package io.swarmdns.convert;
 
-import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
 import java.util.List;
@@ -10,14 +9,12 @@ import java.util.Optional;
 ///
 /// @param content the data to send to the cluster; incomplete if there are errors
 public record Conversion<T>(T content, List<TextProblem> errors, List<TextProblem> warnings) {
-  /// Prints the warnings. If there are errors, returns the rejection in the form that a node would
-  /// send.
-  ///
-  /// @param file the file's name in messages
-  public Optional<Refused> report(CommandSession session, String origin, String file) {
-    if (!warnings.isEmpty()) {
-      session.warn(warnings, file);
-    }
+  public <U> Conversion<U> with(U other) {
+    return new Conversion<>(other, errors, warnings);
+  }
+
+  /// If there are errors, returns the rejection in the form that a node would send.
+  public Optional<Refused> refusal(String origin) {
     var refused = Refused.newBuilder().setKind(Refused.Kind.INVALID).setOrigin(origin);
     return errors.isEmpty()
         ? Optional.empty()

@@ -1,6 +1,6 @@
-package io.swarmdns.ctl.convert;
+package io.swarmdns.convert;
 
-import io.swarmdns.ctl.convert.TinydnsLine.Entry;
+import io.swarmdns.convert.TinydnsLine.Entry;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.text.Problems;
 import io.swarmdns.zone.text.TextSource;
@@ -23,6 +23,7 @@ final class TinydnsReader {
   private final Problems problems;
   private final Set<DomainName> childZones = new HashSet<>();
   private final Set<DomainName> glueNames = new HashSet<>();
+  private final TinydnsWildcards wildcards = new TinydnsWildcards();
   private boolean hasSoa;
   private long skipped;
   private int firstSkippedLine;
@@ -43,8 +44,9 @@ final class TinydnsReader {
   }
 
   void read() throws IOException {
-    forEachLine((line, _) -> line.entries().forEach(this::findDelegation), new Problems());
+    forEachLine(this::survey, new Problems());
     forEachLine(this::select, problems);
+    wildcards.report(text.name(), problems);
     if (skipped > 0) {
       problems.warning(
           text.name(),
@@ -75,6 +77,15 @@ final class TinydnsReader {
     }
   }
 
+  private void survey(TinydnsLine line, int number) {
+    for (var entry : line.entries()) {
+      findDelegation(entry);
+      if (entry.owner().isAtOrBelow(origin)) {
+        wildcards.addIfWildcard(entry.owner(), number);
+      }
+    }
+  }
+
   private void findDelegation(Entry entry) {
     if (entry.owner().isAtOrBelow(origin) && !entry.owner().equals(origin)) {
       if (entry.type().equals("SOA")) {
@@ -95,6 +106,7 @@ final class TinydnsReader {
         continue;
       }
       line.requireUnconditional();
+      wildcards.addOwner(entry.owner());
       boolean isSoa = entry.type().equals("SOA");
       if (!isSoa || !hasSoa) {
         hasSoa |= isSoa;

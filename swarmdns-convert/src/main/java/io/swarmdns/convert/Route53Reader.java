@@ -1,4 +1,4 @@
-package io.swarmdns.ctl.convert;
+package io.swarmdns.convert;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;

@@ -1,24 +1,25 @@
-package io.swarmdns.ctl.convert;
+package io.swarmdns.convert;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.ctl.command.TextFileDecoder;
 import io.swarmdns.proto.SteeringDefinitions;
 import io.swarmdns.system.ByteOrderMark;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.text.ExportDialect;
 import io.swarmdns.zone.text.Problems;
 import io.swarmdns.zone.text.RecordSink;
 import io.swarmdns.zone.text.SourceFile;
 import io.swarmdns.zone.text.TextFormat;
 import io.swarmdns.zone.text.TextSource;
 import io.swarmdns.zone.text.ZoneExportReader;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -38,9 +39,14 @@ public final class ImportSource {
               + "|\\.ns\\.cloudflare\\.com|\\.domaincontrol\\.com|\\.googledomains\\.com"
               + "|\\.digitalocean\\.com|\\.registrar-servers\\.com)");
 
+  private static final Pattern WORD_END = Pattern.compile("[\\s;]+");
+  private static final Pattern WINDOWS_HEADER = Pattern.compile(";\\s+Database file \\S+ for ");
+
   private final Path path;
   private final String name;
   private final boolean isUtf16;
+  private final Optional<TableHeader> tableHeader;
+  private final boolean isHostsFile;
   private final String head;
   private final TextFormat format;
 
@@ -52,7 +58,18 @@ public final class ImportSource {
     isUtf16 = ByteOrderMark.isUtf16(bytes, bytes.length);
     bytes = isUtf16 ? readHead(openUtf16()) : bytes;
     head = new String(bytes, StandardCharsets.ISO_8859_1);
-    format = TextFormat.of(bytes, bytes.length);
+    var text = withoutMark(head);
+    isHostsFile = HostsReader.recognizes(text);
+    tableHeader = isHostsFile ? Optional.empty() : TableHeader.find(text);
+    if (tableHeader.isPresent()) {
+      format = TextFormat.CSV;
+    } else {
+      format = isHostsFile ? TextFormat.ZONE_FILE : TextFormat.of(bytes, bytes.length);
+    }
+  }
+
+  private static String withoutMark(String text) {
+    return text.startsWith(UTF8_BOM) ? text.substring(UTF8_BOM.length()) : text;
   }
 
   private static byte[] readHead(InputStream stream) throws IOException {
@@ -61,8 +78,22 @@ public final class ImportSource {
     }
   }
 
+  String name() {
+    return name;
+  }
+
+  /// Returns the format. A hosts file, like any unknown format, yields [TextFormat#ZONE_FILE].
   public TextFormat format() {
     return format;
+  }
+
+  public boolean isZoneFile() {
+    return format == TextFormat.ZONE_FILE && !isHostsFile;
+  }
+
+  /// Returns whether the format usually holds only some records of a zone.
+  boolean isRecordList() {
+    return isHostsFile || tableHeader.isPresent();
   }
 
   /// Opens the text without its byte order mark. UTF-16 is converted to UTF-8.
@@ -76,36 +107,72 @@ public final class ImportSource {
   }
 
   private InputStream openUtf16() throws IOException {
-    try (var in = Files.newInputStream(path)) {
-      var text = TextFileDecoder.decode(TextFileDecoder.readBounded(in, name));
-      return new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
-    }
+    return new Utf8Stream(
+        new InputStreamReader(Files.newInputStream(path), StandardCharsets.UTF_16));
   }
 
-  boolean isFromCloudflare() {
-    return head.contains("cf_tags=") || head.contains("\n;; Exported:");
+  ExportDialect dialect() {
+    if (head.contains("Exported zone file from Azure")) {
+      return ExportDialect.AZURE;
+    }
+    if (head.contains("cf_tags=")
+        || head.contains(";; Exported:")
+        || providerInSoa().contains("cloudflare")
+        || tableHeader.filter(header -> header.has(TableHeader.Column.PROXY)).isPresent()) {
+      return ExportDialect.CLOUDFLARE;
+    }
+    return head.contains("Database file") && WINDOWS_HEADER.matcher(head).find()
+        ? ExportDialect.WINDOWS
+        : ExportDialect.STANDARD;
   }
 
   boolean isFromProvider() {
-    return format == TextFormat.ROUTE_53
-        || isFromCloudflare()
-        || head.contains("Exported zone file from Azure DNS")
-        || hasProviderSoa();
+    return switch (dialect()) {
+      case AZURE, CLOUDFLARE -> true;
+      case STANDARD, WINDOWS -> format == TextFormat.ROUTE_53 || !providerInSoa().isEmpty();
+    };
   }
 
-  /// `indexOf` is much faster than `Matcher.find`, which matters for thousands of files.
-  private boolean hasProviderSoa() {
+  /// Returns a part of the provider's domain, or an empty string. `indexOf` is much faster than
+  /// `Matcher.find`, which matters for thousands of files.
+  private String providerInSoa() {
     for (int at = head.indexOf("SOA"); at >= 0; at = head.indexOf("SOA", at + 1)) {
-      if (PROVIDER.matcher(head).region(at, head.length()).lookingAt()) {
-        return true;
+      var soa = PROVIDER.matcher(head).region(at, head.length());
+      if (soa.lookingAt()) {
+        return soa.group(1);
       }
     }
-    return false;
+    return "";
   }
 
   /// Returns whether a node can read the file without conversion.
-  boolean isPlain() throws IOException {
-    return format == TextFormat.ZONE_FILE && !isUtf16 && !isFromProvider() && !hasMarker();
+  boolean isPlain(DomainName origin) throws IOException {
+    return isZoneFile()
+        && !isUtf16
+        && dialect() == ExportDialect.STANDARD
+        && providerInSoa().isEmpty()
+        && !startsWithUndottedName(origin)
+        && !hasMarker();
+  }
+
+  /// Returns whether the initial `$ORIGIN` or the first owner is the zone's name without its final
+  /// dot.
+  private boolean startsWithUndottedName(DomainName origin) {
+    for (var lines = withoutMark(head).lines().iterator(); lines.hasNext(); ) {
+      var line = lines.next().strip();
+      if (line.isEmpty() || line.startsWith(";")) {
+        continue;
+      }
+      var words = WORD_END.split(line, 3);
+      boolean isDirective = line.startsWith("$") && words.length > 1;
+      if (origin.toString().equalsIgnoreCase(words[isDirective ? 1 : 0] + ".")) {
+        return true;
+      }
+      if (!isDirective) {
+        break;
+      }
+    }
+    return false;
   }
 
   /// Searches the whole file for the start of `$INCLUDE` and for GoDaddy's `.@`. A false match only
@@ -142,7 +209,11 @@ public final class ImportSource {
       throws IOException {
     var origin = zone.origin();
     var text = new TextSource(name, BYTES_MAX, this::open);
-    if (format == TextFormat.ROUTE_53) {
+    if (tableHeader.isPresent()) {
+      new TableReader(text, tableHeader.get(), zone, records, problems).read();
+    } else if (isHostsFile) {
+      new HostsReader(text, origin, records, problems).read();
+    } else if (format == TextFormat.ROUTE_53) {
       try (var in = open()) {
         var routing = new Route53Routing(name, zone, records, steering, problems);
         new Route53Reader(name, records, routing, problems).read(in);
@@ -152,7 +223,8 @@ public final class ImportSource {
       long serial = Files.getLastModifiedTime(path).toInstant().getEpochSecond();
       new TinydnsReader(text, origin, serial, records, problems).read();
     } else {
-      return ZoneExportReader.read(text, directories, origin, new Sink(records), problems);
+      return ZoneExportReader.read(
+          text, dialect(), directories, origin, new Sink(records), problems);
     }
     return List.of();
   }

@@ -1,4 +1,4 @@
-package io.swarmdns.ctl.convert;
+package io.swarmdns.convert;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.zone.name.DomainName;
@@ -17,19 +17,32 @@ record ImportedRecord(
   /// @throws IllegalArgumentException if a field is invalid; the message gives the reason
   static ImportedRecord parse(
       String file, int line, DomainName owner, String type, String ttl, String data) {
+    if (!ttl.matches("\\d{1,10}") || Long.parseLong(ttl) > Integer.MAX_VALUE) {
+      throw new IllegalArgumentException(
+          owner + " " + type + ": expected TTL, found '" + ttl + "'");
+    }
+    return parse(file, line, owner, type, Integer.parseInt(ttl), data, DomainName.ROOT);
+  }
+
+  /// Parses a record whose data can contain names that are relative to `origin`.
+  static ImportedRecord parse(
+      String file,
+      int line,
+      DomainName owner,
+      String type,
+      int ttlSeconds,
+      String data,
+      DomainName origin) {
     var rrset = owner + " " + type + ": ";
     int code =
         RecordTypes.parse(type)
             .orElseThrow(() -> new IllegalArgumentException(rrset + "unknown record type"));
-    if (!ttl.matches("\\d{1,10}") || Long.parseLong(ttl) > Integer.MAX_VALUE) {
-      throw new IllegalArgumentException(rrset + "expected TTL, found '" + ttl + "'");
-    }
     if (RecordTexts.hasComment(data)) {
       throw new IllegalArgumentException(rrset + "a semicolon in record data must be quoted");
     }
     try {
-      var rdata = ByteString.copyFrom(RecordTexts.parse(code, data, DomainName.ROOT));
-      return new ImportedRecord(file, line, owner, code, Integer.parseInt(ttl), rdata);
+      var rdata = ByteString.copyFrom(RecordTexts.parse(code, data, origin));
+      return new ImportedRecord(file, line, owner, code, ttlSeconds, rdata);
     } catch (TextRefused e) {
       throw new IllegalArgumentException(rrset + e.message(), e);
     }

@@ -1,4 +1,4 @@
-package io.swarmdns.ctl.edit;
+package io.swarmdns.convert;
 
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -13,6 +13,7 @@ import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
+import io.swarmdns.transport.core.Listener;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
@@ -30,13 +31,13 @@ public final class SourceLines implements ClientInterceptor {
   private int count;
   private List<TextProblem> reported = List.of();
 
-  public SourceLines(String mainFile) {
+  SourceLines(String mainFile) {
     this.mainFile = mainFile;
     files.put(0, mainFile);
   }
 
   /// Records the source of the next converted line.
-  public void add(String file, int line) {
+  void add(String file, int line) {
     if (count == lines.length) {
       lines = Arrays.copyOf(lines, 2 * count);
     }
@@ -46,14 +47,18 @@ public final class SourceLines implements ClientInterceptor {
     }
   }
 
+  boolean isEmpty() {
+    return count == 0;
+  }
+
   /// Sets the warnings that the conversion has reported, so that they are not reported again.
-  public void omit(List<TextProblem> warnings) {
+  void omit(List<TextProblem> warnings) {
     reported = List.copyOf(warnings);
   }
 
   /// Sets the location of a problem. The line field always refers to the main file, so a location
   /// in an included file becomes part of the message.
-  public static TextProblem locate(TextProblem problem, String mainFile, String file, int line) {
+  static TextProblem locate(TextProblem problem, String mainFile, String file, int line) {
     var located = problem.toBuilder().setLine(line);
     if (!file.equals(mainFile)) {
       located.clearLine().setMessage(file + ":" + line + ": " + problem.getMessage());
@@ -99,7 +104,7 @@ public final class SourceLines implements ClientInterceptor {
     return result.build();
   }
 
-  BatchResult translate(BatchResult batch) {
+  public BatchResult translate(BatchResult batch) {
     var result = batch.toBuilder().clearPlan().clearProgress();
     batch.getPlanList().forEach(piece -> result.addPlan(translate(piece)));
     batch.getProgressList().forEach(progress -> result.addProgress(translate(progress)));

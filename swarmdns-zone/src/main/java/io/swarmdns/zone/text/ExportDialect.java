@@ -1,0 +1,15 @@
+package io.swarmdns.zone.text;
+
+import io.swarmdns.system.Internal;
+
+/// The program that wrote a zone file, as far as it changes the file's meaning.
+@Internal
+public enum ExportDialect {
+  STANDARD,
+  /// Names in record data are absolute, with or without the final dot.
+  AZURE,
+  /// Text of any length is exported as one string, but served in strings of 255 bytes.
+  CLOUDFLARE,
+  /// The MINIMUM field of the SOA record is the default TTL, even if that record has its own TTL.
+  WINDOWS
+}
