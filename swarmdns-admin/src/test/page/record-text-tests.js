@@ -16,6 +16,15 @@ test("the name, type and TTL of a pasted record are found in the layouts that pr
     ["@\tTXT\t3600\tv=spf1 a -all", "@|TXT|3600|v=spf1 a -all"],
     ["CNAME\tk._domainkey\tk.example.net\tAuto", "k._domainkey|CNAME||k.example.net"],
     ["Type: MX\nHost: @\nPriority: 10\nValue: mail.example.net\nTTL: 5 minutes", "@|MX|5 m|10 mail.example.net"],
+    ["TXT\t_dmarc\tv=DMARC1; p=reject\tDNS only\tAuto", "_dmarc|TXT||v=DMARC1; p=reject"],
+    ["A\nwww\n192.0.2.1\nProxied\n5 min\nEdit", "www|A|5 m|192.0.2.1"],
+    ["TXT   @   v=spf1 -all   3600", "@|TXT|3600|v=spf1 -all"],
+    ["@\tMX\t3600\t10 mail.example.net", "@|MX|3600|10 mail.example.net"],
+    ["HTTPS\t@\t1 .\talpn=h2\t300", "@|HTTPS|300|1 .\talpn=h2"],
+    ['k IN TXT ( "a"\n\t"b" ) ; key', 'k|TXT||( "a"\n\t"b" ) ; key'],
+    ['k IN TXT "a  b"\t"c"', 'k|TXT||"a  b"\t"c"'],
+    ["Type: TXT\nPriority: 0\nValue: a=b", "|TXT||a=b"],
+    ["Type: SRV\nPriority: 1\nWeight: 2\nPort: 3\nTarget: sip", "|SRV||1 2 3 sip"],
     ["v=spf1 a mx -all", "|TXT||v=spf1 a mx -all"],
     ['( "v=DKIM1; "\n "p=MIIB" )', '|TXT||( "v=DKIM1; "\n "p=MIIB" )'],
     ["10 mail.example.net", "|||10 mail.example.net"],
@@ -24,6 +33,19 @@ test("the name, type and TTL of a pasted record are found in the layouts that pr
     assert.equal([name, type, ttl, data].join("|"), expected);
   }
   assert.throws(() => readPasted("@ MX 1 a.example.net\n@ MX 5 b.example.net"), /one record at a time/);
+});
+
+test("a row with a column of unknown meaning is refused", () => {
+  for (const text of [
+    "TXT\t@\tv=spf1 -all\tadded by Kim\t300",
+    "TXT\t@\ttoken\tmail (old)",
+    "TXT\t@\tv=spf1 -all\t0\t300",
+    "MX\t@\tmail.example.net\t10\t300",
+    "TXT _dmarc v=DMARC1; p=reject DNS only Auto",
+    "v=spf1 -all\tDNS only",
+    "Type\tName\tContent\nTXT\t@\ta=b",
+  ])
+    assert.throws(() => readPasted(text), /unclear which field/, text);
 });
 
 test("record data is split into fields and joined again without loss", () => {

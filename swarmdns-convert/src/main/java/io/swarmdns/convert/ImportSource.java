@@ -30,6 +30,7 @@ public final class ImportSource {
 
   private static final int SCAN_BYTES = 64 << 10;
   private static final long BYTES_MAX = 2L << 30;
+  private static final String UTF8_NO_BREAK_SPACE = "\u00c2\u00a0";
   private static final String UTF8_BOM = "\u00ef\u00bb\u00bf";
 
   /// An SOA record that names the server of a well-known provider.
@@ -87,8 +88,10 @@ public final class ImportSource {
     return format;
   }
 
+  /// Returns whether the file goes to the reader of zone files, which also rejects unsupported
+  /// formats.
   public boolean isZoneFile() {
-    return format == TextFormat.ZONE_FILE && !isHostsFile;
+    return !isRecordList() && format != TextFormat.ROUTE_53 && format != TextFormat.TINYDNS;
   }
 
   /// Returns whether the format usually holds only some records of a zone.
@@ -112,16 +115,18 @@ public final class ImportSource {
   }
 
   ExportDialect dialect() {
-    if (head.contains("Exported zone file from Azure")) {
+    // Text that was copied from a web page can have no-break spaces.
+    var text = head.replace(UTF8_NO_BREAK_SPACE, " ");
+    if (text.contains("Exported zone file from Azure")) {
       return ExportDialect.AZURE;
     }
-    if (head.contains("cf_tags=")
-        || head.contains(";; Exported:")
+    if (text.contains("cf_tags=")
+        || text.contains(";; Exported:")
         || providerInSoa().contains("cloudflare")
         || tableHeader.filter(header -> header.has(TableHeader.Column.PROXY)).isPresent()) {
       return ExportDialect.CLOUDFLARE;
     }
-    return head.contains("Database file") && WINDOWS_HEADER.matcher(head).find()
+    return text.contains("Database file") && WINDOWS_HEADER.matcher(text).find()
         ? ExportDialect.WINDOWS
         : ExportDialect.STANDARD;
   }
@@ -147,7 +152,8 @@ public final class ImportSource {
 
   /// Returns whether a node can read the file without conversion.
   boolean isPlain(DomainName origin) throws IOException {
-    return isZoneFile()
+    return format == TextFormat.ZONE_FILE
+        && !isHostsFile
         && !isUtf16
         && dialect() == ExportDialect.STANDARD
         && providerInSoa().isEmpty()

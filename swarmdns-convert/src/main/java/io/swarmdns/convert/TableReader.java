@@ -40,7 +40,7 @@ final class TableReader implements NameInput.AmbiguityResolver {
   private static final Map<String, Integer> NUMBER_COUNTS =
       Map.of("MX", 1, "HTTPS", 1, "SVCB", 1, "URI", 2, "SRV", 3);
 
-  private static final Pattern OWNER = Pattern.compile("@|[\\w*\\\\][\\w*./\\\\-]*");
+  private static final Pattern OWNER = Pattern.compile("[@*]|(\\*\\.)?[\\w\\\\][\\w./\\\\-]*");
   private static final Pattern FORMULA =
       Pattern.compile("#[A-Z/0]+[?!]|#N/A|=.*|\\d[.,]\\d+E\\+\\d+");
 
@@ -223,7 +223,7 @@ final class TableReader implements NameInput.AmbiguityResolver {
   }
 
   private int ttlSeconds() {
-    var ttl = word(Column.TTL);
+    var ttl = number(Column.TTL);
     if (ttl.equals("auto") || ttl.equals("automatic")) {
       warnOnce("all records with an automatic TTL get TTL " + AUTOMATIC_TTL_SECONDS);
       return AUTOMATIC_TTL_SECONDS;
@@ -260,7 +260,7 @@ final class TableReader implements NameInput.AmbiguityResolver {
     int missing = count - present.size();
     var data = new StringBuilder();
     for (int i = 0; i < NUMBERS.size(); i++) {
-      var number = word(NUMBERS.get(i));
+      var number = number(NUMBERS.get(i));
       var field = NUMBERS.get(i).name().toLowerCase(Locale.ROOT);
       if (NO_NUMBER.contains(number)) {
         continue;
@@ -283,6 +283,11 @@ final class TableReader implements NameInput.AmbiguityResolver {
 
   private String word(Column column) {
     return cell(column).toLowerCase(Locale.ROOT);
+  }
+
+  /// Removes the decimals of `300.0`. Three zeros stay, because `3.000` can mean 3000.
+  private String number(Column column) {
+    return word(column).replaceFirst("(?<=\\d)[.,]00?$", "");
   }
 
   private static IllegalArgumentException invalid(String cell, String reason) {

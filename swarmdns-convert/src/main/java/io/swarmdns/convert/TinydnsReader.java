@@ -106,7 +106,7 @@ final class TinydnsReader {
         continue;
       }
       line.requireUnconditional();
-      wildcards.addOwner(entry.owner());
+      wildcards.addRecord(entry.owner(), entry.type());
       boolean isSoa = entry.type().equals("SOA");
       if (!isSoa || !hasSoa) {
         hasSoa |= isSoa;

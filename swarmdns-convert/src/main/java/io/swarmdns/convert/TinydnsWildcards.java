@@ -4,6 +4,7 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.text.Problems;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,17 +21,21 @@ final class TinydnsWildcards {
   private final Map<DomainName, Integer> lines = new HashMap<>();
 
   private final Set<DomainName> owners = new LinkedHashSet<>();
+  private final Set<DomainName> zoneCuts = new HashSet<>();
 
-  /// Must be called for all records of the zone before [#addOwner].
+  /// Must be called for all records of the zone before [#addRecord].
   void addIfWildcard(DomainName owner, int line) {
     if (isWildcard(owner)) {
       lines.putIfAbsent(owner.parent().orElseThrow(), line);
     }
   }
 
-  void addOwner(DomainName owner) {
+  void addRecord(DomainName owner, String type) {
     if (!lines.isEmpty()) {
       owners.add(owner);
+      if (type.equals("NS")) {
+        zoneCuts.add(owner);
+      }
     }
   }
 
@@ -39,7 +44,8 @@ final class TinydnsWildcards {
     for (var name : owners.stream().flatMap(DomainName::upwards).distinct().toList()) {
       if (!isWildcard(name) && !(owners.contains(name) && lines.containsKey(name))) {
         name.upwards()
-            .skip(1)
+            .takeWhile(each -> !zoneCuts.contains(each))
+            .flatMap(each -> each.parent().stream())
             .filter(lines::containsKey)
             .findFirst()
             .ifPresent(parent -> covered.computeIfAbsent(parent, _ -> new ArrayList<>()).add(name));

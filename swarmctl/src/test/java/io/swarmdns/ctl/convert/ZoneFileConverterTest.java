@@ -157,7 +157,10 @@ class ZoneFileConverterTest {
         """
             .formatted("x".repeat(112)),
         records(zone));
-    assertProblems(zone.warnings(), "5 4 in total, starting with 3.2.0.192.in-addr.arpa. PTR");
+    assertProblems(
+        zone.warnings(),
+        "7 cover ns.a.test., *.a.ns.a.test.",
+        "5 4 in total, starting with 3.2.0.192.in-addr.arpa. PTR");
   }
 
   @Test

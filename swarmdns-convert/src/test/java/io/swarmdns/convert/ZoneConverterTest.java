@@ -1,0 +1,201 @@
+package io.swarmdns.convert;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.proto.Operations;
+import io.swarmdns.proto.TextProblem;
+import io.swarmdns.zone.name.ZoneId;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ZoneConverterTest {
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @ValueSource(strings = {",", ";", "\t"})
+  void aTableIsReadAsSpreadsheetsSaveIt(String separator) throws IOException {
+    var table =
+        """
+        \ufeffOur records|||
+        |||
+        Record Type|Host name|Priority|Value|TTL (s)|Note
+        mx|a.test|10|mail.b.test|1 Hour|old
+        SRV|_sip._tcp|1|2 3 sip|60.0
+        TXT| @ |0|"a, ""b""; \u00e9"|
+        ALIAS|cdn||lb.b.test|5 min
+        """
+            .replace("|", separator)
+            .replace("\n", "\r\n");
+    for (var charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+      var merged = converter("a.test.", table.getBytes(charset)).merge();
+      assertRecords(
+          merged,
+          "a.test. 3600 MX 10 mail.b.test.",
+          "_sip._tcp.a.test. 60 SRV 1 2 3 sip.a.test.",
+          "a.test. - TXT \"a, \\\"b\\\"; \\195\\169\"",
+          "cdn.a.test. 300 ALIAS lb.b.test.");
+      assertProblems(merged.warnings(), "1 precedes", "4 'Note'");
+    }
+  }
+
+  @Test
+  void ambiguousRowsAreErrors() throws IOException {
+    var merged =
+        merge(
+            """
+            name,type,priority,value
+            ,A,,192.0.2.1
+            a,TXT,,one, two
+            b,A,,192.0.2.1; 192.0.2.2
+            c,MX,10,20 mail
+            d,TXT,,#NAME?
+            e,TXT,,"open
+            f,A,,192.0.2.1
+            """);
+    assertProblems(
+        merged.errors(),
+        "2 no name",
+        "3 no column title",
+        "4 semicolon",
+        "5 contradicts",
+        "6 formula",
+        "7 not closed");
+    assertProblems(merge("name,type,value,data\n").errors(), "1 same meaning");
+  }
+
+  @Test
+  void disabledRowsAndOtherZonesAndViewsAreNotPublished() throws IOException {
+    var merged =
+        merge(
+            """
+            zone,view,name,type,value,enabled
+            a.test,,a,A,192.0.2.1,TRUE
+            a.test,,b,A,192.0.2.2,FALSE
+            b.test,,c,A,192.0.2.3,TRUE
+            a.test,office,d,A,192.0.2.4,TRUE
+            """);
+    assertRecords(merged, "a.a.test. - A 192.0.2.1");
+    assertProblems(merged.warnings(), "3 disabled", "4 b.test", "5 office");
+  }
+
+  @Test
+  void aHostsFileFillsForwardAndReverseZones() throws IOException {
+    var hosts =
+        """
+        ::1 localhost
+        192.0.2.1 db.a.test db sql # primary
+        2001:db8::1 db
+        192.0.2.2 web.b.test web
+        """;
+    assertRecords(
+        merge(hosts),
+        "db.a.test. - A 192.0.2.1",
+        "sql.a.test. - A 192.0.2.1",
+        "db.a.test. - AAAA 2001:db8::1");
+    assertProblems(merge(hosts).warnings(), "1 one machine", "4 outside");
+    assertRecords(
+        converter("2.0.192.in-addr.arpa.", hosts.getBytes(StandardCharsets.UTF_8)).merge(),
+        "1.2.0.192.in-addr.arpa. - PTR db.a.test.",
+        "2.2.0.192.in-addr.arpa. - PTR web.b.test.");
+    assertProblems(converter(hosts).writeZoneFile(new StringWriter()).errors(), "0 no SOA");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "; Name,Type,Value\nwww A 192.0.2.1\n",
+        ";name;type;value\nwww A 192.0.2.1\n",
+        "x 60 TXT a,name,type,value\n",
+        "2.0.0.127 A 127.0.0.2\n",
+        "1.2.0.192 60 PTR a.test.\n"
+      })
+  void aZoneFileIsNeitherATableNorAHostsFile(String text) throws IOException {
+    assertTrue(converter(text).isPlain());
+  }
+
+  @Test
+  void azureTargetsAreAbsolute() throws IOException {
+    var merged =
+        merge("; Exported\u00a0zone file from Azure DNS\nx.y 60 MX 0 mx.b.test\nw 60 CNAME x\n");
+    assertRecords(merged, "x.y.a.test. 60 MX 0 mx.b.test.", "w.a.test. 60 CNAME x.a.test.");
+    assertProblems(merged.warnings(), "2 absolute", "3 in the zone");
+  }
+
+  @Test
+  void olderCloudflareExportsAreRead() throws IOException {
+    var merged =
+        merge(
+            ";; Exported: 2016\n$ORIGIN .\n@ 60 SOA a.test. h.a.test. 1 2 3 4 5\nk.a.test. 1 TXT \""
+                + "a".repeat(256)
+                + "\"\n");
+    assertRecords(merged, "k.a.test. 300 TXT \"" + "a".repeat(255) + "\" \"a\"");
+  }
+
+  @Test
+  void theDefaultTtlOfWindowsIsInTheSoaRecord() throws IOException {
+    assertRecords(
+        merge(
+            ";  Database file a.dns for a.test zone.\n@ 60 SOA a h 1 2 3 4 900\na 5 A 192.0.2.1\nb A 192.0.2.2\n"),
+        "a.a.test. 5 A 192.0.2.1",
+        "b.a.test. 900 A 192.0.2.2");
+  }
+
+  @Test
+  void theNamesThatOnlyATinydnsWildcardCoversAreListed() throws IOException {
+    assertProblems(
+        merge("'x.shop.a.test:a\n+*.a.test:192.0.2.1\n").warnings(),
+        "2 cover shop.a.test., *.x.shop.a.test., *.shop.a.test.");
+    assertProblems(merge("+*.a.test:192.0.2.1\n+a.test:192.0.2.1\n").warnings());
+  }
+
+  @Test
+  void aMergeDoesNotDropARestriction() throws IOException {
+    assertProblems(merge("$PUBLIC-ONLY x\nx ALIAS b.test.\n").errors(), "0 $PUBLIC-ONLY");
+  }
+
+  private Conversion<Operations> merge(String text) throws IOException {
+    return converter(text).merge();
+  }
+
+  private ZoneConverter converter(String text) throws IOException {
+    return converter("a.test.", text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private ZoneConverter converter(String zone, byte[] text) throws IOException {
+    var source = new ImportSource(Files.write(directory.resolve("file"), text), "file");
+    return new ZoneConverter(source, ZoneId.parse(zone), List.of());
+  }
+
+  private static void assertRecords(Conversion<Operations> merged, String... expected) {
+    assertProblems(merged.errors());
+    var records = new ArrayList<String>();
+    for (var operation : merged.content().getOperationsList()) {
+      var set = operation.getSet();
+      var ttl = set.hasTtlSeconds() ? String.valueOf(set.getTtlSeconds()) : "-";
+      set.getRecordsList()
+          .forEach(data -> records.add(String.join(" ", set.getOwner(), ttl, set.getType(), data)));
+    }
+    assertEquals(List.of(expected), records);
+  }
+
+  /// @param expected for each problem, the line number and a part of the message
+  private static void assertProblems(List<TextProblem> problems, String... expected) {
+    assertEquals(expected.length, problems.size(), problems::toString);
+    for (int i = 0; i < expected.length; i++) {
+      var parts = expected[i].split(" ", 2);
+      var problem = problems.get(i);
+      assertEquals(Integer.parseInt(parts[0]), problem.getLine(), problem::toString);
+      assertTrue(problem.getMessage().contains(parts[1]), problem::toString);
+    }
+  }
+}
