@@ -18,7 +18,7 @@ record TableHeader(int line, char separator, List<Column> columns) {
   /// The number of lines that are searched, because a title can precede the header.
   private static final int LINES_MAX = 20;
 
-  private static final String SEPARATORS = ",;\t|";
+  private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
   private static final Pattern OTHER_FORMAT =
       Pattern.compile("^\\s*[$@{\\[]|\\s(?i:IN\\s+)?(SOA|TXT)\\s");
 
@@ -79,7 +79,7 @@ record TableHeader(int line, char separator, List<Column> columns) {
       if (!line.toLowerCase(Locale.ROOT).contains("type")) {
         continue;
       }
-      for (char separator : SEPARATORS.toCharArray()) {
+      for (char separator : SEPARATORS) {
         var header = new TableHeader(number, separator, columns(line, separator));
         if (header.columns.containsAll(List.of(Column.NAME, Column.TYPE, Column.VALUE))
             && !header.isComment(line.strip(), head)) {
