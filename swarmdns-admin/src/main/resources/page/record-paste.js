@@ -3,7 +3,7 @@
 import { TYPES } from "./record-types.js";
 
 const NAME = String.raw`(?<name>[\p{L}\p{N}@*_./:\\-]+)`;
-const TTL = String.raw`(?<ttl>(?:\d+[smhdw]?)+)`;
+const TTL = String.raw`(?<ttl>\d+(?:[smhdw]\d+)*[smhdw]?)`;
 const TYPE = `(?<type>${Object.keys(TYPES).join("|")})`;
 
 /** The layouts of a zone file or dig, of a table that begins with the name, and of one that begins with the type. */
@@ -13,7 +13,8 @@ const LAYOUTS = [
   new RegExp(String.raw`^${TYPE}\s+${NAME}\s+(?<data>.+)`, "su"),
 ];
 
-const TTL_CELL = /^(?:(?:\d+[smhdw]?)+|\d+ ?(?:[smhdw]|sec(?:ond)?|min(?:ute)?|h(?:ou)?r|day|week)s?|auto(?:matic)?)$/i;
+const TTL_CELL =
+  /^(?:\d+(?:[smhdw]\d+)*[smhdw]?|\d+ ?(?:[smhdw]|sec(?:ond)?|min(?:ute)?|h(?:ou)?r|day|week)s?|auto(?:matic)?)$/i;
 
 /** Cells that providers show beside a record: a proxy status, buttons and placeholders. */
 const DECORATION = /^(?:dns only|proxied|edit|delete|remove|n\/a|[-–—]+)$/i;

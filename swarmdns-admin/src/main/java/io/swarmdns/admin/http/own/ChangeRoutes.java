@@ -134,7 +134,6 @@ public final class ChangeRoutes {
       }
       if (piece.hasSummary()) {
         lines = new ArrayList<>();
-
         plans.add(Json.object("lines", lines, "summary", piece.getSummary()));
       }
       lines.addAll(piece.getLines().lines().toList());
