@@ -13,7 +13,6 @@ import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
-import io.swarmdns.transport.core.Listener;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
