@@ -218,8 +218,8 @@ record OperationParser(ZoneId zone) {
     return new ChangesetRefused(Refused.Kind.MALFORMED, zone.toString(), message, advice);
   }
 
-  private static int type(RRsetKey key) throws ChangesetRefused {
-    return type(key.getType(), ZoneId.of(DomainName.ROOT));
+  private int type(RRsetKey key) throws ChangesetRefused {
+    return type(key.getType(), zone);
   }
 
   private static int type(String text, ZoneId zone) throws ChangesetRefused {
