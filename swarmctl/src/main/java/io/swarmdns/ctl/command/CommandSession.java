@@ -64,6 +64,12 @@ public record CommandSession(
     }
   }
 
+  /// Prints a remark to standard error. It is not a warning, so `--strict` ignores it.
+  public void note(String text) {
+    terminal().out().flush();
+    terminal().err().println("swarmctl: " + Printable.of(text));
+  }
+
   /// Prints a warning to standard error. Prints nothing if `text` is empty.
   public void warn(String text) {
     if (!text.isEmpty()) {

@@ -48,7 +48,7 @@ public final class EditOptions {
       names = {"-m", "--comment"},
       paramLabel = "TEXT",
       defaultValue = "",
-      description = "Comment to record in the zone's history.")
+      description = "Comment to record in the zone's history, not on a record.")
   private String comment = "";
 
   @Option(
@@ -74,6 +74,8 @@ public final class EditOptions {
 
   @Mixin private OverrideOption override = new OverrideOption();
 
+  private boolean hasReportedComment;
+
   @Spec private @Nullable CommandSpec self;
 
   @Spec(Spec.Target.MIXEE)
@@ -98,6 +100,15 @@ public final class EditOptions {
       }
     }
     return warnings;
+  }
+
+  /// Reports that `--comment` has no effect. Call this if the command has changed nothing.
+  public void reportUnstoredComment(CommandSession session) {
+    if (!comment.isEmpty() && !hasReportedComment) {
+      hasReportedComment = true;
+      session.note(
+          "--comment was not stored, because it describes a change in the zone's history and the zone did not change; to comment on a record, use swarmctl record comment");
+    }
   }
 
   public boolean dryRun() {

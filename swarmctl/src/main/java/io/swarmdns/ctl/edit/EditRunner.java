@@ -11,6 +11,7 @@ import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.ImportProgress;
 import io.swarmdns.proto.LiveOutcome;
 import io.swarmdns.proto.NodeLive;
+import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneEdit;
@@ -40,6 +41,13 @@ public final class EditRunner implements EditSubmitter.Listener {
     this.session = session;
     this.options = options;
     this.file = file;
+  }
+
+  /// Suppresses the warnings that the preview of the edit has already printed.
+  public EditRunner afterPreview(PlanSummary preview) {
+    warned.add(preview.getWarning());
+    warned.addAll(preview.getWarningsList());
+    return this;
   }
 
   /// Submits the edit and reports the result. With `--dry-run`, only prints a preview.
@@ -106,9 +114,12 @@ public final class EditRunner implements EditSubmitter.Listener {
     bulkZone = zone;
     var messages = ofBatch.map(BatchResult::getProgressList).orElse(List.of());
     for (var message : messages) {
-      session.warn(message.getImporting().getWarning());
+      if (warned.add(message.getImporting().getWarning())) {
+        session.warn(message.getImporting().getWarning());
+      }
       if (call instanceof ChangesetCall) { // The preview of an import has shown its warnings.
-        session.warn(message.getImporting().getWarningsList(), "");
+        session.warn(
+            message.getImporting().getWarningsList().stream().filter(warned::add).toList(), "");
       }
       if (message.hasCommitted()) {
         committed(message.getCommitted());
@@ -150,6 +161,7 @@ public final class EditRunner implements EditSubmitter.Listener {
     changedNothing = committed.getZonesCount() == 0;
     if (changedNothing) {
       session.print((Printable.of(bulkZone) + " no changes were needed").strip());
+      options.reportUnstoredComment(session);
     }
     if (committed.getRepeated()) {
       session.print("(an earlier request with the same ID had already applied this change)");

@@ -101,5 +101,9 @@ public final class UsageOptions {
     }
     listing.endWith("coverage", coverage::fields);
     coverage.print(session);
+    if (unused != null) {
+      session.note(
+          "records without queries may still be needed as the targets of NS, MX, SRV or CNAME records; swarmctl record delete --dry-run lists such references");
+    }
   }
 }

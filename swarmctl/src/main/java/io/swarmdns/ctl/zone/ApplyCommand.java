@@ -176,6 +176,9 @@ public final class ApplyCommand extends PreviewCommand {
               + planId
               + "; nothing was changed");
     }
+    if (changedZones().isEmpty()) {
+      edit.reportUnstoredComment(session);
+    }
     boolean isDone = edit.dryRun() || !differs;
     if (isDone || !session.confirmed(question(changedZones().size()), yes)) {
       writeJson(session, (_, _) -> {});
@@ -268,7 +271,7 @@ public final class ApplyCommand extends PreviewCommand {
         call -> item(session, call, BatchItem.Builder::setImport),
         (call, ofBatch) -> {
           var summary = plans.next().plan().summary();
-          var report = new EditRunner(session, edit, call.text().name());
+          var report = new EditRunner(session, edit, call.text().name()).afterPreview(summary);
           var outcome =
               total == 1
                   ? report.submit(call)
