@@ -52,6 +52,7 @@ public final class ZoneCommand extends CommandGroup {
     return List.of(
         ListZones.class,
         ZoneCreateCommand.class,
+        ZoneCopyCommand.class,
         ZoneDefaultsCommand.class,
         Show.class,
         ZoneSetCommand.class,

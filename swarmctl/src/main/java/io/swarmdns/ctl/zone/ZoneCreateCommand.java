@@ -11,10 +11,14 @@ import io.swarmdns.ctl.edit.PlacementOption;
 import io.swarmdns.ctl.edit.PrivateOption;
 import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.edit.ZoneImportCall;
+import io.swarmdns.ctl.edit.ZoneReader;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.GetZoneDefaultsRequest;
+import io.swarmdns.proto.ProtectionChange;
+import io.swarmdns.proto.ReadZoneRequest;
+import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.ZoneDefaults;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZonePrivacyRequest;
@@ -46,6 +50,7 @@ import picocli.CommandLine.Option;
       "  swarmctl zone create 192.0.2.0/24 --ns ns1.example.net",
       "  swarmctl zone create example.org --file example.org.zone",
       "  swarmctl zone create example.org --from 192.0.2.1 --key transfer.example.org",
+      "  swarmctl zone create example.org --sign --protect",
       "  swarmctl zone create corp.example --private",
       "  swarmctl zone create example.org --view office --overlay"
     })
@@ -87,6 +92,14 @@ final class ZoneCreateCommand extends SwarmCommand {
               + " To convert an existing zone, see swarmctl zone import --overlay.")
   private boolean overlay;
 
+  @Option(names = "--sign", description = "Then enable DNSSEC, as swarmctl zone sign does.")
+  private boolean sign;
+
+  @Option(
+      names = "--protect",
+      description = "Then enable the change guards, as swarmctl zone set --protect does.")
+  private boolean protect;
+
   private List<String> warnings = List.of();
 
   @Override
@@ -115,6 +128,9 @@ final class ZoneCreateCommand extends SwarmCommand {
   }
 
   private void checkOverlay() {
+    if (sign) {
+      throw CommandFailure.usage("--overlay cannot be used with --sign; sign the base zone");
+    }
     if (ZoneOrigins.view(zone.id()).isEmpty()) {
       throw CommandFailure.usage("--overlay requires --view");
     }
@@ -132,6 +148,55 @@ final class ZoneCreateCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException {
     warnings.forEach(session::warn);
     privacy.requireSupport(session);
+    var code = createZone(session);
+    if (!sign && !protect) {
+      return code;
+    }
+    if (code.isCommitted() && !edit.dryRun()) {
+      protectAndSign(session);
+    } else {
+      session.note(
+          "--sign and --protect apply only after the zone has been created, and were skipped");
+    }
+    return code;
+  }
+
+  private void protectAndSign(CommandSession session) throws InterruptedException {
+    String id = zone.id();
+    try {
+      // The contacted node can apply the creation later than the leader; a current read waits for
+      // it.
+      var _ =
+          new ZoneReader(session, id)
+              .rrsets(ReadZoneRequest.newBuilder().setCurrent(true).setLimit(0), _ -> false);
+      if (protect) {
+        var request = ProtectionChange.newBuilder().setOrigin(id).setProtect(true).build();
+        session
+            .cluster()
+            .call(admin -> admin.changeProtection(request))
+            .getWarningsList()
+            .forEach(session::warn);
+        session.print(id + " is protected");
+      }
+      if (sign) {
+        var request = SignZoneRequest.newBuilder().setOrigin(id).build();
+        session
+            .cluster()
+            .call(admin -> admin.signZone(request))
+            .getWarningsList()
+            .forEach(session::warn);
+        session.print("DNSSEC is enabled; for the DS record, see: swarmctl dnssec status " + id);
+      }
+    } catch (CommandFailure e) {
+      session.note(
+          "the zone was created, but its setup is incomplete; run:"
+              + (protect ? " swarmctl zone set " + id + " --protect;" : "")
+              + (sign ? " swarmctl zone sign " + id : ""));
+      throw e;
+    }
+  }
+
+  private ExitCode createZone(CommandSession session) throws InterruptedException {
     if (primaries.areGiven()) {
       return createSecondary(session);
     }

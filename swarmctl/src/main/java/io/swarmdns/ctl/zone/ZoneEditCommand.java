@@ -1,13 +1,11 @@
 package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.command.NamePrompt;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
-import io.swarmdns.ctl.edit.ExportedRecord;
 import io.swarmdns.ctl.edit.SubmissionResult;
 import io.swarmdns.ctl.edit.ZoneChangePlan;
 import io.swarmdns.ctl.edit.ZoneFilePlan;
@@ -15,12 +13,7 @@ import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.ExportRequest;
-import io.swarmdns.proto.Operation;
-import io.swarmdns.proto.Operations;
-import io.swarmdns.proto.Precondition;
-import io.swarmdns.proto.RRsetText;
 import io.swarmdns.proto.Refused;
-import io.swarmdns.proto.ZoneEdit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,7 +66,7 @@ final class ZoneEditCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws Exception {
     if (contact != null) {
-      return changeContact(session, contact);
+      return ZoneRecordOptions.ofContact(contact).apply(session, edit, zone.id());
     }
     var request = zone.request();
     Integer wanted = edit.ifSerial();
@@ -99,31 +92,6 @@ final class ZoneEditCommand extends SwarmCommand {
     return result.code();
   }
 
-  private ExitCode changeContact(CommandSession session, String typed) throws InterruptedException {
-    var soa =
-        ExportedRecord.fetch(session, zone.id(), "@", "SOA").stream()
-            .findFirst()
-            .orElseThrow(() ->
-                CommandFailure.refused(
-                    "cannot change the contact: no SOA record was found for " + zone.id()));
-    String[] fields = soa.data().split(" ");
-    int serial = Integer.parseUnsignedInt(fields[2]);
-    fields[1] = new NamePrompt(session).names(zone.id()).mailbox(typed);
-    fields[2] = Integer.toUnsignedString(serial + 1);
-    var changed =
-        RRsetText.newBuilder()
-            .setOwner("@")
-            .setType("SOA")
-            .setTtlSeconds((int) soa.ttlSeconds())
-            .addRecords(String.join(" ", fields));
-    var operations = Operations.newBuilder().addOperations(Operation.newBuilder().setSet(changed));
-    var changeset =
-        edit.changeset(zone.id())
-            .addPreconditions(Precondition.newBuilder().setOrigin(zone.id()).setSerialIs(serial))
-            .addZones(ZoneEdit.newBuilder().setOrigin(zone.id()).setOperations(operations));
-    return EditRunner.run(session, edit, changeset.build());
-  }
-
   private record Result(ExitCode code, boolean keepsText) {}
 
   /// Returns the name of the temporary file. The name ends in `.zone`, so that editors detect the
@@ -141,6 +109,7 @@ final class ZoneEditCommand extends SwarmCommand {
       editor.edit(file);
       if (Files.mismatch(file, original) < 0) {
         session.done("nothing was changed");
+        edit.reportUnstoredComment(session);
         return new Result(ExitCode.DONE, false);
       }
       var text = ZoneFileUpload.of(file);
@@ -154,6 +123,7 @@ final class ZoneEditCommand extends SwarmCommand {
         return new Result(e.exitCode(), true);
       }
       if (plan.plan().changesNothing()) {
+        edit.reportUnstoredComment(session);
         session.printJson(plan.plan()::fields);
         return new Result(ExitCode.DONE, false);
       }
@@ -220,7 +190,8 @@ final class ZoneEditCommand extends SwarmCommand {
 
   private Result commit(CommandSession session, ZoneFilePlan plan) throws InterruptedException {
     var call = plan.toImport();
-    var report = new EditRunner(session, edit, plan.text().name());
+    var report =
+        new EditRunner(session, edit, plan.text().name()).afterPreview(plan.plan().summary());
     SubmissionResult outcome = report.submit(call);
     ExitCode code = report.finish(outcome, call.requestId());
     if (outcome instanceof SubmissionResult.Rejected(Refused refused) && isConflict(refused)) {

@@ -3,17 +3,21 @@ package io.swarmdns.ctl.zone;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ZoneArgument;
+import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.ZonePrivacyRequest;
+import java.util.Collections;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(
     name = "set",
-    description = "Protects a zone against dangerous changes, or makes it private or public.",
+    description =
+        "Sets the TTLs or the contact of a zone, protects it, or makes it private or public.",
     footer = {
       "",
       "A protected zone refuses to remove an answer that was queried recently (in-use), and to delete more than 10 RRsets and 30 percent of the zone within ten minutes (mass-deletion).",
@@ -24,6 +28,8 @@ import picocli.CommandLine.Option;
           + " not change.",
       "",
       "Examples:",
+      "  swarmctl zone set example.org --ttl 5m --negative-ttl 1m",
+      "  swarmctl zone set example.org --contact dns@example.org",
       "  swarmctl zone set example.org --protect --exempt-key dhcp",
       "  swarmctl zone set example.org --suspend mass-deletion --for 5m",
       "  swarmctl zone set corp.example --private",
@@ -39,18 +45,27 @@ final class ZoneSetCommand extends SwarmCommand {
   private boolean isPublic;
 
   @Mixin private ProtectionOptions protection = new ProtectionOptions();
+  @Mixin private ZoneRecordOptions records = new ZoneRecordOptions();
+  @Mixin private EditOptions edit = new EditOptions();
 
   @Override
   protected void checkArguments() {
-    if (protection.areGiven() ? isPrivate || isPublic : isPrivate == isPublic) {
+    if (Collections.frequency(
+            List.of(isPrivate, isPublic, protection.areGiven(), records.areGiven()), true)
+        != 1) {
       throw CommandFailure.usage(
-          "specify either --private, --public, or --protect and its options; to change records, use swarmctl record set");
+          "specify either --private, --public, or --protect and its options, or any of --ttl, --negative-ttl and --contact; to change records, use swarmctl record set");
     }
   }
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var id = zone.id();
+    if (records.areGiven()) {
+      return records.apply(session, edit, id);
+    }
+    edit.checkUnsupported("applies only to --ttl, --negative-ttl and --contact")
+        .forEach(session::warn);
     if (protection.areGiven()) {
       protection.apply(session, id);
       return ExitCode.DONE;
