@@ -12,7 +12,10 @@ import io.swarmdns.proto.BatchItem;
 import io.swarmdns.proto.BatchResult;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.EditRequest;
+import io.swarmdns.proto.PlanSummary;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -31,6 +34,31 @@ public record BulkEdit(CommandSession session, EditOptions options, YesOption ye
     if (options.isStrict() && !options.dryRun()) {
       previewAll(edits);
     }
+    return confirmAndSubmit(verb, edits, Map.of());
+  }
+
+  /// Like [#run], but prints all previews before the prompt, and changes nothing if one of them is
+  /// rejected.
+  public ExitCode runWithPreview(String verb, List<Changeset> edits) throws InterruptedException {
+    var previews = new HashMap<String, PlanSummary>();
+    if (!options.dryRun()) {
+      for (var edit : edits) {
+        var plan = new ChangesetCall(edit, options.level()).plan(session);
+        plan.throwIfRefused();
+        if (plan.exitCode() != ExitCode.DONE) {
+          throw CommandFailure.refused(
+              zone(edit) + ": rejected by a change guard; no zone was changed");
+        }
+        previews.put(zone(edit), plan.summary());
+      }
+      options.enforceStrict(session);
+    }
+    return confirmAndSubmit(verb, edits, previews);
+  }
+
+  private ExitCode confirmAndSubmit(
+      String verb, List<Changeset> edits, Map<String, PlanSummary> previews)
+      throws InterruptedException {
     var first =
         edits.stream().limit(LISTED_ZONES_MAX).map(BulkEdit::zone).collect(Collectors.joining(" "));
     var question =
@@ -53,7 +81,7 @@ public record BulkEdit(CommandSession session, EditOptions options, YesOption ye
         (call, result) ->
             report.add(
                 zone(call.changeset()),
-                () -> options.dryRun() ? plan(call, result) : commit(call, result)));
+                () -> options.dryRun() ? plan(call, result) : commit(call, result, previews)));
     var code = report.finish(done);
     if (options.dryRun()) {
       options.enforceStrict(session);
@@ -102,9 +130,11 @@ public record BulkEdit(CommandSession session, EditOptions options, YesOption ye
     return new BulkReport.ZoneResult(plan.exitCode(), plan::fields);
   }
 
-  private BulkReport.ZoneResult commit(ChangesetCall call, Optional<BatchResult> result)
+  private BulkReport.ZoneResult commit(
+      ChangesetCall call, Optional<BatchResult> result, Map<String, PlanSummary> previews)
       throws InterruptedException {
     var report = new EditRunner(session, options, "");
+    Optional.ofNullable(previews.get(zone(call.changeset()))).ifPresent(report::afterPreview);
     var outcome = report.submit(call, zone(call.changeset()), result);
     return new BulkReport.ZoneResult(
         report.report(outcome, call.requestId()),

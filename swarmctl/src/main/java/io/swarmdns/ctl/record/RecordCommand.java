@@ -22,6 +22,7 @@ import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.Precondition;
 import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.proto.RRsetText;
+import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.zone.input.NameInput;
@@ -57,6 +58,10 @@ public final class RecordCommand extends CommandGroup {
         SetRecords.class,
         AddRecords.class,
         Rename.class,
+        RecordReplaceCommand.class,
+        RecordPatchCommand.Disable.class,
+        RecordPatchCommand.Enable.class,
+        RecordPatchCommand.Comment.class,
         RecordBatchCommand.class,
         DeleteRecords.class,
         RecordResetCommand.class,
@@ -72,6 +77,8 @@ public final class RecordCommand extends CommandGroup {
         "",
         "If OWNER is an IP address, the command lists the"
             + " records whose data contains that address, or in a reverse zone its PTR records.",
+        "",
+        "Comments and disabled records follow on standard error, or in the JSON field annotations.",
         "",
         "Examples:",
         "  swarmctl record list example.org",
@@ -100,7 +107,17 @@ public final class RecordCommand extends CommandGroup {
             listing.add(record);
           }
         });
-    listing.end();
+    var selection =
+        ReadZoneRequest.newBuilder()
+            .setOwner(request.getOwner())
+            .setType(filter.type())
+            .setContains(value);
+    AnnotatedRecord.appendTo(
+        listing,
+        session,
+        AnnotatedRecord.fetch(session, filter.zone(), selection)
+            .filter(row -> row.data().toLowerCase(Locale.ROOT).contains(value))
+            .toList());
   }
 
   /// A command that takes the data of an RRset and an optional TTL.

@@ -178,6 +178,13 @@ abstract class RecordEditCommand extends SwarmCommand {
     return !data.isEmpty();
   }
 
+  /// Removes and returns the last DATA argument, for a command that gives it another meaning.
+  final String takeLastArgument() {
+    String last = data.getLast();
+    data = List.copyOf(data.subList(0, data.size() - 1));
+    return last;
+  }
+
   /// Returns the RRset that the arguments describe.
   final RRsetText.Builder rrset(RdataInput typed) {
     return RRsetText.newBuilder()

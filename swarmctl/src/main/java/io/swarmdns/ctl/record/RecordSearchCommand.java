@@ -7,15 +7,13 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.proto.NotedRRset;
+import io.swarmdns.proto.ReadZoneRequest;
+import io.swarmdns.proto.SearchReply;
 import io.swarmdns.proto.SearchRequest;
-import io.swarmdns.zone.input.NameInput;
-import io.swarmdns.zone.input.ReverseNames;
-import io.swarmdns.zone.text.AddressText;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -30,13 +28,15 @@ import picocli.CommandLine.Parameters;
           + " records at its reverse name. Other text matches any part of an owner name or of"
           + " record data, ignoring case, and may contain the wildcards * and ?.",
       "",
+      "Comments and disabled records are searched too. They follow on standard error, or in the JSON field annotations.",
+      "",
       "Examples:",
       "  swarmctl record search 192.0.2.1",
       "  swarmctl record search example.org cdn.example.net"
     })
 final class RecordSearchCommand extends SwarmCommand {
-  /// The nodes' limit on the RRsets in one reply.
-  private static final int HITS_MAX = 10_000;
+  /// Limits the zones that are read only to show the comments of matching records.
+  private static final int ZONE_READS_MAX = 100;
 
   private static final Columns<Match> COLUMNS =
       Columns.<Match>none()
@@ -57,8 +57,6 @@ final class RecordSearchCommand extends SwarmCommand {
 
   @Mixin private ViewOption view = new ViewOption();
 
-  private boolean isTruncated;
-
   @Override
   protected void checkArguments() {
     if (arguments.size() > 2) {
@@ -69,51 +67,51 @@ final class RecordSearchCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     String text = arguments.getLast();
-    var address = ReverseNames.address(text);
-    var matches =
-        address.isPresent()
-            ? search(session, address.get())
-            : search(session, "*" + NameInput.searchText(text).replaceFirst("\\.$", "") + "*");
-    session.list(COLUMNS, "records", "no matching records", matches);
-    if (isTruncated) {
-      throw CommandFailure.failed(
-          "the list is incomplete, because the search stopped after %,d RRsets; specify a zone"
-              .formatted(HITS_MAX));
+    var search = new RecordSearch(session, view.zones(arguments.subList(0, arguments.size() - 1)));
+    var hits = new ArrayList<>(search.find(text, SearchRequest.Place.RECORD));
+    hits.addAll(search.find(text, SearchRequest.Place.COMMENT));
+    var annotated = annotated(session, hits);
+    var listing = session.listing(COLUMNS, "records", "no matching records");
+    for (var hit : hits) {
+      for (String data : hit.getRrset().getRecordsList()) {
+        listing.add(new Match(hit.getOrigin(), hit.getRrset(), data));
+      }
     }
+    AnnotatedRecord.appendTo(listing, session, annotated);
+    search.requireComplete();
     return ExitCode.DONE;
   }
 
-  private List<Match> search(CommandSession session, InetAddress address)
+  /// Reads the whole RRsets, because a hit does not show which comment belongs to which record.
+  private static List<AnnotatedRecord> annotated(CommandSession session, List<SearchReply.Hit> hits)
       throws InterruptedException {
-    String text = AddressText.of(address);
-    // Wildcards cannot exclude longer addresses: *192.0.2.1* also matches 192.0.2.10.
-    String boundary =
-        text.contains(":")
-            ? "(?<!\\w)(?<!\\b\\p{XDigit}{1,4}:)%s(?![\\w:])"
-            : "(?<![\\d.])%s(?!\\d)";
-    var whole = Pattern.compile(boundary.formatted(Pattern.quote(text)), Pattern.CASE_INSENSITIVE);
-    return Stream.concat(
-            search(session, "*" + text + "*").stream()
-                .filter(match -> whole.matcher(match.data).find()),
-            search(session, ReverseNames.of(address)).stream())
-        .toList();
+    var byZone = new TreeMap<String, List<NotedRRset>>();
+    hits.forEach(
+        hit -> byZone.computeIfAbsent(hit.getOrigin(), _ -> new ArrayList<>()).add(hit.getRrset()));
+    if (byZone.size() > ZONE_READS_MAX) {
+      byZone.values().removeIf(parts -> parts.stream().noneMatch(AnnotatedRecord::isAnnotated));
+      session.note("many zones match; to see all comments of the matching records, specify a zone");
+    }
+    var rows = new ArrayList<AnnotatedRecord>();
+    for (var zone : byZone.entrySet()) {
+      var byOwner = zone.getValue().stream().collect(Collectors.groupingBy(NotedRRset::getOwner));
+      var request =
+          ReadZoneRequest.newBuilder()
+              .setOwner(byOwner.size() == 1 ? zone.getValue().getFirst().getOwner() : "");
+      AnnotatedRecord.fetch(session, zone.getKey(), request)
+          .filter(row ->
+              byOwner.getOrDefault(row.rrset().getOwner(), List.of()).stream()
+                  .anyMatch(part -> contains(part, row)))
+          .forEach(rows::add);
+    }
+    return rows;
   }
 
-  private List<Match> search(CommandSession session, String pattern) throws InterruptedException {
-    var request =
-        SearchRequest.newBuilder()
-            .setPattern(pattern)
-            .setPlace(SearchRequest.Place.RECORD)
-            .setLimit(HITS_MAX);
-    request.addAllZones(view.zones(arguments.subList(0, arguments.size() - 1)));
-    var hits = session.cluster().call(admin -> admin.search(request.build())).getHitsList();
-    isTruncated |= hits.size() == HITS_MAX;
-    var matches = new ArrayList<Match>();
-    for (var hit : hits) {
-      for (String data : hit.getRrset().getRecordsList()) {
-        matches.add(new Match(hit.getOrigin(), hit.getRrset(), data));
-      }
-    }
-    return matches;
+  private static boolean contains(NotedRRset part, AnnotatedRecord row) {
+    return part.getType().equals(row.rrset().getType())
+        && (part.getRecordsList().contains(row.data())
+            || part.getDisabledList().contains(row.data())
+            || part.getCommentsList().stream()
+                .anyMatch(each -> row.comment().getContent().contains(each.getContent())));
   }
 }
