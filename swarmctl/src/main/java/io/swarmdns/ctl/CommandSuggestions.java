@@ -11,19 +11,20 @@ import java.util.Optional;
 final class CommandSuggestions {
   /// Each line holds a `swarmctl` command, a colon, and the words for which that command is
   /// suggested. These words are commands and configuration statements of other DNS servers, and
-  /// common wrong guesses. A guess of two words is written with a hyphen.
+  /// common wrong guesses. A guess of two words is written with a hyphen, and an option that a
+  /// command lacks as in `record-set--backup`.
   private static final String TABLE =
       """
       zone transfer: retransfer zone-retransfer force_transfer retrieve axfr xfr transfer
       zone refresh: zone-refresh refresh
       zone notify: zone-notify notify notify-host
       zone follow: primaries masters master request-xfr change-secondary-zone-primary
-      zone create: zone-add zone-new zone-init addzone add-zone create-zone create-secondary-zone zone-create-secondary
+      zone create: create zone-add zone-new zone-init addzone add-zone create-zone create-secondary-zone zone-create-secondary
       zone delete: zone-remove zone-del zone-drop zone-purge delzone delete-zone
       zone import: load-zone zone-load zone-upload import
-      zone export: list-zone zone-read zone-dump zone-cat zone-print dump
+      zone export: list-zone zone-read zone-dump zone-cat zone-print dump dumpdb zone-flush
       zone edit: edit-zone
-      zone show: zonestatus zone-status zone-info show-zone
+      zone show: zonestatus showzone zone-status zone-info show-zone
       zone history: zone-log history log
       zone rollback: zone-undo zone-revert rollback undo revert
       zone undelete: zone-restore undelete
@@ -33,16 +34,25 @@ final class CommandSuggestions {
       dnssec roll: dnssec-rollover dnssec-rotate zone-key-rollover
       dnssec ds: zone-ds export-zone-ds ds
       dnssec check: dnssec-verify dnssec-validate
-      zone list: list-all-zones
+      zone list: list-all-zones list ls
       zone: zones domain domains
       zone ptr: auto-ptr reverse-generate
-      record add: ptr add-record record-create record-new
-      record set: replace-rrset record-update record-edit record-change record-replace record-modify record-ttl ttl
-      record delete: delete-rrset record-remove record-del
+      record add: ptr rrcreate rc add-record record-create record-new
+      record set: replace-rrset record-update record-edit record-change record-modify record-ttl ttl
+      record delete: delete-rrset rrdelete rd zone-unset record-remove record-del
       record list: zone-records
       record: records rr rrset
       record search: search find grep lookup zone-search
-      record batch: nsupdate
+      record batch: nsupdate zone-begin zone-commit
+      zone copy: copy clone copy-zone zone-duplicate
+      record replace: replace renumber zone-replace
+      record disable: disable record-pause record-off
+      record enable: enable record-resume record-on
+      record comment: comment comments add-comment record-note record-annotate
+      record lock: lock record-protect
+      record unlock: unlock record-unprotect
+      stats: statistics metrics top zone-stats
+      tail: query-log querylog queries logs dnstap
       pool: pools healthcheck health-check health-checks monitor
       pool create: pool-add pool-new
       pool set: pool-update pool-edit pool-add-target pool-remove-target pool-weight
@@ -82,7 +92,7 @@ final class CommandSuggestions {
       catalog follow: catalog-consume catalog-import
       catalog release: catalog-delete catalog-remove
       catalog: catalog-zones catz set-catalog
-      backup now: backup-create backup-run backup-start backup-take backup-new snapshot
+      backup now: backup-create backup-run backup-start backup-take backup-new zone-backup snapshot
       backup report: backup-status
       backup verify: backup-check
       backup restore: restore
@@ -90,7 +100,7 @@ final class CommandSuggestions {
       node list: members peers cluster-members cluster-nodes
       node show: node-status node-info
       node remove: node-delete node-rm node-leave
-      status: cluster cluster-status health stats info
+      status: cluster cluster-status health info ping
       token create: token-add token-new
       admin create: admin-add user-add user-create
       admin: user users
@@ -104,10 +114,36 @@ final class CommandSuggestions {
       reload zone-reload reconfig
         to load changed zone files into the cluster: swarmctl apply DIRECTORY
         to reread a node's configuration and zone directory: systemctl reload swarmdns
-      check check-zone checkzone zone-check zone-validate zone-verify validate
+      check check-zone checkzone check-all-zones zone-validate zone-verify validate
+        to check a stored zone: swarmctl zone check ZONE
+        to check that the cluster is ready for production: swarmctl doctor
         to check a zone file: swarmdnsd check-zone [ZONE] FILE
         to preview its import: swarmctl zone import ZONE FILE --dry-run
         to validate a signed zone: swarmctl dnssec check ZONE
+      protect unprotect zone-lock zone-unlock
+        to refuse dangerous changes: swarmctl zone set ZONE --protect (or --no-protect)
+        to lock single records: swarmctl record lock (or unlock)
+      zone-ttl soa set-soa contact email
+        to change the TTLs: swarmctl zone set ZONE --ttl TTL --negative-ttl TTL
+        to change the contact: swarmctl zone set ZONE --contact ADDRESS
+        to change other SOA fields: swarmctl zone edit ZONE
+      zone-rename rename-zone
+        first: swarmctl zone copy OLD NEW
+        then: swarmctl zone delete OLD
+      cert certs certificates tls ssl https acme letsencrypt certbot
+        to obtain a certificate: swarmctl certificate request NAME --accept-terms
+      diagnose checkup preflight lint cluster-check
+        to check that the cluster is ready for production: swarmctl doctor
+      record-delete--unused record-prune record-cleanup unused
+        to list the candidates: swarmctl record list ZONE --unused 90d
+        to see which records point to one: swarmctl record delete ZONE NAME TYPE --dry-run
+        to delete several in one change: swarmctl record batch ZONE
+      record-set--backup record-add--backup record-set--weight record-add--weight
+        for failover or weights, first: swarmctl pool create --help
+        then: swarmctl record set ZONE NAME POOL POOL_NAME --replace
+      freeze thaw sync rectify rectify-zone rectify-all-zones increase-serial
+        this step is not needed: every change is stored and signed, and raises the serial
+        to edit a zone: swarmctl zone edit ZONE
       check-config checkconf conf-check
         to check a node's configuration: swarmdnsd check-config
       node-add node-join node-create cluster-join join
@@ -118,6 +154,7 @@ final class CommandSuggestions {
       zone-update zone-modify zone-config
         to change records: swarmctl record set, or swarmctl zone import
         to allow transfers or updates: swarmctl grant transfer, or swarmctl grant update
+        to change TTLs or the contact: swarmctl zone set --ttl, --negative-ttl or --contact
         to restrict queries: swarmctl zone set --private
         to send NOTIFY: swarmctl secondary add
         to change the primary servers: swarmctl zone follow

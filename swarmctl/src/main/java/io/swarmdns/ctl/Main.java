@@ -152,6 +152,7 @@ public final class Main extends CommandGroup implements RootCommand {
   static CommandLine commandLine(ProcessContext context, List<String> arguments) {
     var root = new CommandLine(new Main(context));
     boolean isPart = CommandTree.add(root, arguments);
+    CommandOverview.install(root);
     return root.setOut(context.terminal().out())
         .setErr(context.terminal().err())
         .setUsageHelpWidth(100)

@@ -24,7 +24,7 @@ final class UsageErrors {
     var root = command.getCommandSpec().root().commandLine();
     var err = command.getErr();
     var swapped = suggestSwappedWords(root, args);
-    var guesses = guesses(e);
+    var guesses = guesses(e, args);
     if (swapped.isPresent()) {
       err.println(
           "swarmctl: the words are in the wrong order; use: swarmctl "
@@ -41,8 +41,19 @@ final class UsageErrors {
   }
 
   /// Returns the unmatched words for which [CommandSuggestions] has an entry.
-  private static List<String> guesses(ParameterException e) {
+  private static List<String> guesses(ParameterException e, String... args) {
     var command = e.getCommandLine();
+    var path = command.getCommandSpec().qualifiedName("-").replaceFirst("^swarmctl-", "");
+    var ofCommand =
+        Stream.of(args)
+            .filter(word -> word.startsWith("--"))
+            .map(word -> path + word.split("=", 2)[0])
+            .filter(CommandSuggestions::isKnown)
+            .limit(1)
+            .toList();
+    if (!ofCommand.isEmpty()) {
+      return ofCommand;
+    }
     var words =
         e instanceof UnmatchedArgumentException unknown
             ? unknown.getUnmatched()

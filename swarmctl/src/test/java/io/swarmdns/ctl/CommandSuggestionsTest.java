@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine.Model.CommandSpec;
 
 class CommandSuggestionsTest {
   @TempDir Path directory;
@@ -49,6 +50,12 @@ class CommandSuggestionsTest {
     "zone reload example.org, swarmctl apply",
     "check-zone example.org FILE, swarmdnsd check-zone",
     "node add, swarmctl token create",
+    "zone protect example.org, zone set ZONE --protect",
+    "acme, swarmctl certificate request",
+    "query log, swarmctl tail",
+    "record delete example.org --unused 90d, record list ZONE --unused",
+    "record set example.org app A 192.0.2.1 --backup 192.0.2.2, pool create",
+    "record replace example.org www A 192.0.2.1, swarmctl record set",
     "zone set example.org, swarmctl record set",
     "zone create example.org --primary 192.0.2.1, swarmctl zone create example.org --from",
     "zone set example.org --allow-update acme, swarmctl grant update example.org --key",
@@ -91,5 +98,13 @@ class CommandSuggestionsTest {
       var name = command.replaceFirst("^grant .*", "grant");
       assertTrue(ran.out().startsWith("Usage: swarmctl " + name + " "), command + ran.err());
     }
+  }
+
+  @Test
+  void theHelpListsACommandThatBelongsToNoTask() {
+    var root = Main.commandLine(ProcessContext.ofProcess(), List.of());
+    var help = root.addSubcommand("ungrouped", CommandSpec.create()).getUsageMessage();
+    assertTrue(
+        help.matches("(?s).*Zones and records:\n  zone.*Other commands:.*\n  ungrouped.*"), help);
   }
 }
