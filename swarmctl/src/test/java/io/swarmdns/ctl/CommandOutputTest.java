@@ -172,7 +172,8 @@ class CommandOutputTest {
         {"zones":[
         {"origin":"example.org.","serial":7,"records":2,"signed":false,\
         "group":0,"changed":"2026-09-21T14:13:20Z","changed_by":"alice","follows_node":null,\
-        "primaries":null,"confirmed":null,"failure":null,"view":null,"private":null,"overlay":null}
+        "primaries":null,"confirmed":null,"failure":null,"view":null,"private":null,"overlay":null,\
+        "protected":null}
         ]}
         """,
         cli.run("zone", "list", "org", "-o", "json").out());

@@ -10,7 +10,7 @@ import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.ManagedCertificate;
-import io.swarmdns.proto.NameLookupReply.TargetState;
+import io.swarmdns.proto.NameLookupReply.Kind;
 import io.swarmdns.proto.RRsetPatch;
 import io.swarmdns.proto.TlsCertificateRequest;
 import io.swarmdns.proto.Wait;
@@ -82,7 +82,7 @@ final class ChallengeRecords {
       var zone =
           records
               .publicZone(owner)
-              .filter(it -> records.lookUp(it, owner) != TargetState.Kind.DELEGATED)
+              .filter(it -> records.lookUp(it, owner) != Kind.DELEGATED)
               .orElseThrow(() ->
                   Arguments.invalid(
                       "no public zone of this cluster answers for "
@@ -112,7 +112,7 @@ final class ChallengeRecords {
     for (var host :
         owner.upwards().skip(1).takeWhile(name -> name.isAtOrBelow(zone.origin())).toList()) {
       if (records.at(zone, host).isEmpty()
-          && Set.of(TargetState.Kind.ADDRESS, TargetState.Kind.CNAME, TargetState.Kind.ALIAS)
+          && Set.of(Kind.ADDRESS, Kind.CNAME, Kind.ALIAS)
               .contains(records.lookUp(zone, host))) {
         throw Arguments.invalid(
             "the challenge would hide "

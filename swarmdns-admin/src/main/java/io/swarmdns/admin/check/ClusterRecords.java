@@ -4,7 +4,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
 import io.swarmdns.proto.NameLookup;
-import io.swarmdns.proto.NameLookupReply.TargetState;
+import io.swarmdns.proto.NameLookupReply.Kind;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
@@ -48,7 +48,7 @@ public record ClusterRecords(AdminContext context, AdminBlockingStub admin) {
   }
 
   /// Returns the result of a lookup, which follows wildcards and delegations.
-  public TargetState.Kind lookUp(ZoneId zone, DomainName name) {
+  public Kind lookUp(ZoneId zone, DomainName name) {
     return admin
         .lookUpNames(
             NameLookup.newBuilder()
