@@ -18,6 +18,7 @@ import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.proto.SigningPolicy.Denial;
 import io.swarmdns.proto.SigningPolicySetting;
 import io.swarmdns.proto.ZoneInfo;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.store.Nsec3Parameters;
 import java.time.Duration;
@@ -232,8 +233,10 @@ record DnssecFields(Settings settings, ZoneInfo zone) {
 
   /// PowerDNS signs on the fly, so its clients expect signatures at once. A large zone continues in
   /// the background.
-  private static void awaitSignatures(ApiCall call) throws InterruptedException {
-    for (int polls = 0; polls < SIGNING_POLLS && !GetZoneAction.info(call).getIsSigned(); polls++) {
+  private void awaitSignatures(ApiCall call) throws InterruptedException {
+    // A request that creates the zone does not name it in the path.
+    var reader = new GetZoneAction(call, ZoneId.parse(zone.getOrigin()));
+    for (int polls = 0; polls < SIGNING_POLLS && !reader.info().getIsSigned(); polls++) {
       Thread.sleep(SIGNING_POLL);
     }
   }
