@@ -20,6 +20,7 @@ import io.swarmdns.authority.submit.DerivationSubmitter;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.DiffRequest;
 import io.swarmdns.proto.ExportRequest;
+import io.swarmdns.proto.HistoryEntry;
 import io.swarmdns.proto.HistoryRequest;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Setting;
@@ -117,6 +118,15 @@ class DerivedRecordsTest {
     assertTrue(exportText(node, name).contains("ALIAS"));
     assertCommitted(edit(node, zone().setRollBackTo(1)));
     assertEquals("", served());
+  }
+
+  @Test
+  void theHistoryCountsOnlyAuthoredRRsets() {
+    var history = node.admin().getHistory(HistoryRequest.newBuilder().setOrigin(name).build());
+    // The ALIAS record of serial 3 also replaces the address.
+    assertEquals(
+        List.of(0, 2, 1, 0),
+        history.getEntriesList().stream().map(HistoryEntry::getRrsetsAuthored).toList());
   }
 
   @Test

@@ -18,10 +18,13 @@ import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.DerivedData;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.Soa;
 import io.swarmdns.zone.store.ZoneStore;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,7 +58,10 @@ public record HistoryHandler(
     for (int i = from; i < to; i++) {
       var record = newestFirst.get(i);
       boolean again = i + 1 < newestFirst.size() && newestFirst.get(i + 1).getDeleted();
-      reply.addEntries(entry(record).setCreated(again || !record.hasBefore()));
+      reply.addEntries(
+          entry(record)
+              .setRrsetsAuthored(rrsetsAuthored(zone, record))
+              .setCreated(again || !record.hasBefore()));
     }
     return reply.build();
   }
@@ -120,6 +126,28 @@ public record HistoryHandler(
                     && !NoteKind.FIXED_FAMILY.has(type)
                     && !NoteKind.OVERRIDE.has(type))
             .count();
+  }
+
+  private int rrsetsAuthored(ZoneId zone, HistoryRecord record) {
+    if (record.getAutomatic() || ChangeSources.of(record) == HistoryRecord.Source.SIGNER) {
+      return 0;
+    }
+    var changes = ZoneMessages.changes(record.getChanges().getChangesList());
+    return (int)
+        DerivedData.authored(state.withoutDnssec(zone, changes)).stream()
+            .filter(change -> !changesOnlySerial(change))
+            .map(change -> new Key(change.owner(), NoteKind.recordType(change.type())))
+            .distinct()
+            .count();
+  }
+
+  private static boolean changesOnlySerial(RRsetChange change) {
+    var before = change.before();
+    var after = change.after();
+    return change.type() == RrType.SOA
+        && before != null
+        && after != null
+        && Soa.withSerial(before, Soa.serial(after)).isSame(RrType.SOA, after);
   }
 
   /// Sends the differences between two serials. Either serial may be the older one.
