@@ -67,6 +67,17 @@ export async function commit() {
   await see("Live on all nodes after");
 }
 
+export async function confirmAccess() {
+  await confirm("Continue");
+  await confirm("Confirm");
+}
+
+/** Waits until a dialog has saved its change, and closes any warnings. */
+export async function saved() {
+  await page.locator("dialog button.main").first().waitFor({ state: "detached" });
+  if (await page.getByRole("dialog", { name: "Saved with warnings" }).isVisible()) await confirm("Close");
+}
+
 /** Saves a screenshot, and checks accessibility with axe-core in both the dark and the light colour scheme. */
 export async function look(name, at = page) {
   await at.screenshot({ path: `target/page/${name}.png` });

@@ -6,6 +6,7 @@ import {
   browser,
   click,
   confirm,
+  confirmAccess,
   context,
   dns,
   faults,
@@ -14,6 +15,7 @@ import {
   NODE,
   page,
   provider,
+  saved,
   see,
   type,
   VICTIM,
@@ -32,6 +34,9 @@ test("an address is found on a phone screen in dark mode", async () => {
     ["zones", "customer-0.test"],
     ["swarm", "Warnings"],
     ["keys", "API keys"],
+    ["zone-settings?name=example.org", "Privacy"],
+    ["views", "10.0.0.0/8"],
+    ["audit", "API key setup"],
     ["backups", "Latest backups"],
   ]) {
     await visit(place);
@@ -49,7 +54,8 @@ test("a backup is created, a grant is added, and an API key is created and revok
   await visit("keys");
   await click("New grant");
   await type("Source networks", "192.0.2.0/24");
-  await confirm("Grant");
+  await confirmAccess();
+  await saved();
   await click("New API key");
   await type(/^Name/, "lego");
   await page.getByLabel("Purpose").selectOption("acme");

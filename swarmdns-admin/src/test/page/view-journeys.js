@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { api, click, commit, confirm, look, page, see, type, visit } from "./harness.js";
+import { api, click, commit, confirm, confirmAccess, look, page, saved, see, type, visit } from "./harness.js";
 
 test("a private zone in a view is created, edited and found through the list of views", async () => {
   await api("PUT", "networks/10.0.0.0/8", { view: "office" });
@@ -34,5 +34,36 @@ test("a private zone in a view is created, edited and found through the list of 
   await page.getByRole("link", { name: "corp.example view office private" }).click();
   await see("10.0.0.80");
   await api("DELETE", "zones/corp.example..office");
+  await visit("zones");
+});
+
+test("a view is created with a warning, reordered, given an overlay and deleted", async () => {
+  await visit("views");
+  await click("New view");
+  await type(/^Name$/, "lab");
+  await type("Clients", "not");
+  await confirm("Continue");
+  await see('Cannot read "not"');
+  await type("Clients", "not 10.1.2.0/24\n10.1.0.0/16");
+  await confirmAccess();
+  await see("Saved with warnings");
+  await saved();
+  await click("Edit lab");
+  await page.getByLabel("Position").selectOption("Before office");
+  await confirmAccess();
+  await saved();
+  await see("not 10.1.2.0/24, 10.1.0.0/16", page.locator("tbody tr").first());
+
+  await click("Add zone to lab");
+  await confirm("Next");
+  await type("Base zone", "shop.example");
+  await confirm("Create");
+  await page.getByRole("heading", { name: "shop.example view lab overlay" }).waitFor();
+  await api("DELETE", "zones/shop.example..lab");
+  await visit("views");
+  await click("Delete lab");
+  await confirm("Delete view");
+  await saved();
+  assert.equal(await page.locator("tbody tr").count(), 1);
   await visit("zones");
 });

@@ -1,4 +1,5 @@
 // The client for the node's HTTP API. URLs are relative, so that a reverse proxy can serve the page under any path.
+// @ts-nocheck
 
 export const SECRET = "swarmdns-session";
 
@@ -8,7 +9,7 @@ export const SECRET = "swarmdns-session";
  */
 export const events = new EventTarget();
 
-/** The API key or session of the signed-in user. */
+/** @type {Record<string, any>} the API key or session of the signed-in user */
 export const me = {};
 
 export const mayEdit = () => me.level !== "READER";
@@ -30,9 +31,9 @@ export const zonePath = (origin) =>
 export const query = (values) =>
   `?${new URLSearchParams(Object.entries(values).filter(([, value]) => value !== undefined))}`;
 
-export async function request(method, path, body, accept = "application/json", signal = undefined) {
+export async function request(method, path, body, { accept = "application/json", signal, key } = {}) {
   const url = path.startsWith("/") ? `.${path}` : `api/v1/servers/localhost/${path}`;
-  const headers = { "X-API-Key": secret() ?? "", Accept: accept, "Content-Type": "application/json" };
+  const headers = { "X-API-Key": key ?? secret() ?? "", Accept: accept, "Content-Type": "application/json" };
   const response = await fetch(url, {
     method,
     headers,
@@ -45,7 +46,7 @@ export async function request(method, path, body, accept = "application/json", s
   const { error } = await response
     .json()
     .catch(() => ({ error: `The request failed: ${response.status} ${response.statusText}.` }));
-  const hasEnded = response.status === 401 && me.name;
+  const hasEnded = response.status === 401 && me.name && key === undefined;
   throw Object.assign(
     new Error(hasEnded ? "Your session has ended. Sign in again in another tab, then continue here." : error),
     { status: response.status },
@@ -55,6 +56,14 @@ export async function request(method, path, body, accept = "application/json", s
 export async function send(method, path, body) {
   const text = await (await request(method, path, body)).text();
   return text && JSON.parse(text);
+}
+
+/** Sends one request with an API key instead of the user's credentials. */
+export async function sendWithKey(key, method, path, body) {
+  const response = await request(method, path, body, { key }).catch((error) => {
+    throw error.status === 401 ? new Error("This API key is unknown, expired or revoked.") : error;
+  });
+  return response.json();
 }
 
 export const get = (path) => send("GET", path);
@@ -80,7 +89,7 @@ export function subscribe(name, signal) {
 async function readEvents(path) {
   const stop = new AbortController();
   let silence = setTimeout(() => stop.abort(), 8000);
-  const response = await request("GET", path, undefined, "text/event-stream", stop.signal);
+  const response = await request("GET", path, undefined, { accept: "text/event-stream", signal: stop.signal });
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
   tell("connection", true);
   let rest = "";

@@ -1,6 +1,7 @@
 // The backup view: the latest backups, their recipients, and the result of the last restore drill.
 
 import { events, get, isOwner, send } from "./api.js";
+import { addRecipient, recipientSection } from "./backup-recipients.js";
 import { button, copyable, h, heading, news, panel, table, update } from "./dom.js";
 import { count, number, when } from "./words.js";
 
@@ -30,11 +31,11 @@ function drilled(drill) {
   return h("p", `The last drill ran ${when(drill.time_millis)} on ${drill.node}: ${outcome}.`);
 }
 
-function details({ recipients, groups, files, drill }, failures) {
+function details({ recipients, groups, files, drill }, failures, reload) {
   if (recipients.length === 0)
     return [
-      h("p", "Backups start once a recipient is added. This command creates a backup key and prints the next step:"),
-      copyable("swarmctl backup keygen"),
+      h("p", "Backups are encrypted. They start once an owner adds a recipient, who holds a key to decrypt them."),
+      isOwner() && button("Set up backups", () => addRecipient(reload), "main"),
     ];
   return [
     news(
@@ -54,7 +55,12 @@ function details({ recipients, groups, files, drill }, failures) {
         "stacked",
       ),
     ),
-    panel("Recipients who can decrypt the backups", h("p", recipients.map(({ name }) => name).join(", "))),
+    recipientSection(recipients, reload),
+    panel(
+      "Copies outside the cluster",
+      h("p", "To also store backups in a directory or an S3 bucket, list it in the configuration file of every node:"),
+      copyable("backup: {vaults: [/mnt/backups/dns]}"),
+    ),
     panel("Restore drill", drilled(drill)),
   ];
 }
@@ -72,7 +78,7 @@ export async function backups({ signal }) {
       action,
       isOwner() && all.recipients.length > 0 && button("Back up now", () => send("POST", "backups").then(load), "main"),
     );
-    update(body, details(all, failures));
+    update(body, details(all, failures, load));
   };
   await load();
   // Each backup is recorded in the replicated log, so reload whenever the committed index changes.

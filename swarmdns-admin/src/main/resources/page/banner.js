@@ -1,4 +1,5 @@
 // The banner that every view shows while changes are impossible.
+// @ts-nocheck
 
 import { events } from "./api.js";
 import { h, update } from "./dom.js";

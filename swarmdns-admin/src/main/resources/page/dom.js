@@ -1,4 +1,5 @@
 // Builds DOM elements from nodes and strings, never from HTML, so that zone data cannot inject markup.
+// @ts-nocheck
 
 import { bare, splitZone, unicodeName } from "./words.js";
 
@@ -35,6 +36,7 @@ export function update(element, ...children) {
   if (!next.isEqualNode(element)) put(element, [...next.childNodes]);
 }
 
+/** @param {string} [label] the name for screen readers, if the text is not sufficient */
 export function button(text, action, kind = "", label = undefined) {
   const onclick = async (event) => {
     try {
@@ -46,7 +48,7 @@ export function button(text, action, kind = "", label = undefined) {
   return h(`button.${kind}`, { type: "button", onclick, "aria-label": label }, text);
 }
 
-/** @param attributes the attributes of the input, and optionally `help`, a text that is shown below the input */
+/** @param {Record<string, unknown>} attributes those of the input, and optionally `help`, a text shown below it */
 export function field(label, name, { help, ...attributes } = {}, tag = "input") {
   const id = help && `help-${name}`;
   const plain = { name, autocomplete: "off", autocapitalize: "off", spellcheck: "false", "aria-describedby": id };
@@ -92,7 +94,7 @@ export function form(kind, submit, ...children) {
 }
 
 /** The labels of the submit buttons that are styled as destructive. */
-const DESTRUCTIVE = /^(Delete|Disable|Revoke|Sign out)/;
+const DESTRUCTIVE = /^(Delete|Disable|Remove|Revoke|Sign out)/;
 
 /** A result of a dialog's `submit` function that keeps the dialog open. */
 export const STAY_OPEN = Symbol();
@@ -110,6 +112,7 @@ export function dialog(title, content, verb, submit) {
   );
   document.body.append(put(box, h("h2", title), form("", done, content, buttons)));
   box.showModal();
+  return box;
 }
 
 /**

@@ -4,6 +4,8 @@ import { isOwner, mayEdit, send, zonePath } from "./api.js";
 import { button, choice, dialog, field, h, news, panel } from "./dom.js";
 import { relative, sentence, ttl, when } from "./words.js";
 
+/** @import { Values } from "./controls.js" */
+
 /**
  * @typedef {{ guard: string, reason: string }} Refusal
  * @typedef {{ answers: { outcome: string, text: string }[], more: boolean, cached_seconds: number,
@@ -90,7 +92,7 @@ export function protection(zone, reload) {
         field("Minutes", "minutes", { type: "number", min: 1, max: 1440, value: 10, required: true }),
       ],
       "Suspend",
-      ({ guard, minutes }) => change({ suspend: [guard], suspend_seconds: 60 * minutes }),
+      (/** @type {Values} */ { guard, minutes }) => change({ suspend: [guard], suspend_seconds: 60 * Number(minutes) }),
     );
   const lock = () =>
     dialog(
@@ -100,7 +102,7 @@ export function protection(zone, reload) {
         field("Type", "type", { help: "Leave empty for all records of the name." }),
       ],
       "Lock",
-      ({ name, type }) => change({ lock: [`${name} ${type}`] }),
+      (/** @type {Values} */ { name, type }) => change({ lock: [`${name} ${type}`] }),
     );
   const exempt = [...exempt_keys, ...exempt_api_keys];
   const period = protect ? `in the last ${ttl(in_use_seconds)}` : "recently";

@@ -1,8 +1,11 @@
 // The access view: invitations, browser sessions, API keys, TSIG keys and grants.
+// @ts-nocheck
 
 import { convert, get, isOwner, me, send } from "./api.js";
+import { changeDialog, confirmAccess } from "./controls.js";
 import { button, choice, copyable, dialog, field, h, heading, panel, put, table } from "./dom.js";
 import { bare, items, scope, sentence, when } from "./words.js";
+import { clients } from "./zone-grants.js";
 
 const PURPOSES = {
   EDITOR: "Edit the listed zones",
@@ -83,7 +86,7 @@ function presence(key) {
 
 const showSecret = ({ name, algorithm, key }) => dialog(`Secret of ${name} (${algorithm})`, copyable(key));
 
-function newTsigKey(again) {
+export function newTsigKey(again) {
   const fields = [
     field("Name", "name", { required: true }),
     field("Algorithm", "algorithm", { value: "hmac-sha256" }),
@@ -109,17 +112,12 @@ function newGrant(again) {
     field("TSIG keys", "keys", { help: "Requests must be signed with one of these keys." }),
     field("Source networks", "networks", { help: "Requests must come from one of these networks." }),
   ];
-  dialog("New grant", fields, "Grant", async (values) => {
+  changeDialog({ title: "New grant", content: fields, verb: "Continue", again }, async (values) => {
     const [zones, keyNames, networks] = [values.zones, values.keys, values.networks].map(items);
     if (keyNames.length + networks.length === 0) throw new Error("Enter at least one TSIG key or source network.");
-    const { advice } = await send("POST", "grants", {
-      verbs: [values.verb],
-      zones: await absolute(zones),
-      keys: keyNames,
-      networks,
-    });
-    await again();
-    if (advice) dialog("Grant added", h("p", advice));
+    const grant = { verbs: [values.verb], zones: await absolute(zones), keys: keyNames, networks };
+    const consequence = `${sentence(clients(grant))} will be able to ${values.verb.toLowerCase()} ${scope(grant)}.`;
+    return (await confirmAccess(consequence)) && send("POST", "grants", grant);
   });
 }
 

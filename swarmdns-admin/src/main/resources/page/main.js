@@ -7,20 +7,26 @@ import { invitation, resume, signIn } from "./sign-in.js";
 import { swarm } from "./swarm.js";
 import { announceSignIn, followOtherTabs, requestSignIn, signOutEverywhere } from "./tabs.js";
 import { unicodeName } from "./words.js";
-import { zone } from "./zone.js";
+
 import { zones } from "./zones.js";
 
-const steering = async (context) => (await import("./steering.js")).steering(context);
-
-const views = async () => (await import("./views.js")).views();
-
-const traffic = async (context) => (await import("./traffic.js")).traffic(context);
-
-const keys = async (context) => (await import("./keys.js")).keys(context);
-
-const backups = async (context) => (await import("./backups.js")).backups(context);
-
-const VIEWS = new Map(Object.entries({ zones, zone, traffic, views, steering, swarm, keys, backups }));
+/** Views load on demand, to keep the first view small. The cluster view collects load reports from the start. */
+const VIEWS = new Map(
+  Object.entries({
+    zones,
+    swarm,
+    zone: async (context) => (await import("./zone.js")).zone(context),
+    "zone-settings": async (context) => (await import("./zone-settings.js")).zoneSettings(context),
+    traffic: async (context) => (await import("./traffic.js")).traffic(context),
+    views: async (context) => (await import("./views.js")).views(context),
+    steering: async (context) => (await import("./steering.js")).steering(context),
+    keys: async (context) => (await import("./keys.js")).keys(context),
+    backups: async (context) => (await import("./backups.js")).backups(context),
+    audit: async (context) => (await import("./audit.js")).audit(context),
+    checklist: async () => (await import("./checklist.js")).checklist(),
+  }),
+);
+const PARENT_TABS = { zone: "zones", "zone-settings": "zones", checklist: "swarm" };
 const TABS = {
   zones: "Zones",
   traffic: "Traffic",
@@ -29,6 +35,7 @@ const TABS = {
   swarm: "Cluster",
   keys: "Access",
   backups: "Backups",
+  audit: "Audit",
 };
 const main = document.querySelector("main");
 const find = document.querySelector(".find input");
@@ -55,13 +62,13 @@ async function show() {
   put(
     document.querySelector("nav"),
     (seesAll() ? Object.keys(TABS) : ["zones", "steering"]).map((tab) =>
-      h("a", { href: `#/${tab}`, "aria-current": tab.startsWith(name) && "page" }, [
+      h("a", { href: `#/${tab}`, "aria-current": tab === (PARENT_TABS[name] ?? name) && "page" }, [
         TABS[tab],
         tab === "swarm" && unreachable,
       ]),
     ),
   );
-  document.title = `${TABS[name] ?? unicodeName(parameters.name ?? "")} · SwarmDNS`;
+  document.title = `${TABS[name] ?? unicodeName(parameters.name ?? TABS[PARENT_TABS[name]])} · SwarmDNS`;
   if (document.activeElement !== find) {
     find.value = parameters.q ?? "";
     (document.getElementById(focused) ?? main.querySelector("h1")).focus();

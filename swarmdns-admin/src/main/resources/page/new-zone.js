@@ -1,8 +1,9 @@
 // The dialog for creating a zone.
+// @ts-nocheck
 
 import { convert, get, query, seesAll, send, zonePath } from "./api.js";
 import { choice, dialog, field, h, news, patiently, put } from "./dom.js";
-import { bare, items, splitZone, unicodeName } from "./words.js";
+import { bare, inView, items, splitZone, unicodeName } from "./words.js";
 
 /** Suggests the cluster's default name servers, or else those of the given zone. */
 async function suggestion(model) {
@@ -27,8 +28,9 @@ const addressRRsets = (name, text) =>
 /**
  * @param model the origin of a zone whose name servers are suggested; undefined if there is none
  * @param created called with the origin of the new zone
+ * @param view the view of the new zone; undefined for the default view
  */
-export async function newZone(model, created) {
+export async function newZone(model, created, view) {
   const { servers, origin } = await suggestion(model);
   const [reading, addresses] = [h("p.help", { "aria-live": "polite" }), h("div")];
   let requests = 0;
@@ -60,20 +62,20 @@ export async function newZone(model, created) {
     addresses,
     privacyField(),
   ];
-  dialog("New zone", fields, "Create", async (values) => {
+  dialog(view ? `New zone in view ${view}` : "New zone", fields, "Create", async (values) => {
     const { zone, name_servers, inside, warnings } = await read();
     if (name_servers.length === 0) throw new Error("Enter at least one name server.");
     const missing = inside.find((server) => items(values[server] ?? "").length === 0);
     if (missing) throw new Error(`${bare(missing)} is inside the new zone, so enter its IP addresses.`);
     const rrsets = inside.flatMap((server) => addressRRsets(server, values[server]));
     await send("POST", "zones", {
-      name: zone,
+      name: inView(zone, view),
       kind: "Native",
       nameservers: name_servers,
       rrsets,
       private: Boolean(values.private),
     });
-    created(zone);
+    created(inView(zone, view));
     if (warnings.length > 0) dialog("Zone created with warnings", news(warnings));
   });
 }

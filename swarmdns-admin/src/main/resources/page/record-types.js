@@ -1,4 +1,5 @@
 // The fields of each record type, and the conversion between field values and record data in zone file syntax.
+// @ts-nocheck
 
 // A field's `kind` is "number", "name", "word", "string" (quoted in the record data), "rest" or "text". A field of
 // the last two kinds extends to the end of the data.

@@ -1,4 +1,5 @@
 // Shows changes as a diff, so that the user can review an import or an undo before committing it.
+// @ts-nocheck
 
 import { query, send, zonePath } from "./api.js";
 import { dialog, field, h, news } from "./dom.js";
@@ -58,7 +59,10 @@ export function review(title, [plan], commit) {
 }
 
 export const textFields = () => [
-  field("Zone file", "file", { type: "file" }),
+  field("Zone file or export", "file", {
+    type: "file",
+    help: "Also accepts providers' exports, Route 53 JSON, tinydns data, CSV or TSV with a header, and hosts files.",
+  }),
   field("Or paste its contents", "text", { rows: 7 }, "textarea"),
 ];
 
@@ -75,7 +79,7 @@ export function modeFields() {
 
 /** Previews and then commits an import. A file is uploaded as raw bytes, because the node detects its encoding. */
 export async function importText(origin, { file, text, mode, private: isPrivate }, done) {
-  if (!file.name && !text.trim()) throw new Error("Choose a zone file, or paste its contents.");
+  if (!file.name && !text.trim()) throw new Error("Choose a file, or paste its contents.");
   const body = file.name ? file : new Blob([text, "\n"]);
   const path = `${zonePath(origin)}/import`;
   const merge = mode === "merge";

@@ -175,5 +175,6 @@ export async function swarm({ signal }) {
     },
     { signal },
   );
-  return [h("div.head", title, facts), body];
+  const checklist = h("a.link.push", { href: "#/checklist" }, "Production checklist");
+  return [h("div.head", title, checklist, facts), body];
 }

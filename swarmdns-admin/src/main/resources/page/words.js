@@ -1,4 +1,5 @@
 // Formats numbers, times and names for display.
+// @ts-nocheck
 
 const UNITS = [
   [86400, "day", "d"],
@@ -21,6 +22,9 @@ export function splitZone(id) {
   const [, origin = id, view = ""] = id.match(/^(.*(?<!\\)\.)\.([\w-]+)$/) ?? [];
   return { origin, view };
 }
+
+/** Returns the ID of a zone in the given view, if any. An ID that already names a view is unchanged. */
+export const inView = (id, view) => (view && !splitZone(id).view ? `${id}.${view}` : id);
 
 /** Decodes Punycode (RFC 3492 §6.2), for which browsers have no function. The result for invalid input is arbitrary. */
 function decodePunycode(text) {
@@ -96,8 +100,11 @@ export function ttl(seconds) {
   return `${seconds / size} ${unit}`;
 }
 
-/** Describes the zones, names and record types that an API key or a grant covers. */
-export function scope({ zones, names, trees, types, key_name, key_tree, include_private }) {
+/**
+ * Describes the zones, names and record types that an API key, a grant or a secondary server covers.
+ * @param {Record<string, any>} selection
+ */
+export function scope({ zones, names = [], trees = [], types = [], key_name, key_tree, include_private }) {
   const records = [...names.map(bare), ...trees.map((tree) => `${bare(tree)} and below`)];
   if (key_name || key_tree) records.push(`the TSIG key's name${key_tree ? " and below" : ""}`);
   const named = zones.map((zone) => bare(zone).replace(/^\.\.(?=.)/, "all zones in view "));

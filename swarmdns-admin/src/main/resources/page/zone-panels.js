@@ -1,6 +1,8 @@
 // The panels next to a zone's records: history, DNSSEC, secondary servers and settings.
+// @ts-nocheck
 
 import { get, isOwner, mayEdit, query, send, zonePath } from "./api.js";
+import { changeDialog, ignoreMissing } from "./controls.js";
 import { button, copyable, dialog, dot, h, news, panel } from "./dom.js";
 import { effectFields, overrides } from "./guards.js";
 import { split, TYPES } from "./record-types.js";
@@ -24,16 +26,24 @@ function differenceOf(origin, { serial, request_id }) {
   );
 }
 
+/** A change of privacy keeps the serial, so a diff or an undo of that serial would refer to an earlier change. */
+const keepsSerial = (entry) => entry.serial === entry.serial_before;
+
 async function told(origin, entry) {
   if (entry.deleted) return "Deleted";
 
   if (entry.whole_zone) return entry.created ? "Created" : "Whole zone replaced";
-  const plan = entry.rrsets_changed <= TOLD_MAX && (await differenceOf(origin, entry).catch(() => false));
-  if (!plan) return `${count(entry.rrsets_changed - 1, "RRset")} changed`;
+  if (keepsSerial(entry)) return "Changed without a new serial";
+  // An older node reports only the total, which includes the SOA record.
+  const authored = entry.rrsets_authored ?? entry.rrsets_changed - 1;
+  const plan = authored <= TOLD_MAX && (await differenceOf(origin, entry).catch(() => false));
+  if (!plan) return `${count(authored, "RRset")} changed`;
   const records = linesOf(plan)
     .map((line) => line.match(/^([-+])([^;]\S*) \d+ (\S+) (.*)/))
     .filter(Boolean);
   const sets = [...new Set(records.map(([, , owner, type]) => `${unicodeName(relative(owner, origin))} ${type}`))];
+  if (sets.length === 0 && plan.lines.some((line) => /^.; automatic PTR/.test(line)))
+    return "Automatic PTR records configured";
   if (sets.length === 0) return "Comments or disabled records changed";
   const [gone, added] = ["-", "+"].map((sign) =>
     records
@@ -66,6 +76,7 @@ export async function story(origin, length, more, undone) {
       h("div.what", await told(origin, entry), entry.comment && ` (${entry.comment})`),
       h("span.soft", `${entry.author}, ${when(entry.time_millis)} `),
       !entry.whole_zone &&
+        !keepsSerial(entry) &&
         h(
           "span.links",
           button("Show", show, "bare", `Show serial ${entry.serial}`),
@@ -97,12 +108,19 @@ function dsFields(data) {
 }
 
 export async function signing(zone, reload) {
+  const status = await get(`${zonePath(zone.origin)}/signing`).catch(ignoreMissing);
+  return panel("DNSSEC", signingSteps(zone, status, reload));
+}
+
+/** @param status undefined if the cluster does not sign the zone */
+export function signingSteps(zone, status, reload) {
   const path = zonePath(zone.origin);
   const ask = (verb, text, action) =>
     isOwner() &&
     button(
       verb,
-      () => dialog(`${verb}: ${bare(zone.origin)}`, h("p", text), verb, () => action().then(reload)),
+      () =>
+        changeDialog({ title: `${verb}: ${bare(zone.origin)}`, content: h("p", text), verb, again: reload }, action),
       "bare",
     );
   const sign = ask(
@@ -110,14 +128,10 @@ export async function signing(zone, reload) {
     "Keys and signatures are managed automatically. Resolvers validate the zone once its parent has the DS record.",
     () => send("PUT", path, { dnssec: true }),
   );
-  const status = await get(`${path}/signing`).catch((error) => {
-    if (error.status !== 404) throw error;
-  });
-  if (!status) return panel("DNSSEC", h("p", zone.is_signed ? "Signed externally." : ["Not signed. ", sign]));
+  if (!status) return h("p", zone.is_signed ? "Signed externally." : ["Not signed. ", sign]);
   const coming = status.keys.filter(({ entry }) => entry === "COMING").map(({ ds }) => ds);
   const waitsForParent = status.ending || status.keys.some(({ entry }) => entry === "WANTED");
-  return panel(
-    "DNSSEC",
+  return [
     h("p", status.next ? `${sentence(status.next)}.` : "Signed. No rollover step is pending."),
     status.next_millis > 0 && h("p", due(status.next_millis)),
     status.delegation.length > 0 && [h("p.soft", "DS records for your registrar:"), status.delegation.map(dsFields)],
@@ -133,7 +147,7 @@ export async function signing(zone, reload) {
       : ask("Disable DNSSEC", "The zone stays signed until its DS records are removed from the parent zone.", () =>
           send("PUT", path, { dnssec: false }),
         ),
-  );
+  ];
 }
 
 export function settings(zone, reload) {
@@ -169,7 +183,7 @@ export function settings(zone, reload) {
       ),
     !zone.follows_node && [h("p.soft", deletion), button("Delete zone", remove, "danger")],
   ].filter(Boolean);
-  return mayEdit() && actions.length > 0 && panel("Settings", actions);
+  return mayEdit() && actions.length > 0 && panel("Zone actions", actions);
 }
 
 export async function secondaries(origin) {

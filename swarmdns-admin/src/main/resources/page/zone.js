@@ -11,7 +11,7 @@ import { secondaries, settings, signing, story } from "./zone-panels.js";
 import { source, trouble } from "./zones.js";
 
 async function download(origin) {
-  const response = await request("GET", `${zonePath(origin)}/export`, undefined, "text/plain");
+  const response = await request("GET", `${zonePath(origin)}/export`, undefined, { accept: "text/plain" });
   const href = URL.createObjectURL(await response.blob());
   h("a", { href, download: `${bare(origin)}.zone` }).click();
   URL.revokeObjectURL(href);
@@ -111,10 +111,11 @@ class ZoneView {
 
   #buttons(zone, isEditable) {
     const importFile = () =>
-      dialog("Import records from a zone file", [textFields(), modeFields()], "Preview the changes", (values) =>
+      dialog("Import records", [textFields(), modeFields()], "Preview the changes", (values) =>
         importText(this.#origin, values, this.#committed),
       );
     return [
+      button("Settings", () => location.assign(`#/zone-settings${query({ name: this.#origin })}`)),
       button("Traffic", () => location.assign(`#/traffic${query({ zone: this.#origin })}`)),
       isEditable && button("Import", importFile),
       !zone.awaited && button("Export", () => download(this.#origin)),

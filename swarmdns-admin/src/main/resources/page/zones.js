@@ -1,4 +1,5 @@
 // The zone list, with search, filters and sorting, and the dialog for importing zones.
+// @ts-nocheck
 
 import { convert, events, get, isOwner, mayEdit, query, seesAll, send } from "./api.js";
 import { isBlocked, obstacle } from "./banner.js";
@@ -6,7 +7,7 @@ import { button, dialog, dot, field, h, heading, panel, put, table, zoneName } f
 import { CHECKED_RECORDS_MAX } from "./findings.js";
 import { newZone, privacyField } from "./new-zone.js";
 import { importText, textFields } from "./review.js";
-import { count, items, number, splitZone, when } from "./words.js";
+import { count, inView, items, number, splitZone, when } from "./words.js";
 
 const PAGE_SIZE = 100;
 
@@ -25,7 +26,7 @@ const FILTERS = {
 };
 
 const address = (name, filter) => `#/zone${query({ name, filter })}`;
-const open = (origin) => location.assign(address(origin));
+export const openZone = (origin) => location.assign(address(origin));
 
 export function trouble(zone) {
   if (zone.unreachable) return `No node with this zone is reachable. Start a node of placement group ${zone.group}.`;
@@ -55,7 +56,7 @@ function row(zone) {
   ];
 }
 
-function bringIn() {
+export function importZone(view) {
   const fields = [
     field("Name", "name", { required: true, placeholder: "example.org" }),
     textFields(),
@@ -66,9 +67,9 @@ function bringIn() {
     ],
     h("p.help", "To import all zones of another server, use ", h("code", "swarmctl import-config"), "."),
   ];
-  dialog("Import zone", fields, "Continue", async (values) => {
-    const { zone: name } = await convert({ zone: values.name });
-    if (!values.primaries) return importText(name, values, () => open(name));
+  dialog(view ? `Import zone into view ${view}` : "Import zone", fields, "Continue", async (values) => {
+    const name = inView((await convert({ zone: values.name })).zone, view);
+    if (!values.primaries) return importText(name, values, () => openZone(name));
     await send("POST", "zones?rrsets=false", {
       name,
       kind: "Slave",
@@ -76,7 +77,7 @@ function bringIn() {
       masters: items(values.primaries),
       slave_tsig_key_ids: items(values.key),
     });
-    return open(name);
+    return openZone(name);
   });
 }
 
@@ -101,7 +102,7 @@ async function found(text) {
 
 async function deleted(contains) {
   const undelete = ({ origin, group }) =>
-    send("POST", "changesets", { zones: [{ origin, group, undelete: true }] }).then(() => open(origin));
+    send("POST", "changesets", { zones: [{ origin, group, undelete: true }] }).then(() => openZone(origin));
   const rows = (await get(`deleted-zones${query({ contains })}`)).zones
     .slice(0, 100)
     .map((zone) => [
@@ -152,7 +153,8 @@ const welcome = () =>
   h(
     "div.empty",
     h("h2", "There are no zones yet"),
-    mayEdit() && h("p.soft", "Click New zone to start from scratch, or Import zone if you have a zone file."),
+    mayEdit() &&
+      h("p.soft", "Click New zone to start from scratch, or Import zone if you have a zone file or an export."),
   );
 
 /** A record search reads every zone, so in a large cluster it runs only when the user requests it. */
@@ -201,13 +203,18 @@ export async function zones({ parameters, signal }) {
   const model = page.zones
     ?.filter((zone) => !source(zone) && !trouble(zone) && !zone.private && !splitZone(zone.origin).view)
     .toSorted((a, b) => b.changed_millis - a.changed_millis)[0];
-  const create = () => newZone(model?.origin, open);
+  const create = () => newZone(model?.origin, openZone, view);
   return [
     h(
       "div.head",
       heading(view ? `Zones in view ${view}` : "Zones"),
       cluster && !view && h("span.soft.wide", count(cluster.zones, "zone")),
-      mayEdit() && h("div.push", button("Import zone", bringIn), button("New zone", create, "main")),
+      mayEdit() &&
+        h(
+          "div.push",
+          button("Import zone", () => importZone(view)),
+          button("New zone", create, "main"),
+        ),
     ),
     h("div.chips", chips),
     list,

@@ -35,13 +35,15 @@ final class WebUiIT {
       var api = ApiClient.of(cluster, first, "deploy", "--level", "owner");
       var alice = home.resolve("alice").toString();
       first.ctl("backup", "keygen", alice).mustSucceed();
-      first.ctl("backup", "recipients", "add", "alice", alice + ".pub").mustSucceed();
+      var manager = ApiClient.of(cluster, first, "setup", "--level", "owner", "--manage-cluster");
       var link = first.ctl("web").mustSucceed().strip();
       api.run(Path.of("."), "sh", "-c", "npm ls --silent || npm ci --no-audit --no-fund");
       System.out.println(
           api.run(
               Path.of("."),
               "LINK=" + link,
+              "BACKUP_KEY=" + alice,
+              "CLUSTER_KEY=" + manager.key(),
               "PROVIDER_PORT=" + provider,
               "VICTIM=" + nodes.getLast().pid(),
               "CHROMIUM=" + new Program("chromium", "chromium").path(),

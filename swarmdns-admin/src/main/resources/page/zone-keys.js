@@ -1,0 +1,74 @@
+// The DNSSEC keys of a zone, and the start of a key rollover.
+
+import { get, isOwner, query, send, zonePath } from "./api.js";
+import { changeDialog, ignoreMissing, section } from "./controls.js";
+import { button, choice, h, table } from "./dom.js";
+import { bare, splitZone, when } from "./words.js";
+import { signingSteps } from "./zone-panels.js";
+
+/** @import { Zone } from "./api-types.js" */
+/** @import { Redraw } from "./controls.js" */
+
+/** @typedef {{ tag: number, algorithm: string, zone: string, entry: string, created_millis: string }} Key */
+
+/** @type {Record<string, string | undefined>} */
+const STATES = {
+  EARLY: "signing, not published yet",
+  COMING: "published",
+  WANTED: "waiting for its DS record",
+  ACTIVE: "active",
+  REPLACED: "retired",
+  LATE: "signing, no longer published",
+};
+
+/** @param {Key} key */
+const roles = ({ entry, zone }) =>
+  [STATES[entry] && `KSK: ${STATES[entry]}`, STATES[zone] && `ZSK: ${STATES[zone]}`].filter(Boolean);
+
+/**
+ * @param {Zone} zone
+ * @param {Key[]} keys
+ * @param {Redraw} again
+ */
+function roll(zone, keys, again) {
+  const hasSeparateKeys = keys.some((key) => roles(key).length === 1);
+  const content = [
+    h("p", "The cluster publishes a new key, and retires the old key once resolvers no longer need it."),
+    hasSeparateKeys && choice("Keys to replace", "which", { ZONE: "ZSK", ENTRY: "KSK", ALL: "Both" }),
+    h(
+      "p",
+      `A new ${hasSeparateKeys ? "KSK" : "key"} needs a new DS record at your registrar. This page will show when.`,
+    ),
+  ];
+  changeDialog({ title: `Key rollover: ${bare(zone.origin)}`, content, verb: "Start rollover", again }, ({ which }) =>
+    send("POST", `${zonePath(zone.origin)}/signing/roll`, { which }),
+  );
+}
+
+/**
+ * @param {Zone} zone
+ * @param {Redraw} again
+ */
+export async function signingKeys(zone, again) {
+  if (zone.overlay) {
+    const base = h("a", { href: `#/zone-settings${query({ name: splitZone(zone.origin).origin })}` }, "base zone");
+    return section("DNSSEC", false, h("p", "An overlay uses the keys of its ", base, "."));
+  }
+  /** @type {{ keys: Key[], manual: boolean, ending: boolean } | undefined} */
+  const status = await get(`${zonePath(zone.origin)}/signing`).catch(ignoreMissing);
+  const steps = signingSteps(zone, status, again);
+  if (!status) return section("DNSSEC", false, steps);
+  const rows = status.keys.map((key) => [
+    `Key ${key.tag}`,
+    roles(key).join("; "),
+    key.algorithm,
+    when(key.created_millis),
+  ]);
+  return section(
+    "DNSSEC",
+    isOwner() && !status.manual && !status.ending && button("Roll over keys", () => roll(zone, status.keys, again)),
+    table(["Key.name", "State", "Algorithm.wide", "Created.wide"], rows, "stacked"),
+    status.manual && h("p.soft", "The keys are managed manually, so the cluster starts no rollovers."),
+    steps,
+  );
+}
