@@ -7,7 +7,6 @@ import { invitation, resume, signIn } from "./sign-in.js";
 import { swarm } from "./swarm.js";
 import { announceSignIn, followOtherTabs, requestSignIn, signOutEverywhere } from "./tabs.js";
 import { unicodeName } from "./words.js";
-
 import { zones } from "./zones.js";
 
 /** Views load on demand, to keep the first view small. The cluster view collects load reports from the start. */
