@@ -72,6 +72,13 @@ test("a backup is created, a grant is added, and an API key is created and revok
   assert.equal((await fetch(`${NODE}/api`, { headers })).status, 401);
 });
 
+test("the cluster view leads to the production checklist", async () => {
+  await visit("swarm");
+  await page.getByRole("link", { name: "Production checklist" }).click();
+  await page.getByRole("heading", { name: "The root key is stored offline" }).waitFor();
+  await look("checklist");
+});
+
 test("a page of another origin cannot use the session", async () => {
   const other = await context.newPage();
   await other.goto(provider.issuer);
