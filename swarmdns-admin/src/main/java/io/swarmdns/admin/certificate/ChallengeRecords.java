@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.swarmdns.admin.check.ClusterRecords;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.authority.settings.Guard;
 import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
@@ -112,8 +113,7 @@ final class ChallengeRecords {
     for (var host :
         owner.upwards().skip(1).takeWhile(name -> name.isAtOrBelow(zone.origin())).toList()) {
       if (records.at(zone, host).isEmpty()
-          && Set.of(Kind.ADDRESS, Kind.CNAME, Kind.ALIAS)
-              .contains(records.lookUp(zone, host))) {
+          && Set.of(Kind.ADDRESS, Kind.CNAME, Kind.ALIAS).contains(records.lookUp(zone, host))) {
         throw Arguments.invalid(
             "the challenge would hide "
                 + host
@@ -216,6 +216,12 @@ final class ChallengeRecords {
                 .setType("TXT")
                 .setTtlSeconds(TTL_SECONDS)
                 .addAllRecords(texts));
+    // The guards exempt a challenge by its name, but the target of a CNAME record can have any
+    // name.
+    if (mode == RRsetPatch.Records.PRUNE
+        && challenges.stream().anyMatch(each -> !each.getOwner().startsWith("_acme-challenge."))) {
+      request.getChangesetBuilder().addOverride(Guard.IN_USE.toString());
+    }
     var replies = new ArrayList<EditProgress>();
     admin
         .withDeadlineAfter(Duration.ofMinutes(1))

@@ -60,8 +60,8 @@ final class CertificateIT {
           "acme.test --group 1",
           "@ NS ns1\nns1 A "
               + first.address()
-              + "\n*.app A 192.0.2.1\n_acme-challenge TXT foreign\n_acme-challenge.www CNAME www.proof.test.\n");
-      owner.load("proof.test", "");
+              + "\n*.app A 192.0.2.1\n_acme-challenge TXT foreign\n_acme-challenge.www CNAME proof\n");
+
       owner.load("secret.acme.test --private", "");
       owner.run("zone sign acme.test");
       owner.run("zone set acme.test --protect");
@@ -91,13 +91,16 @@ final class CertificateIT {
         leader.kill();
         owner.await("secondary remove 127.0.0.1:" + secondary.getLocalPort(), "code=0");
       }
-      Poll.until(() -> ca.logged("Issued certificate") > 0);
+      Poll.until(() ->
+          ca.logged("Issued certificate") > 0
+              || !owner.run("certificate show -o json").contains("'ordering':true"));
+      owner.run("certificate show -o json", "'failure':null");
       assertEquals(1, ca.logged("Added order"));
 
       var issued = awaitCertificate(survivor, port, "");
       awaitCertificate(survivor, 8081, "");
       awaitCertificate(survivor, port, issued);
-      Poll.until(() -> survivor.rcode(CHALLENGE) == Rcode.NXDOMAIN);
+      Poll.until(() -> survivor.rcode("proof.acme.test.") == Rcode.NXDOMAIN);
       owner.run("record list acme.test", "foreign");
       ca.close();
       owner.expect(1, "certificate renew", "cannot reach the CA");
