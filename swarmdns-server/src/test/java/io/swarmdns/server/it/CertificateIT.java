@@ -102,7 +102,7 @@ final class CertificateIT {
       awaitCertificate(survivor, port, issued);
       Poll.until(() -> survivor.rcode("proof.acme.test.") == Rcode.NXDOMAIN);
       owner.run("record list acme.test", "foreign");
-      ca.close();
+      ca.stop();
       owner.expect(1, "certificate renew", "cannot reach the CA");
       awaitCertificate(survivor, port, "");
       owner.expect(

@@ -75,6 +75,10 @@ final class Pebble implements AutoCloseable {
 
   @Override
   public void close() {
+    stop();
+  }
+
+  void stop() {
     running.forEach(process -> process.destroyForcibly().onExit().join());
     running.clear();
   }
