@@ -53,7 +53,7 @@ final class CommandSuggestions {
       record unlock: unlock record-unprotect
       stats: statistics metrics top zone-stats
       tail: query-log querylog queries logs dnstap
-      pool: pools healthcheck health-check health-checks monitor
+      pool: pools monitor
       pool create: pool-add pool-new
       pool set: pool-update pool-edit pool-add-target pool-remove-target pool-weight
       pool force: pool-up pool-down pool-auto pool-state
@@ -131,7 +131,8 @@ final class CommandSuggestions {
         first: swarmctl zone copy OLD NEW
         then: swarmctl zone delete OLD
       cert certs certificates tls ssl https acme letsencrypt certbot
-        to obtain a certificate: swarmctl certificate request NAME --accept-terms
+        to see the certificate: swarmctl certificate show
+        to obtain one: swarmctl certificate request NAME --accept-terms
       diagnose checkup preflight lint cluster-check
         to check that the cluster is ready for production: swarmctl doctor
       record-delete--unused record-prune record-cleanup unused

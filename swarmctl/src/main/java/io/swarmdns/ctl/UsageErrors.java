@@ -34,7 +34,14 @@ final class UsageErrors {
     } else {
       var name = command.getCommandSpec().qualifiedName();
       err.println(name + ": " + Printable.of(String.valueOf(e.getMessage())));
-      UnmatchedArgumentException.printSuggestions(e, err);
+      var hints =
+          e instanceof UnmatchedArgumentException unknown
+              ? TopicHints.of(unknown.getUnmatched())
+              : List.<String>of();
+      hints.forEach(err::println);
+      if (hints.isEmpty() || command.getSubcommands().isEmpty()) {
+        UnmatchedArgumentException.printSuggestions(e, err);
+      }
       printHelpHint(command, name);
     }
     return ExitCode.USAGE.number();

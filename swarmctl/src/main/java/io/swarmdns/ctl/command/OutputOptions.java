@@ -34,7 +34,10 @@ public final class OutputOptions {
       case "json" -> OutputFormat.JSON;
       default ->
           throw CommandFailure.usage(
-              found.origin() + ": invalid output format '" + found.value() + "'; use text or json");
+              found.origin()
+                  + ": invalid output format '"
+                  + found.value()
+                  + "'; use text or json. To write a file, add: > FILE");
     };
   }
 }

@@ -28,7 +28,9 @@ record EffectOutput(ChangeEffects effects) {
     if (altered.size() > LINES_MAX) {
       lines.add(
           "effect: %s%d more answers change; -o json lists more of them"
-              .formatted(effects.getMore() ? "at least " : "", Math.max(altered.size(), effects.getLostAnswers()) - LINES_MAX));
+              .formatted(
+                  effects.getMore() ? "at least " : "",
+                  Math.max(altered.size(), effects.getLostAnswers()) - LINES_MAX));
     }
     if (effects.getAnswersCount() > 0) {
       lines.add(
@@ -55,7 +57,8 @@ record EffectOutput(ChangeEffects effects) {
   void fields(JsonOutput json) {
     json.object("effects")
         .field("cached_seconds", effects.getCachedSeconds())
-        .field("more", effects.getMore()).field("lost_answers", effects.getLostAnswers())
+        .field("more", effects.getMore())
+        .field("lost_answers", effects.getLostAnswers())
         .field("notes", effects.getNotesList())
         .array("answers");
     for (var each : effects.getAnswersList()) {

@@ -21,12 +21,14 @@ import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.Precondition;
 import io.swarmdns.proto.RRsetKey;
+import io.swarmdns.proto.RRsetPatch;
 import io.swarmdns.proto.RRsetText;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.zone.input.NameInput;
 import io.swarmdns.zone.input.RdataInput;
+import io.swarmdns.zone.text.RecordTypes;
 import java.lang.reflect.AnnotatedElement;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,6 +100,13 @@ public final class RecordCommand extends CommandGroup {
             .setOrigin(filter.zone())
             .setOwner(value.isEmpty() ? filter.owner(session) : "")
             .setType(filter.type());
+    if (filter.type().isEmpty()
+        && request.getOwner().matches("[A-Z]+")
+        && RecordTypes.parse(request.getOwner()).isPresent()) {
+      session.note(
+          "%1$s is read as a name; to list that type, run: swarmctl record list ZONE '' %1$s"
+              .formatted(request.getOwner()));
+    }
     var listing = session.listing(ExportedRecord.COLUMNS, "records", "no matching records");
     ExportedRecord.forEach(
         session,
@@ -128,7 +137,7 @@ public final class RecordCommand extends CommandGroup {
         converter = TtlConverter.class,
         description =
             "TTL in seconds, or with a unit, such as 5m. Default: the TTL of the"
-                + " existing RRset, or else the MINIMUM field of the zone's SOA record.")
+                + " existing RRset, or else the lower of the SOA record's TTL and MINIMUM field.")
     private @Nullable Integer ttlSeconds;
 
     @Override
@@ -340,6 +349,33 @@ public final class RecordCommand extends CommandGroup {
       return operation.setRemoveRecords(rrset(typed)).build();
     }
 
+    /// Also deletes disabled records if their data is given, or if their RRset has no other
+    /// records.
+    @Override
+    List<Operation> singleOperations(OwnerState existing) throws InterruptedException {
+      var operations = new ArrayList<>(operations(existing));
+      for (var rrset :
+          AnnotatedRecord.disabledAt(existing.session(), existing.zone(), existing.owner())) {
+        if ((type().isEmpty() || type().equalsIgnoreCase(rrset.getType()))
+            && (hasData() || rrset.getRecordsCount() == 0)) {
+          // Enabling the records first lets the deletion treat their comments as usual.
+          var enable = Operation.newBuilder();
+          enable
+              .getPatchBuilder()
+              .setRecords(RRsetPatch.Records.EXTEND)
+              .getRrsetBuilder()
+              .setOwner(rrset.getOwner())
+              .setType(rrset.getType())
+              .addAllRecords(
+                  hasData()
+                      ? operations.getLast().getRemoveRecords().getRecordsList()
+                      : rrset.getDisabledList());
+          operations.addFirst(enable.build());
+        }
+      }
+      return operations;
+    }
+
     /// Prompts before deleting all records at the zone apex, because mail and the web site usually
     /// depend on them.
     private void confirm(OwnerState existing) throws InterruptedException {
@@ -412,7 +448,9 @@ public final class RecordCommand extends CommandGroup {
       }
       var rrsets = ExistingRRsets.fetch(session, zone.id(), from, "");
       // with --request-id, an earlier attempt may already have renamed the records
-      if (rrsets.isEmpty() && edit.requestId().isEmpty()) {
+      if (rrsets.isEmpty()
+          && edit.requestId().isEmpty()
+          && AnnotatedRecord.disabledAt(session, zone.id(), from).isEmpty()) {
         throw CommandFailure.refused(from + " has no records in " + zone.id());
       }
       var operations = Operations.newBuilder();

@@ -210,12 +210,23 @@ abstract class RecordEditCommand extends SwarmCommand {
     }
     var existing = ownerState(session, edit.changeset(zone.id()));
     var report = new EditRunner(session, edit, "");
-    var code = report.run(new ChangesetCall(changeset(existing), edit.level()));
+    var code =
+        report.run(
+            new ChangesetCall(changeset(existing, singleOperations(existing)), edit.level()));
     return afterEdit(existing, report, code);
   }
 
+  /// Returns the operations of a command that runs alone, and can therefore afford further reads.
+  List<Operation> singleOperations(OwnerState existing) throws InterruptedException {
+    return operations(existing);
+  }
+
   private Changeset changeset(OwnerState existing) throws InterruptedException {
-    var operations = Operations.newBuilder().addAllOperations(operations(existing));
+    return changeset(existing, operations(existing));
+  }
+
+  private static Changeset changeset(OwnerState existing, List<Operation> list) {
+    var operations = Operations.newBuilder().addAllOperations(list);
     return existing
         .changeset
         .addZones(ZoneEdit.newBuilder().setOrigin(existing.zone).setOperations(operations))

@@ -70,6 +70,10 @@ final class RecordSearchCommand extends SwarmCommand {
     var search = new RecordSearch(session, view.zones(arguments.subList(0, arguments.size() - 1)));
     var hits = new ArrayList<>(search.find(text, SearchRequest.Place.RECORD));
     hits.addAll(search.find(text, SearchRequest.Place.COMMENT));
+    if (hits.isEmpty() && text.matches("[0-9a-fA-F.:]+/\\d+")) {
+      session.note(
+          "the search compares text; to find the addresses of a network, use a pattern such as '192.0.2.*'");
+    }
     var annotated = annotated(session, hits);
     var listing = session.listing(COLUMNS, "records", "no matching records");
     for (var hit : hits) {

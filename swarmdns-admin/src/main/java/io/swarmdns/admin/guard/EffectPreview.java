@@ -48,7 +48,8 @@ public record EffectPreview(
   private static final Comparator<AnswerEffect> ORDER =
       Comparator.<AnswerEffect, Boolean>comparing(effect -> !effect.getLost())
           .thenComparing(effect -> effect.getOutcome() == AnswerEffect.Outcome.ADDED)
-          .thenComparing(AnswerEffect::getUsage, EffectText.BUSIEST_FIRST).thenComparing(effect -> effect.getReferencesCount() == 0);
+          .thenComparing(AnswerEffect::getUsage, EffectText.BUSIEST_FIRST)
+          .thenComparing(effect -> effect.getReferencesCount() == 0);
 
   @FunctionalInterface
   public interface Pending {
@@ -107,7 +108,8 @@ public record EffectPreview(
     var effects =
         ChangeEffects.newBuilder()
             .addAllRefusals(check.refusals(impact, usage))
-            .setMore(all.size() > LISTED_MAX).setLostAnswers(impact.losses().size());
+            .setMore(all.size() > LISTED_MAX)
+            .setLostAnswers(impact.losses().size());
     all.stream()
         .map(effect -> ChangeImpact.withUsage(effect, visible))
         .sorted(ORDER)
@@ -117,8 +119,9 @@ public record EffectPreview(
       effects.addAllNotes(statistics.limits(actor, check.protection().inUsePeriod()));
       addReferences(zone, all, effects);
     }
-    var listed = effects.getAnswersList().stream().sorted(ORDER).limit(LISTED_MAX).toList(); effects.clearAnswers().addAllAnswers(listed);
-var earlier =
+    var listed = effects.getAnswersList().stream().sorted(ORDER).limit(LISTED_MAX).toList();
+    effects.clearAnswers().addAllAnswers(listed);
+    var earlier =
         all.isEmpty() ? Map.<RRsetKey, Integer>of() : earlierTtls(zone, check.nowMillis());
     ToIntFunction<AnswerEffect> cached =
         effect ->
@@ -195,7 +198,10 @@ var earlier =
       found.getReferencesList().stream()
           .filter(each ->
               each.getTarget().equals(effect.getName())
-                  && (isHost || each.getType().equals("CNAME") || (each.getType().equals("TXT") && List.of("TXT", "MX").contains(effect.getType()))))
+                  && (isHost
+                      || each.getType().equals("CNAME")
+                      || (each.getType().equals("TXT")
+                          && List.of("TXT", "MX").contains(effect.getType()))))
           .filter(each ->
               !each.getZone().equals(zone.toString())
                   || !changed.contains(

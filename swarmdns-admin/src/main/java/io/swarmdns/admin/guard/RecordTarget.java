@@ -55,8 +55,12 @@ public record RecordTarget(DomainName owner, int type, DomainName target) {
         if (OFFSETS.containsKey(type)) {
           var owner = NodeNames.absolute(node, zone.origin());
           reader.data(i).records().forEach(rdata -> of(owner, type, rdata).ifPresent(visitor));
-        } else if (type == RrType.TXT) { var owner = NodeNames.absolute(node, zone.origin());
-reader.data(i).records().stream().flatMap(StoredZoneChecks::spfTargets).forEach(target -> visitor.accept(new RecordTarget(owner, type, target))); }
+        } else if (type == RrType.TXT) {
+          var owner = NodeNames.absolute(node, zone.origin());
+          reader.data(i).records().stream()
+              .flatMap(StoredZoneChecks::spfTargets)
+              .forEach(target -> visitor.accept(new RecordTarget(owner, type, target)));
+        }
       }
     }
     SourceRecord.in(zone).stream()

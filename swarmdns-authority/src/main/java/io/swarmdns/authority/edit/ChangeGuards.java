@@ -1,7 +1,5 @@
 package io.swarmdns.authority.edit;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.swarmdns.authority.guard.ChangeImpact;
 import io.swarmdns.authority.guard.GuardCheck;
 import io.swarmdns.authority.guard.GuardedAuthor;
@@ -39,12 +37,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Applies the change guards to the leader's proposals. The editor never waits: if a decision needs
 /// statistics or a pass over a whole zone, the proposal is withdrawn, a worker gathers the
 /// [Evidence], and the request is prepared again. Confined to the [Editor]'s serial executor.
 final class ChangeGuards {
-private static final Logger LOG = LoggerFactory.getLogger(ChangeGuards.class);
+  private static final Logger LOG = LoggerFactory.getLogger(ChangeGuards.class);
 
   /// A further round is needed only if a concurrent change adds to the losses.
   private static final int ROUNDS_MAX = 3;
@@ -269,13 +269,19 @@ private static final Logger LOG = LoggerFactory.getLogger(ChangeGuards.class);
         if (check != null) {
           var finding = Objects.requireNonNull(findings.get(zone));
           if (finding.impact().deleted() > 0 && check.applies(Guard.MASS_DELETION)) {
-            result.addAllRecentDeletions(count(check, check.earlier(), finding.impact().deleted()).intervals()); }
-else if (finding.impact().deleted() > 0 && check.author().overrides().contains(Guard.MASS_DELETION)) {
-// The override also confirms the earlier deletions.
-result.addAllRecentDeletions(count(check, new RecentDeletions(List.of()), 0).intervals()); }
-result.setWarning(check.warning(finding.impact(), finding.usage()));
-if (!result.getWarning().isEmpty()) { LOG.warn("zone {}, change by {}: {}", zone, request.author(), result.getWarning()); }
-resolveAlerts(check);
+            result.addAllRecentDeletions(
+                count(check, check.earlier(), finding.impact().deleted()).intervals());
+          } else if (finding.impact().deleted() > 0
+              && check.author().overrides().contains(Guard.MASS_DELETION)) {
+            // The override also confirms the earlier deletions.
+            result.addAllRecentDeletions(
+                count(check, new RecentDeletions(List.of()), 0).intervals());
+          }
+          result.setWarning(check.warning(finding.impact(), finding.usage()));
+          if (!result.getWarning().isEmpty()) {
+            LOG.warn("zone {}, change by {}: {}", zone, request.author(), result.getWarning());
+          }
+          resolveAlerts(check);
         }
       }
       var overrides =
@@ -297,7 +303,8 @@ resolveAlerts(check);
     }
   }
 
-  private RecentDeletions count(GuardCheck check, RecentDeletions earlier, int deleted) { var next = earlier.plus(deleted, check.nowMillis());
+  private RecentDeletions count(GuardCheck check, RecentDeletions earlier, int deleted) {
+    var next = earlier.plus(deleted, check.nowMillis());
     proposed.putLast(check.protection().zone(), next);
     while (proposed.firstEntry().getValue().at(check.nowMillis()).intervals().isEmpty()) {
       proposed.pollFirstEntry();

@@ -134,7 +134,17 @@ final class AnswerDiff {
   private Optional<AnswerEffect.Builder> effect(DomainName name, int type) {
     var old = before.answer(name, type);
     // The alias of a host is lost if its new target has no addresses.
-var next = after.map(zone -> zone.answer(name, type == RrType.CNAME && before.isHost(name) && !zone.isHost(name) && old.result() == Result.DATA ? RrType.A : type))
+    var next =
+        after
+            .map(zone ->
+                zone.answer(
+                    name,
+                    type == RrType.CNAME
+                            && before.isHost(name)
+                            && !zone.isHost(name)
+                            && old.result() == Result.DATA
+                        ? RrType.A
+                        : type))
             .orElse(new Answer(Result.NO_ZONE, List.of(), name));
     boolean isReferred =
         old.result() == Result.REFERRAL && type != RrType.NS && next.result() != Result.DATA;

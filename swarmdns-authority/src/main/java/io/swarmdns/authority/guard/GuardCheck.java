@@ -1,6 +1,5 @@
 package io.swarmdns.authority.guard;
 
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.authority.settings.Guard;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.state.GuardServices;
@@ -8,6 +7,7 @@ import io.swarmdns.authority.state.RecentDeletions;
 import io.swarmdns.proto.AnswerEffect;
 import io.swarmdns.proto.GuardRefusal;
 import io.swarmdns.proto.RRsetKey;
+import io.swarmdns.zone.name.DomainName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -134,9 +134,25 @@ public record GuardCheck(
         + (count > NAMED_MAX ? "; and " + (count - NAMED_MAX) + " more" : "");
   }
 
-/// Returns the risks of a change that the guard in-use has allowed; empty if there are none.
-public String warning(ChangeImpact impact, GuardServices.Usage usage) {
-var unobserved = Stream.of(usage.missingNodes()).filter(nodes -> !nodes.isEmpty()).map(nodes -> "the guard in-use had no statistics from %s, so the removed answers may still be queried there".formatted(String.join(", ", nodes)));
-var hidden = impact.losses().stream().filter(loss -> applies(Guard.IN_USE) && loss.getExempt() && !loss.getWildcard().isEmpty() && List.of("A", "CNAME").contains(loss.getType()) && !ZoneAnswers.isUnderscored(DomainName.parse(loss.getName()))).limit(NAMED_MAX).map(loss -> EffectText.of(loss, nowMillis) + " (give the name its own records if it is used)");
-return Stream.concat(unobserved, hidden).collect(Collectors.joining("; ")); }
+  /// Returns the risks of a change that the guard in-use has allowed; empty if there are none.
+  public String warning(ChangeImpact impact, GuardServices.Usage usage) {
+    var unobserved =
+        Stream.of(usage.missingNodes())
+            .filter(nodes -> !nodes.isEmpty())
+            .map(nodes ->
+                "the guard in-use had no statistics from %s, so the removed answers may still be queried there"
+                    .formatted(String.join(", ", nodes)));
+    var hidden =
+        impact.losses().stream()
+            .filter(loss ->
+                applies(Guard.IN_USE)
+                    && loss.getExempt()
+                    && !loss.getWildcard().isEmpty()
+                    && List.of("A", "CNAME").contains(loss.getType())
+                    && !ZoneAnswers.isUnderscored(DomainName.parse(loss.getName())))
+            .limit(NAMED_MAX)
+            .map(loss ->
+                EffectText.of(loss, nowMillis) + " (give the name its own records if it is used)");
+    return Stream.concat(unobserved, hidden).collect(Collectors.joining("; "));
+  }
 }

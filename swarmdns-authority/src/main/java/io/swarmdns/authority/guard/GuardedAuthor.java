@@ -46,7 +46,12 @@ public record GuardedAuthor(Channel channel, Set<Guard> overrides, String tsigKe
                   ? "an owner can add --override locked, or run: " + command
                   : "add --override " + guard;
           case API -> "an owner can run: " + command;
-case UPDATE -> "an owner can run: " + command + (guard == Guard.LOCKED || tsigKey.isEmpty() ? "" : "; for a DHCP server, use --exempt-key " + tsigKey);
+          case UPDATE ->
+              "an owner can run: "
+                  + command
+                  + (guard == Guard.LOCKED || tsigKey.isEmpty()
+                      ? ""
+                      : "; for a DHCP server, use --exempt-key " + tsigKey);
           case FILE -> "run " + command + ", and reload the zone files";
           case TRANSFER -> "run: swarmctl zone transfer %s --override %s".formatted(zone, guard);
         };

@@ -1,9 +1,8 @@
 package io.swarmdns.authority.guard;
 
-import java.util.stream.Stream;
-import io.swarmdns.authority.state.ZoneTargetLookup;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.state.GroupContents;
+import io.swarmdns.authority.state.ZoneTargetLookup;
 import io.swarmdns.zone.canonical.AuthoredDiff;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
@@ -28,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Computes the [ChangeImpact] of one change. The caller keeps both versions alive. Not
@@ -54,9 +54,7 @@ public final class ImpactAnalysis {
     this.state = state;
     this.check = check;
     before = answersOf(current);
-    after =
-        Optional.ofNullable(next)
-            .map(this::answersOf);
+    after = Optional.ofNullable(next).map(this::answersOf);
     answers = new AnswerDiff(before, after, this::isInOtherZone, othersMax);
   }
 
@@ -100,17 +98,32 @@ public final class ImpactAnalysis {
         && !SigningPlan.isOurs(change, origin);
   }
 
-  private ZoneAnswers answersOf(ZoneVersion zone) { return new ZoneAnswers(zone, state.hasher(), this::isInOtherZone, this::isMissingElsewhere); }
+  private ZoneAnswers answersOf(ZoneVersion zone) {
+    return new ZoneAnswers(zone, state.hasher(), this::isInOtherZone, this::isMissingElsewhere);
+  }
 
-/// Whether another public zone that this node holds would answer NXDOMAIN for the name.
-private boolean isMissingElsewhere(DomainName name) {
-var own = check.protection().zone();
-var holder = name.upwards().flatMap(origin -> Stream.of(own.withOrigin(origin), ZoneId.of(origin))).filter(state::existsInAnyGroup).findFirst()
- .filter(id -> !id.equals(own) && id.equals(ZoneId.of(id.origin())) && !state.clusterSettings().isPrivate(id));
-try (var zone = holder.flatMap(state::leaseInAnyGroup).orElse(null)) {
-return zone != null && !zone.get().isPrivate() && !Placeholders.isSuspended(zone.get()) && new ZoneTargetLookup(zone.get(), state.hasher()).match(name).kind() == ZoneTargetLookup.Match.Kind.MISSING; } }
+  /// Whether another public zone that this node holds would answer NXDOMAIN for the name.
+  private boolean isMissingElsewhere(DomainName name) {
+    var own = check.protection().zone();
+    var holder =
+        name.upwards()
+            .flatMap(origin -> Stream.of(own.withOrigin(origin), ZoneId.of(origin)))
+            .filter(state::existsInAnyGroup)
+            .findFirst()
+            .filter(id ->
+                !id.equals(own)
+                    && id.equals(ZoneId.of(id.origin()))
+                    && !state.clusterSettings().isPrivate(id));
+    try (var zone = holder.flatMap(state::leaseInAnyGroup).orElse(null)) {
+      return zone != null
+          && !zone.get().isPrivate()
+          && !Placeholders.isSuspended(zone.get())
+          && new ZoneTargetLookup(zone.get(), state.hasher()).match(name).kind()
+              == ZoneTargetLookup.Match.Kind.MISSING;
+    }
+  }
 
-private boolean isInOtherZone(DomainName name) {
+  private boolean isInOtherZone(DomainName name) {
     var zone = check.protection().zone();
     var settings = state.clusterSettings();
     return name.upwards()

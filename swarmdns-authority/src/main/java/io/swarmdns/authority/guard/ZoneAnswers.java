@@ -34,7 +34,7 @@ final class ZoneAnswers {
   private final OwnerLookup nodes;
   private final NodeRRsets reader;
   private final Predicate<DomainName> isInOtherZone;
-private final Predicate<DomainName> isMissingElsewhere;
+  private final Predicate<DomainName> isMissingElsewhere;
 
   enum Result {
     DATA,
@@ -57,7 +57,12 @@ private final Predicate<DomainName> isMissingElsewhere;
     }
   }
 
-  ZoneAnswers(ZoneVersion zone, NameHash hasher, Predicate<DomainName> isInOtherZone, Predicate<DomainName> isMissingElsewhere) { this.isMissingElsewhere = isMissingElsewhere;
+  ZoneAnswers(
+      ZoneVersion zone,
+      NameHash hasher,
+      Predicate<DomainName> isInOtherZone,
+      Predicate<DomainName> isMissingElsewhere) {
+    this.isMissingElsewhere = isMissingElsewhere;
     this.zone = zone;
     this.isInOtherZone = isInOtherZone;
     names = new ZoneTargetLookup(zone, hasher);
@@ -135,7 +140,8 @@ private final Predicate<DomainName> isMissingElsewhere;
       if (!name.isAtOrBelow(zone.origin())
           || isInOtherZone.test(name)
           || names.match(name).kind() == Match.Kind.CUT) {
-        return new Answer(isMissingElsewhere.test(name) ? Result.NXDOMAIN : Result.DATA, chain, name);
+        return new Answer(
+            isMissingElsewhere.test(name) ? Result.NXDOMAIN : Result.DATA, chain, name);
       }
     }
     return new Answer(Result.NODATA, chain, name); // The chain is a loop.
@@ -173,6 +179,9 @@ private final Predicate<DomainName> isMissingElsewhere;
     }
   }
 
-/// Whether a name leads to addresses or to a PTR record, as far as this zone shows.
-boolean isHost(DomainName name) { return !isUnderscored(name) && HOST_TYPES.stream().anyMatch(type -> answer(name, type).result() == Result.DATA); }
+  /// Whether a name leads to addresses or to a PTR record, as far as this zone shows.
+  boolean isHost(DomainName name) {
+    return !isUnderscored(name)
+        && HOST_TYPES.stream().anyMatch(type -> answer(name, type).result() == Result.DATA);
+  }
 }

@@ -121,4 +121,22 @@ final class DailyJobsIT {
     var output = owner.run("apply " + file + " --origin warn.test --yes", "warning:");
     assertEquals(output.indexOf("warning:"), output.lastIndexOf("warning:"), output);
   }
+
+  @Test
+  void disabledRecordsCanBeRenamedAndDeleted() throws IOException {
+    owner.load("off.test", "a A 192.0.2.1\na A 192.0.2.2\nb A 192.0.2.3\nb A 192.0.2.4\n");
+    owner.run("record comment off.test b A 192.0.2.3 gone");
+    owner.run("record comment off.test b A 192.0.2.4 kept");
+    owner.run("record disable off.test b A 192.0.2.3");
+    owner.run("record delete off.test b A 192.0.2.3");
+    owner.run("record list off.test b", "192.0.2.4 ; kept");
+    owner.run("record disable off.test a A");
+    owner.run("record rename off.test a c");
+    owner.run("record delete off.test c A 192.0.2.1");
+    owner.run("record list off.test", "c.off.test. A 192.0.2.2 (disabled)");
+    owner.run("record delete off.test c");
+    assertFalse(owner.run("record list off.test").contains("(disabled)"));
+    owner.run("record list off.test A", "is read as a name");
+    owner.run("record list off.test  A", "192.0.2.4");
+  }
 }

@@ -31,8 +31,10 @@ record MailPolicyChecks(DomainName owner, Findings findings) {
   private static final Pattern OTHER_TERM =
       Pattern.compile("[-+?~]?all|(?!redirect=|include=|ip[46]=|v=)[a-z][\\w.-]*=[!-~]*");
 
-  private static final Pattern SPF_TARGET = Pattern.compile(" [-+?~]?(?:include:|a:|mx:|redirect=)((?:[\\w-]{1,63}\\.){1,30}[\\w-]{1,63})\\.?(?=[ /]|$)");
-private static final String POLICY = "none|quarantine|reject";
+  private static final Pattern SPF_TARGET =
+      Pattern.compile(
+          " [-+?~]?(?:include:|a:|mx:|redirect=)((?:[\\w-]{1,63}\\.){1,30}[\\w-]{1,63})\\.?(?=[ /]|$)");
+  private static final String POLICY = "none|quarantine|reject";
   private static final String URI = "mailto:[^@\\s,]+@[^@\\s,]+|https?://[^\\s,]+";
   private static final Map<String, String> DMARC_VALUES =
       Map.of(
@@ -58,9 +60,18 @@ private static final String POLICY = "none|quarantine|reject";
           URI);
 
   /// Returns the names that an SPF record needs, except those with macros.
-static Stream<DomainName> spfTargets(String text) { return !text.startsWith("v=spf1 ") ? Stream.empty() : SPF_TARGET.matcher(text.toLowerCase(Locale.ROOT)).results().map(term -> term.group(1) + ".").filter(name -> name.length() < DomainName.LENGTH_MAX).map(DomainName::parse); }
+  static Stream<DomainName> spfTargets(String text) {
+    return !text.startsWith("v=spf1 ")
+        ? Stream.empty()
+        : SPF_TARGET
+            .matcher(text.toLowerCase(Locale.ROOT))
+            .results()
+            .map(term -> term.group(1) + ".")
+            .filter(name -> name.length() < DomainName.LENGTH_MAX)
+            .map(DomainName::parse);
+  }
 
-void check(List<String> texts) {
+  void check(List<String> texts) {
     var spf = texts.stream().filter(text -> text.matches("(?is)\\W*v\\s*=\\s*spf1.*")).toList();
     var dmarc = texts.stream().filter(text -> text.matches("(?is)\\W*v\\s*=\\s*dmarc.*")).toList();
     if (spf.size() > 1) {
@@ -76,8 +87,14 @@ void check(List<String> texts) {
     dmarc.forEach(text ->
         dmarcProblem(text)
             .ifPresent(problem -> error("the DMARC record " + problem, "see RFC 7489 §6.3")));
-    if (!dmarc.isEmpty() && owner.toString().startsWith("dmarc.")) { findings.warning(owner, RrType.TXT, "receivers look for the DMARC record at _" + owner, "rename it, unless it is the target of a CNAME record"); }
-if (dmarc.isEmpty() && owner.toString().startsWith("_dmarc.")) {
+    if (!dmarc.isEmpty() && owner.toString().startsWith("dmarc.")) {
+      findings.warning(
+          owner,
+          RrType.TXT,
+          "receivers look for the DMARC record at _" + owner,
+          "rename it, unless it is the target of a CNAME record");
+    }
+    if (dmarc.isEmpty() && owner.toString().startsWith("_dmarc.")) {
       error("no record starts with v=DMARC1", "see RFC 7489 §6.3");
     }
   }

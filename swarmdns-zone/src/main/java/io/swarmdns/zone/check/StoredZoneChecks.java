@@ -1,10 +1,5 @@
 package io.swarmdns.zone.check;
 
-import java.util.TreeMap;
-import java.util.HashSet;
-import java.util.Set;
-import io.swarmdns.zone.store.OwnerLookup;
-import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.AsciiNames;
 import io.swarmdns.zone.name.DomainName;
@@ -12,13 +7,18 @@ import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeRRsets;
+import io.swarmdns.zone.store.OwnerLookup;
+import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RecordTable;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Repeats the checks of the zone file reader and of typed input on a stored zone, as far as the
@@ -26,14 +26,15 @@ import java.util.stream.Stream;
 @Internal
 public final class StoredZoneChecks {
   private static final int NULL_MX_BYTES = 3;
-private static final String QUOTES = "\u201c\u201d\u201e\u201f\u00ab\u00bb";
+  private static final String QUOTES = "\u201c\u201d\u201e\u201f\u00ab\u00bb";
 
   /// The number of errors, and of warnings, at which one of the checks stops.
   public static final int FINDINGS_MAX = Findings.EACH_MAX;
 
   private final Findings records = new Findings();
   private final Findings mail = new Findings();
-  private final MissingDots missingDots; private final Set<DomainName> nameServers = new HashSet<>();
+  private final MissingDots missingDots;
+  private final Set<DomainName> nameServers = new HashSet<>();
 
   /// @param ofMail the findings about SPF and DMARC records
   public record Result(List<Finding> ofRecords, List<Finding> ofMail) {}
@@ -46,20 +47,31 @@ private static final String QUOTES = "\u201c\u201d\u201e\u201f\u00ab\u00bb";
   public static Result of(ZoneVersion zone, Instant now, NameHash hasher) {
     var checks = new StoredZoneChecks(zone.origin());
     var reader = new NodeRRsets(zone.origin());
-    var lookup = new OwnerLookup(hasher); var hidden = new TreeMap<DomainName, Integer>();
-var nodes = zone.nodes();
+    var lookup = new OwnerLookup(hasher);
+    var hidden = new TreeMap<DomainName, Integer>();
+    var nodes = zone.nodes();
     for (long node = nodes.next(); node != 0; node = nodes.next()) {
       reader.read(node);
       var owner = NodeNames.absolute(node, zone.origin());
-      if (reader.count() > 0 && !OwnerNode.isOccluded(node)) { checks.checkWildcard(zone, lookup, owner); } else if (OwnerNode.rrset(node, RrType.A) != 0 || OwnerNode.rrset(node, RrType.AAAA) != 0) { hidden.put(owner, OwnerNode.rrset(node, RrType.A) != 0 ? RrType.A : RrType.AAAA); }
-for (int i = 0; i < reader.count(); i++) {
+      if (reader.count() > 0 && !OwnerNode.isOccluded(node)) {
+        checks.checkWildcard(zone, lookup, owner);
+      } else if (OwnerNode.rrset(node, RrType.A) != 0 || OwnerNode.rrset(node, RrType.AAAA) != 0) {
+        hidden.put(owner, OwnerNode.rrset(node, RrType.A) != 0 ? RrType.A : RrType.AAAA);
+      }
+      for (int i = 0; i < reader.count(); i++) {
         if (reader.type(i) != RrType.RRSIG && reader.type(i) != RrType.NSEC) {
           checks.check(owner, reader.type(i), reader.data(i).records());
         }
       }
     }
-    hidden.keySet().removeAll(checks.nameServers); hidden.forEach((owner, type) -> checks.records.warning(owner, type, "the address is hidden by a delegation or a DNAME record, and is not glue", "move or delete the record"));
-// An import only warns about several SPF records, which are an error here.
+    hidden.keySet().removeAll(checks.nameServers);
+    hidden.forEach((owner, type) ->
+        checks.records.warning(
+            owner,
+            type,
+            "the address is hidden by a delegation or a DNAME record, and is not glue",
+            "move or delete the record"));
+    // An import only warns about several SPF records, which are an error here.
     return new Result(
         Stream.concat(
                 ZoneChecks.ofSavedZone(zone, now, hasher).stream()
@@ -70,18 +82,35 @@ for (int i = 0; i < reader.count(); i++) {
   }
 
   /// Returns the names to which a TXT record refers if it is an SPF record.
-public static Stream<DomainName> spfTargets(byte[] rdata) { return MailPolicyChecks.spfTargets(text(rdata)); }
+  public static Stream<DomainName> spfTargets(byte[] rdata) {
+    return MailPolicyChecks.spfTargets(text(rdata));
+  }
 
-/// A name such as `_443._tcp.www` makes `www` an empty non-terminal, which no wildcard matches (RFC 4592 §2.2.2).
-private void checkWildcard(ZoneVersion zone, OwnerLookup lookup, DomainName owner) {
-var host = owner.upwards().filter(name -> !name.toString().startsWith("_")).findFirst().orElseThrow();
-if (host.equals(owner) || zone.origin().isAtOrBelow(host)) { return; }
-long node = lookup.find(zone, host);
-var wildcard = DomainName.parse(host.parent().filter(parent -> !parent.equals(DomainName.ROOT)).map(parent -> "*." + parent).orElse("*."));
-if ((node == 0 || OwnerNode.rrsetCount(node) == 0) && lookup.find(zone, wildcard) != 0) {
-records.warning(host, RrType.A, "the name does not match " + wildcard + ", because " + owner + " exists", "give it its own records if it is used"); } }
+  /// A name such as `_443._tcp.www` makes `www` an empty non-terminal, which no wildcard matches
+  /// (RFC 4592 §2.2.2).
+  private void checkWildcard(ZoneVersion zone, OwnerLookup lookup, DomainName owner) {
+    var host =
+        owner.upwards().filter(name -> !name.toString().startsWith("_")).findFirst().orElseThrow();
+    if (host.equals(owner) || zone.origin().isAtOrBelow(host)) {
+      return;
+    }
+    long node = lookup.find(zone, host);
+    var wildcard =
+        DomainName.parse(
+            host.parent()
+                .filter(parent -> !parent.equals(DomainName.ROOT))
+                .map(parent -> "*." + parent)
+                .orElse("*."));
+    if ((node == 0 || OwnerNode.rrsetCount(node) == 0) && lookup.find(zone, wildcard) != 0) {
+      records.warning(
+          host,
+          RrType.A,
+          "the name does not match " + wildcard + ", because " + owner + " exists",
+          "give it its own records if it is used");
+    }
+  }
 
-private void check(DomainName owner, int type, List<byte[]> rrset) {
+  private void check(DomainName owner, int type, List<byte[]> rrset) {
     if (missingDots.isIn(owner.wire(), 0, owner.wireLength())) {
       records.warning(
           owner,
@@ -90,7 +119,10 @@ private void check(DomainName owner, int type, List<byte[]> rrset) {
           "a trailing dot was probably missing; rename it to "
               + missingDots.intendedName(owner.wire(), 0));
     }
-    for (byte[] rdata : rrset) { if (type == RrType.NS) { nameServers.add(DomainName.ofWire(rdata, 0, rdata.length)); }
+    for (byte[] rdata : rrset) {
+      if (type == RrType.NS) {
+        nameServers.add(DomainName.ofWire(rdata, 0, rdata.length));
+      }
       int at = missingDots.in(RecordTable.form(type), rdata, 0, rdata.length);
       if (at >= 0) {
         records.warning(
@@ -102,8 +134,17 @@ private void check(DomainName owner, int type, List<byte[]> rrset) {
             "write it with a trailing dot: " + missingDots.intendedName(rdata, at));
       }
     }
-    if (type == RrType.MX && rrset.size() > 1 && rrset.stream().anyMatch(rdata -> rdata.length == NULL_MX_BYTES)) { mail.error(owner, type, 1, "the name has a null MX record and other MX records", "keep only one kind; see RFC 7505 §3"); }
-if (type == RrType.TXT) {
+    if (type == RrType.MX
+        && rrset.size() > 1
+        && rrset.stream().anyMatch(rdata -> rdata.length == NULL_MX_BYTES)) {
+      mail.error(
+          owner,
+          type,
+          1,
+          "the name has a null MX record and other MX records",
+          "keep only one kind; see RFC 7505 §3");
+    }
+    if (type == RrType.TXT) {
       var texts = rrset.stream().map(StoredZoneChecks::text).toList();
       texts.forEach(text -> checkText(owner, text));
       new MailPolicyChecks(owner, mail).check(texts);
