@@ -101,19 +101,4 @@ record AnnotatedRecord(String zone, NotedRRset rrset, String data, RRsetComment 
         + (isDisabled() ? " (disabled)" : "")
         + (comment.getContent().isEmpty() ? "" : " ; " + comment.getContent());
   }
-
-  /// Returns the RRsets of a name that have disabled records.
-  static List<NotedRRset> disabledAt(CommandSession session, String zone, String owner)
-      throws InterruptedException {
-    try {
-      return fetch(session, zone, ReadZoneRequest.newBuilder().setOwner(owner))
-          .filter(AnnotatedRecord::isDisabled)
-          .map(AnnotatedRecord::rrset)
-          .distinct()
-          .toList();
-    } catch (CommandFailure e) {
-      e.rethrowIfUnreachable();
-      return List.of(); // The edit reports a missing zone or an invalid name.
-    }
-  }
 }

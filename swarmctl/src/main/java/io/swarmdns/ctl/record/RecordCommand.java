@@ -21,7 +21,6 @@ import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.Precondition;
 import io.swarmdns.proto.RRsetKey;
-import io.swarmdns.proto.RRsetPatch;
 import io.swarmdns.proto.RRsetText;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.Refused;
@@ -354,23 +353,16 @@ public final class RecordCommand extends CommandGroup {
     @Override
     List<Operation> singleOperations(OwnerState existing) throws InterruptedException {
       var operations = new ArrayList<>(operations(existing));
-      for (var rrset :
-          AnnotatedRecord.disabledAt(existing.session(), existing.zone(), existing.owner())) {
+      for (var rrset : DisabledRecords.at(existing.session(), existing.zone(), existing.owner())) {
         if ((type().isEmpty() || type().equalsIgnoreCase(rrset.getType()))
             && (hasData() || rrset.getRecordsCount() == 0)) {
-          // Enabling the records first lets the deletion treat their comments as usual.
-          var enable = Operation.newBuilder();
-          enable
-              .getPatchBuilder()
-              .setRecords(RRsetPatch.Records.EXTEND)
-              .getRrsetBuilder()
-              .setOwner(rrset.getOwner())
-              .setType(rrset.getType())
-              .addAllRecords(
+          DisabledRecords.deletion(
+                  existing,
+                  rrset,
                   hasData()
-                      ? operations.getLast().getRemoveRecords().getRecordsList()
-                      : rrset.getDisabledList());
-          operations.addFirst(enable.build());
+                      ? operations.getFirst().getRemoveRecords().getRecordsList()
+                      : rrset.getDisabledList())
+              .ifPresent(operations::add);
         }
       }
       return operations;
@@ -450,7 +442,7 @@ public final class RecordCommand extends CommandGroup {
       // with --request-id, an earlier attempt may already have renamed the records
       if (rrsets.isEmpty()
           && edit.requestId().isEmpty()
-          && AnnotatedRecord.disabledAt(session, zone.id(), from).isEmpty()) {
+          && DisabledRecords.at(session, zone.id(), from).isEmpty()) {
         throw CommandFailure.refused(from + " has no records in " + zone.id());
       }
       var operations = Operations.newBuilder();

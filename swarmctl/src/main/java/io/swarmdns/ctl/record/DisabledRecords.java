@@ -1,0 +1,76 @@
+package io.swarmdns.ctl.record;
+
+import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.proto.NotedRRset;
+import io.swarmdns.proto.Operation;
+import io.swarmdns.proto.RRsetPatch;
+import io.swarmdns.proto.ReadZoneRequest;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.text.RecordTexts;
+import io.swarmdns.zone.text.RecordTypes;
+import io.swarmdns.zone.text.TextRefused;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/// Finds and deletes disabled records, which the ordinary operations ignore.
+final class DisabledRecords {
+  private DisabledRecords() {}
+
+  /// Returns the RRsets of a name that have disabled records.
+  static List<NotedRRset> at(CommandSession session, String zone, String owner)
+      throws InterruptedException {
+    try {
+      return AnnotatedRecord.fetch(session, zone, ReadZoneRequest.newBuilder().setOwner(owner))
+          .filter(AnnotatedRecord::isDisabled)
+          .map(AnnotatedRecord::rrset)
+          .distinct()
+          .toList();
+    } catch (CommandFailure e) {
+      e.rethrowIfUnreachable();
+      return List.of(); // The edit reports a missing zone or an invalid name.
+    }
+  }
+
+  /// Returns the patch that deletes records with their comments; empty if none of them is disabled.
+  static Optional<Operation> deletion(
+      RecordEditCommand.OwnerState existing, NotedRRset rrset, List<String> data) {
+    int type = RecordTypes.parse(rrset.getType()).orElseThrow();
+    var origin = DomainName.parse(existing.origin());
+    var rows = AnnotatedRecord.of(existing.zone(), rrset);
+    var deleted =
+        rows.stream()
+            .filter(row -> data.stream().anyMatch(typed -> isSame(type, origin, typed, row.data())))
+            .toList();
+    if (deleted.stream().noneMatch(AnnotatedRecord::isDisabled)) {
+      return Optional.empty();
+    }
+    var patch = RRsetPatch.newBuilder().setRecords(RRsetPatch.Records.PRUNE);
+    patch
+        .getRrsetBuilder()
+        .setOwner(rrset.getOwner())
+        .setType(rrset.getType())
+        .addAllRecords(deleted.stream().map(AnnotatedRecord::data).toList());
+    if (rrset.getCommentsCount() == rows.size()) {
+      patch
+          .setReplaceComments(true)
+          .getRrsetBuilder()
+          .addAllComments(
+              rows.stream()
+                  .filter(row -> !deleted.contains(row))
+                  .map(AnnotatedRecord::comment)
+                  .toList());
+    }
+    return Optional.of(Operation.newBuilder().setPatch(patch).build());
+  }
+
+  private static boolean isSame(int type, DomainName origin, String typed, String stored) {
+    try {
+      return Arrays.equals(
+          RecordTexts.parse(type, typed, origin), RecordTexts.parse(type, stored, origin));
+    } catch (TextRefused _) {
+      return false; // The edit reports invalid data.
+    }
+  }
+}
