@@ -173,7 +173,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "A TLS certificate that {{ $labels.instance }} presents to clients has expired or expires within five days"
-          description: "Renew the files that are configured as certificate and private-key in the tls, doh, api or dyndns section. The node reloads them automatically and logs the reload. A node without configured files uses a self-signed certificate, and creates a new one when it restarts."
+          description: "For an automatic certificate, run swarmctl certificate show. Otherwise, renew the files that are configured as certificate and private-key in the tls, doh, api or dyndns section. The node reloads them automatically and logs the reload. A node without configured files uses a self-signed certificate, and creates a new one when it restarts."
       - alert: SwarmdnsClusterCertificateExpires
         expr: min by (job, certificate) (swarmdns_certificate_expiry_seconds{certificate=~"issuer|administrator"}) < 30 * 86400
         for: 15m

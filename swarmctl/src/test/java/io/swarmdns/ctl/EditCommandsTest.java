@@ -314,7 +314,7 @@ class EditCommandsTest {
         () -> {
           throw Status.UNAVAILABLE.withDescription("going down").asRuntimeException();
         };
-    var run = cli.run("record", "add", "example.org", "a", "A", "192.0.2.9", "--timeout", "1s");
+    var run = cli.run("record", "add", "example.org", "a", "A", "192.0.2.9", "--timeout", "3s");
     assertTrue(run.err().contains("the change may or may not have been applied"), run.err());
     assertTrue(run.err().contains("--request-id "), run.err());
     assertEquals(4, run.code());
