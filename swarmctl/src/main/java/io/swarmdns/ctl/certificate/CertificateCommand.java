@@ -19,6 +19,7 @@ import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -184,7 +185,9 @@ public final class CertificateCommand extends CommandGroup {
           new ArrayList<>(
               session.cluster().call(admin -> admin.getTlsCertificate(QUERY)).getNamesList());
       var status = session.cluster().call(admin -> admin.requestTlsCertificate(request));
-      dropped.removeAll(status.getNamesList());
+      dropped.removeIf(name ->
+          !Collections.disjoint(
+              status.getNamesList(), List.of(name, name.replaceFirst("^[^.]+", "*"))));
       if (!dropped.isEmpty()) {
         session.warn("the new certificate will not cover " + String.join(", ", dropped));
       }

@@ -206,16 +206,21 @@ final class ChallengeRecords {
             Collectors.groupingBy(
                 ManagedCertificate.Challenge::getOwner,
                 Collectors.mapping(each -> '"' + each.getDigest() + '"', Collectors.toSet())))
-        .forEach((owner, texts) ->
-            operations
-                .addOperationsBuilder()
-                .getPatchBuilder()
-                .setRecords(mode)
-                .getRrsetBuilder()
-                .setOwner(owner)
-                .setType("TXT")
-                .setTtlSeconds(TTL_SECONDS)
-                .addAllRecords(texts));
+        .forEach((owner, texts) -> {
+          var rrset =
+              operations
+                  .addOperationsBuilder()
+                  .getPatchBuilder()
+                  .setRecords(mode)
+                  .getRrsetBuilder()
+                  .setOwner(owner)
+                  .setType("TXT")
+                  .addAllRecords(texts);
+          if (mode == RRsetPatch.Records.EXTEND
+              && !records.at(ZoneId.parse(zone), DomainName.parse(owner)).containsKey("TXT")) {
+            rrset.setTtlSeconds(TTL_SECONDS);
+          }
+        });
     // The guards exempt a challenge by its name, but the target of a CNAME record can have any
     // name.
     if (mode == RRsetPatch.Records.PRUNE

@@ -16,13 +16,13 @@ final class Checklist {
   private final Map<Item, List<Entry>> entries = new EnumMap<>(Item.class);
 
   enum Item {
-    STATUS("The cluster has no warnings"),
+    STATUS("The cluster is healthy"),
     ROOT_KEY("The root key is stored offline"),
     BACKUP("Backups are stored outside the cluster"),
     DRILL("A restore has been tested"),
     CERTIFICATE("Encrypted services have a trusted certificate"),
     ZONES("The zones pass their checks"),
-    NAME_SERVERS("NS records lead to several nodes"),
+    NAME_SERVERS("NS records do not depend on one machine"),
     SECONDARIES("Secondary servers know all nodes");
 
     private final String title;

@@ -15,13 +15,11 @@ import io.swarmdns.proto.CheckZoneRequest;
 import io.swarmdns.proto.DoctorCheck.State;
 import io.swarmdns.proto.DoctorReport;
 import io.swarmdns.proto.DoctorRequest;
-import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.ExamineNodeRequest;
 import io.swarmdns.proto.ListSecondariesRequest;
 import io.swarmdns.proto.ListZonesReply;
 import io.swarmdns.proto.ListZonesRequest;
 import io.swarmdns.proto.NodeExamination;
-import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.StatusRequest;
 import io.swarmdns.proto.ZoneFinding;
@@ -60,13 +58,18 @@ public record DoctorHandler(AdminContext context, BindableService service) {
                   warning.getText(),
                   ""));
       checkBackups(admin.getBackups(BackupsRequest.getDefaultInstance()), list);
-      checkNodes(admin, zones.getZonesList(), list);
-      checkZones(
-          admin,
-          request,
-          zones,
-          new NameServerCheck(new ClusterRecords(context, admin), status),
-          list);
+      var nameServers = new NameServerCheck(new ClusterRecords(context, admin), status);
+      checkZones(admin, request, zones, nameServers, list);
+      var nodes =
+          examineAll(
+              admin,
+              ExamineNodeRequest.getDefaultInstance(),
+              list,
+              Item.ROOT_KEY,
+              Item.CERTIFICATE);
+      nodes.forEach(node -> checkRootKey(node, list));
+      new CertificateCheck(context.clusterSettings(), nameServers).run(nodes, list);
+      checkSecondaries(admin, zones.getZonesList(), list);
     }
     return list.toMessage();
   }
@@ -76,9 +79,10 @@ public record DoctorHandler(AdminContext context, BindableService service) {
       list.add(Item.BACKUP, State.FAILED, "no backups are created", "swarmctl backup setup NAME");
     }
     // A copy is listed under the name of its node, or under the location of its external vault.
-    if (backups.getGroupsList().stream()
-        .anyMatch(group ->
-            group.getSaved().getNodesList().stream().allMatch(place -> !place.contains("/")))) {
+    if (backups.getRecipientsCount() > 0
+        && backups.getGroupsList().stream()
+            .anyMatch(group ->
+                group.getSaved().getNodesList().stream().allMatch(place -> !place.contains("/")))) {
       list.add(
           Item.BACKUP,
           State.FAILED,
@@ -102,31 +106,26 @@ public record DoctorHandler(AdminContext context, BindableService service) {
     }
   }
 
-  private void checkNodes(AdminBlockingStub admin, List<ZoneInfo> zones, Checklist list) {
-    var nodes =
-        examineAll(
-            admin, ExamineNodeRequest.getDefaultInstance(), list, Item.ROOT_KEY, Item.CERTIFICATE);
-    for (var node : nodes) {
-      node.getRootKeyFilesList()
-          .forEach(file ->
-              list.add(
-                  Item.ROOT_KEY,
-                  State.FAILED,
-                  "the root key is still on "
-                      + node.getNode()
-                      + "; whoever reads it controls the cluster",
-                  file.endsWith("/root.key") ? "swarmdnsd init" : "mv " + file + " /media/stick/"));
-      if (node.getSelfSignedServicesCount() > 0) {
+  private static void checkRootKey(NodeExamination node, Checklist list) {
+    for (var file : node.getRootKeyFilesList()) {
+      if (file.endsWith("/root.key")) {
         list.add(
-            Item.CERTIFICATE,
+            Item.ROOT_KEY,
             State.FAILED,
-            "%s has a self-signed certificate for: %s"
-                .formatted(node.getNode(), String.join(", ", node.getSelfSignedServicesList())),
-            isPrimary(node.getNode())
-                ? "swarmctl certificate request NAME --accept-terms"
-                : "swarmdnsd set-config tls.certificate=FILE tls.private-key=FILE");
+            "a standalone node keeps its root key; run swarmdnsd init on the first machine, and swarmdnsd join on the others",
+            "");
+      } else {
+        // The key may be that of an abandoned cluster, and must not overwrite the real one.
+        list.add(
+            Item.ROOT_KEY,
+            State.FAILED,
+            "a root key is still on " + node.getNode() + "; whoever reads it controls its cluster",
+            "mv -i %s /media/stick/swarm-root-%s.key".formatted(file, node.getNode()));
       }
     }
+  }
+
+  private void checkSecondaries(AdminBlockingStub admin, List<ZoneInfo> zones, Checklist list) {
     var samples = sampleZones(admin, zones);
     if (!samples.isEmpty()) {
       for (var node :
@@ -145,15 +144,6 @@ public record DoctorHandler(AdminContext context, BindableService service) {
                     "swarmctl zone show " + zone + " --peer bind"));
       }
     }
-  }
-
-  private boolean isPrimary(String node) {
-    return context
-            .clusterSettings()
-            .nodes()
-            .getOrDefault(node, EnrolledNode.getDefaultInstance())
-            .getRole()
-        == Role.PRIMARY;
   }
 
   /// Returns one zone of each secondary server.

@@ -72,6 +72,18 @@ final class NameServerCheck {
         : Optional.empty();
   }
 
+  /// Returns the host names that lead to a node, from the NS records that were checked so far.
+  List<String> namesOf(String node) {
+    return addressesByName.entrySet().stream()
+        .filter(host ->
+            host.getValue().stream()
+                .anyMatch(address -> nodesByAddress.getOrDefault(address, Set.of()).contains(node)))
+        .map(host -> host.getKey().replaceFirst("\\.$", ""))
+        .filter(name -> name.matches("[a-z0-9][a-z0-9.-]*"))
+        .sorted()
+        .toList();
+  }
+
   /// Returns the name itself if its addresses are unknown.
   private List<String> addresses(String text) {
     var name = DomainName.parse(text);

@@ -34,7 +34,11 @@ public record ClusterFiles(Path dataDirectory) {
   public void requireNotMember() throws IOException {
     if (isMember()) {
       throw new IdentityException(
-          "this machine is already a node of a cluster: " + identity().path() + " exists");
+          "this machine is already a node of a cluster: "
+              + identity().path()
+              + " exists. To abandon that cluster and this copy of its zones, stop the node, and move away "
+              + dataDirectory()
+              + " and any swarm-root.key and admin.pem beside it");
     }
   }
 

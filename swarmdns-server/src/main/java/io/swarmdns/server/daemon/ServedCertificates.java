@@ -63,7 +63,8 @@ record ServedCertificates(NodeOptions options) {
         .flatMap(ServedCertificates::names)
         .min(
             Comparator.<String, Boolean>comparing(name -> !name.startsWith(label))
-                .thenComparing(name -> name.startsWith("*.")))
+                .thenComparingInt(
+                    name -> name.startsWith("*.") ? name.length() : Integer.MAX_VALUE))
         .map(name -> name.replace("*.", label));
   }
 

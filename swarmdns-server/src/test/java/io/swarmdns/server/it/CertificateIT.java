@@ -81,6 +81,7 @@ final class CertificateIT {
             "doctor",
             "n3 has a self-signed certificate for: api, tls",
             "lead to no node except n1",
+            "request ns1.acme.test NAME_OF_n2 NAME_OF_n3 --accept-terms",
             "refuses NOTIFY for acme.test. from n2",
             "no backups are created",
             "no drill");
@@ -101,7 +102,7 @@ final class CertificateIT {
       awaitCertificate(survivor, 8081, "");
       awaitCertificate(survivor, port, issued);
       Poll.until(() -> survivor.rcode("proof.acme.test.") == Rcode.NXDOMAIN);
-      owner.run("record list acme.test", "foreign");
+      owner.run("record list acme.test _acme-challenge -o json", "foreign", "'ttl':300");
       ca.stop();
       owner.expect(1, "certificate renew", "cannot reach the CA");
       awaitCertificate(survivor, port, "");

@@ -1,0 +1,72 @@
+package io.swarmdns.admin.doctor;
+
+import io.swarmdns.admin.certificate.CertificateSetting;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.proto.DoctorCheck;
+import io.swarmdns.proto.NodeExamination;
+import io.swarmdns.proto.Role;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Finds nodes that present a self-signed certificate, or whose names the cluster's certificate
+/// omits.
+///
+/// @param hosts has already checked the zones
+record CertificateCheck(Settings settings, NameServerCheck hosts) {
+  void run(List<NodeExamination> nodes, Checklist list) {
+    var primaries =
+        settings.nodes().entrySet().stream()
+            .filter(node -> node.getValue().getRole() == Role.PRIMARY)
+            .map(Map.Entry::getKey)
+            .sorted()
+            .toList();
+    var requested =
+        CertificateSetting.in(settings)
+            .<List<String>>map(it -> it.getRequest().getNamesList())
+            .orElse(List.of());
+    var uncovered =
+        primaries.stream()
+            .filter(node ->
+                hosts.namesOf(node).stream()
+                    .noneMatch(name ->
+                        requested.contains(name)
+                            || requested.contains(name.replaceFirst("^[^.]+", "*"))))
+            .toList();
+    var command =
+        Stream.concat(
+                requested.stream(),
+                uncovered.stream()
+                    .map(
+                        node -> hosts.namesOf(node).stream().findFirst().orElse("NAME_OF_" + node)))
+            .distinct()
+            .map(name -> name.contains("*") ? "'" + name + "'" : name)
+            .collect(Collectors.joining(" ", "swarmctl certificate request ", " --accept-terms"));
+    nodes.stream()
+        .filter(node -> node.getSelfSignedServicesCount() > 0)
+        .collect(
+            Collectors.groupingBy(
+                node ->
+                    primaries.contains(node.getNode())
+                        ? command
+                        : "swarmdnsd set-config tls.certificate=FILE tls.private-key=FILE",
+                Collectors.mapping(
+                    node ->
+                        node.getNode()
+                            + " has a self-signed certificate for: "
+                            + String.join(", ", node.getSelfSignedServicesList()),
+                    Collectors.joining("; "))))
+        .forEach((remedy, text) ->
+            list.add(Checklist.Item.CERTIFICATE, DoctorCheck.State.FAILED, text, remedy));
+    // If no node is covered, clients use a shared name.
+    var omitted = uncovered.stream().filter(node -> !hosts.namesOf(node).isEmpty()).toList();
+    if (!omitted.isEmpty() && uncovered.size() < primaries.size()) {
+      list.add(
+          Checklist.Item.CERTIFICATE,
+          DoctorCheck.State.WARNING,
+          "the certificate has no name of " + String.join(", ", omitted),
+          command);
+    }
+  }
+}
