@@ -127,6 +127,10 @@ final class CommandSuggestions {
         to change the TTLs: swarmctl zone set ZONE --ttl TTL --negative-ttl TTL
         to change the contact: swarmctl zone set ZONE --contact ADDRESS
         to change other SOA fields: swarmctl zone edit ZONE
+      zone-disable zone-enable zone-suspend
+        to stop serving a zone publicly: swarmctl zone set ZONE --private (or --public)
+      record-replace--all-zones record-replace--all
+        all zones are the default: swarmctl record replace OLD NEW
       zone-rename rename-zone
         first: swarmctl zone copy OLD NEW
         then: swarmctl zone delete OLD

@@ -28,8 +28,8 @@ final class TopicHints {
       nsec3\\w*|algo\\w*|ecdsa\\w*|rsa\\w*|ed25519|salt
         first: swarmctl dnssec policy NAME --denial nsec3 --algorithm ALGORITHM
         then: swarmctl zone sign ZONE --policy NAME
-      c?ds
-        to print the DS record: swarmctl dnssec ds ZONE
+      c?ds|digest
+        to print the DS record, with a SHA-256 digest: swarmctl dnssec ds ZONE
       roll\\w*|rotate|[zk]sk
         to replace a DNSSEC key: swarmctl dnssec roll --help
       dnssec|sign\\w*|secure
@@ -59,6 +59,7 @@ final class TopicHints {
       search|find|grep|content|value|filter|match
         to search all zones: swarmctl record search TEXT
       type
+}
         the type follows the name: swarmctl record add ZONE NAME TYPE DATA
         to list one type in a whole zone: swarmctl record list ZONE '' TYPE
       prio\\w*|pref\\w*
@@ -99,4 +100,3 @@ final class TopicHints {
         .flatMap(topic -> topic.stream().skip(1))
         .toList();
   }
-}

@@ -70,7 +70,7 @@ public final class ZoneFileConverter implements AutoCloseable {
   }
 
   /// The exports of earlier releases name their view only in the file name.
-  public static void requireViewOfName(Path path, String zone) {
+  private static void requireViewOfName(Path path, String zone) {
     var view = viewOfName(path);
     if (!view.isEmpty() && !view.equalsIgnoreCase(ZoneOrigins.view(zone))) {
       throw CommandFailure.refused(

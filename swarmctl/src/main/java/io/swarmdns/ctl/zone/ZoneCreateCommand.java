@@ -4,13 +4,10 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.NamePrompt;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ZoneArgument;
-import io.swarmdns.ctl.convert.ZoneFileConverter;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.edit.PlacementOption;
 import io.swarmdns.ctl.edit.PrivateOption;
-import io.swarmdns.ctl.edit.ZoneFileUpload;
-import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.edit.ZoneReader;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
@@ -24,6 +21,7 @@ import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZonePrivacyRequest;
 import io.swarmdns.proto.ZoneText;
 import io.swarmdns.zone.input.NameInput;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,7 +143,7 @@ final class ZoneCreateCommand extends SwarmCommand {
   }
 
   @Override
-  protected ExitCode run(CommandSession session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     warnings.forEach(session::warn);
     privacy.requireSupport(session);
     var code = createZone(session);
@@ -196,7 +194,7 @@ final class ZoneCreateCommand extends SwarmCommand {
     }
   }
 
-  private ExitCode createZone(CommandSession session) throws InterruptedException {
+  private ExitCode createZone(CommandSession session) throws InterruptedException, IOException {
     if (primaries.areGiven()) {
       return createSecondary(session);
     }
@@ -204,12 +202,8 @@ final class ZoneCreateCommand extends SwarmCommand {
       return create(session, ZoneEdit.newBuilder().setOverlay(true));
     }
     if (file != null) {
-      ZoneFileConverter.requireViewOfName(file, zone.id());
-      var text = ZoneFileUpload.of(file);
-      var header =
-          edit.header(zone.id(), text.name()).setMustBeNew(true).setPrivate(privacy.isGiven());
-      return new EditRunner(session, edit, text.name())
-          .run(new ZoneImportCall(placement.applyTo(header).build(), text));
+      return ZoneImportCommand.forNewZone(edit, placement, privacy)
+          .importFile(session, ZoneFileArguments.of(file, zone.id(), zone.view()));
     }
     var names = new NamePrompt(session).names(zone.id());
     var defaults =

@@ -115,7 +115,18 @@ final class ZoneImportCommand extends SwarmCommand {
     }
   }
 
-  private ExitCode importFile(CommandSession session, ZoneFile file)
+  /// Returns the import behind `zone create --file`.
+  static ZoneImportCommand forNewZone(
+      EditOptions edit, PlacementOption placement, PrivateOption privacy) {
+    var command = new ZoneImportCommand();
+    command.edit = edit;
+    command.placement = placement;
+    command.privacy = privacy;
+    command.mustBeNew = true;
+    return command;
+  }
+
+  ExitCode importFile(CommandSession session, ZoneFile file)
       throws InterruptedException, IOException {
     try (var converter = fileOptions.converter()) {
       if (merge) {

@@ -139,4 +139,14 @@ final class DailyJobsIT {
     owner.run("record list off.test A", "is read as a name");
     owner.run("record list off.test  A", "192.0.2.4");
   }
+
+  @Test
+  void aZoneIsCreatedFromAnyInputFormat() throws IOException {
+    var create =
+        "zone create tiny.test --file "
+            + owner.file(".tiny.test:192.0.2.1:a\n+www.tiny.test:192.0.2.80\n");
+    owner.run(create);
+    owner.run("record list tiny.test www", "192.0.2.80");
+    owner.expect(REFUSED, create, "exists");
+  }
 }
