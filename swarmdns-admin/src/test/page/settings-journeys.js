@@ -56,6 +56,7 @@ test("the history counts only authored RRsets, and never covers Commit", async (
 test("a zone becomes private, gets a query grant after a confirmation, and becomes public", async () => {
   await click("Settings");
   await click("Make private");
+  await see("automatic PTR records in public reverse zones");
   await confirm("Make private");
   await saved();
   await assert.rejects(dns.resolve4("www.daily.example"));
@@ -110,7 +111,7 @@ test("a secondary server gets a transfer grant, and is removed with its last zon
     await see(`Settings of ${zone}`);
     await click(`Remove ${address}`);
     await confirm("Remove");
-    await saved();
+    await page.locator("dialog").first().waitFor({ state: "detached" });
     await see("None.", section("Secondary servers"));
   }
 });
@@ -123,6 +124,10 @@ test("a ZSK rollover publishes a new key", async () => {
   await confirm("Start rollover");
   await saved();
   await section("DNSSEC").locator("tbody tr").nth(2).waitFor();
+  await click("Roll over keys");
+  await confirm("Start rollover");
+  await see("No rollover was started");
+  await confirm("Cancel");
 });
 
 test("a reverse zone follows a forward zone, and the audit log lists the change", async () => {

@@ -59,6 +59,7 @@ test("a view is created with a warning, reordered, given an overlay and deleted"
   await type("Base zone", "shop.example");
   await confirm("Create");
   await page.getByRole("heading", { name: "shop.example view lab overlay" }).waitFor();
+  await see("An overlay uses the keys of its base zone.");
   await api("DELETE", "zones/shop.example..lab");
   await visit("views");
   await click("Delete lab");

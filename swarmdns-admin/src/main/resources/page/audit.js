@@ -86,10 +86,13 @@ export async function audit({ parameters, again }) {
     "filters",
     apply,
     field("Zone", "zone", { value: parameters.zone, placeholder: "all zones" }),
-    field("Author", "author", { value: parameters.author, placeholder: "exact name" }),
+    field("Author", "author", { value: parameters.author, placeholder: "exact name or TSIG key" }),
     field("From", "from", { value: parameters.from, type: "date" }),
     field("Until", "until", { value: parameters.until, type: "date" }),
     h("button", { id: "filter-audit" }, "Filter"),
   );
-  return [h("div.head", heading("Audit log")), filters, list];
+  const note =
+    parameters.zone &&
+    h("p.help", "The zone filter omits changes of grants and secondary servers. Clear it to see them.");
+  return [h("div.head", heading("Audit log")), filters, note, list];
 }

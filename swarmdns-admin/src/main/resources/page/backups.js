@@ -23,7 +23,10 @@ function verdict({ recipients, groups, asked }, failures) {
 
 function drilled(drill) {
   if (!drill)
-    return [h("p", "No restore drill has been run yet. To test a restore, run:"), copyable("swarmctl backup drill")];
+    return [
+      h("p", "No restore drill has been run yet. To test a restore with a recipient's private key, run:"),
+      copyable("swarmctl backup drill --key FILE"),
+    ];
   // Version 0.1.0 stored a stack trace after the first line.
   const outcome =
     drill.failure.split("\n")[0] ||
@@ -36,6 +39,10 @@ function details({ recipients, groups, files, drill }, failures, reload) {
     return [
       h("p", "Backups are encrypted. They start once an owner adds a recipient, who holds a key to decrypt them."),
       isOwner() && button("Set up backups", () => addRecipient(reload), "main"),
+      isOwner() && [
+        h("p", "Alternatively, one command creates a key, makes the first backup and tests it:"),
+        copyable("swarmctl backup setup NAME"),
+      ],
     ];
   return [
     news(

@@ -10,11 +10,13 @@ const TYPE = `(?<type>${Object.keys(TYPES).join("|")})`;
 const LAYOUTS = [
   new RegExp(String.raw`^${NAME}\s+(?:${TTL}\s+)?IN\s+(?:(?<lateTtl>\d\w*)\s+)?(?<type>[\w-]+)\s+(?<data>.+)`, "isu"),
   new RegExp(String.raw`^${NAME}\s+(?:${TTL}\s+)?${TYPE}\s+(?<data>.+)`, "su"),
-  new RegExp(String.raw`^${TYPE}\s+${NAME}\s+(?<data>.+)`, "su"),
+  new RegExp(String.raw`^${TYPE}(?: Record(?=[\t\n]| [ @]))?\s+${NAME}\s+(?<data>.+)`, "su"),
 ];
 
 const TTL_CELL =
   /^(?:\d+(?:[smhdw]\d+)*[smhdw]?|\d+ ?(?:[smhdw]|sec(?:ond)?|min(?:ute)?|h(?:ou)?r|day|week)s?|auto(?:matic)?)$/i;
+
+const USUAL_TTL_MIN_SECONDS = 60;
 
 /** Cells that providers show beside a record: a proxy status, buttons and placeholders. */
 const DECORATION = /^(?:dns only|proxied|edit|delete|remove|n\/a|[-–—]+)$/i;
@@ -82,6 +84,13 @@ function takeData(fields, cells) {
   return data;
 }
 
+/** A number after the mail server is its priority if the TTL is elsewhere, or if the number is too low for a TTL. */
+function hasLatePriority(ttl, [host, number, next]) {
+  if (!/^\S+\.\S*$/.test(host) || !/^\d+$/.test(number)) return false;
+  if (next) return TTL_CELL.test(next) && /\D/.test(next);
+  return Boolean(ttl) || Number(number) < USUAL_TTL_MIN_SECONDS;
+}
+
 /** Separates the data from the other columns of a table row. */
 function withoutOtherColumns(record) {
   const fields = TYPES[record.type]?.fields;
@@ -95,6 +104,7 @@ function withoutOtherColumns(record) {
     .map((cell) => cell.trim())
     .filter((cell, i) => i === 0 || !DECORATION.test(cell));
   let ttl = record.ttl ?? (startsWithTtl(fields, cells) ? cells.shift() : undefined);
+  if (record.type === "MX" && hasLatePriority(ttl, cells)) cells.unshift(...cells.splice(1, 1));
   const data = takeData(fields, cells).join("\t");
   if (!ttl && cells.length > 0 && TTL_CELL.test(cells[0])) ttl = cells.shift();
   const unexplained = cells[0] ?? data.replace(/".*"/s, "").match(JOINED_COLUMNS)?.[0].trim();
@@ -115,6 +125,9 @@ export function readPasted(pasted) {
     type: found.type.toUpperCase(),
     ttl: found.ttl ?? found.lateTtl,
   });
+  // Without separate cells, a number after unquoted text may be either the TTL or a part of the text.
+  const lastNumber = type === "TXT" && !ttl && !/[\t\n"]/.test(text) && data.match(/ (\d+[smhdw]?)$/i);
+  if (lastNumber) refuse(lastNumber[1]);
   // "1 Hour" becomes "1 H", and "Auto" selects the default TTL.
   return { name, type, data, ttl: ttl?.replace(/^auto.*/i, "").replace(/([smhdw])[a-z]+/i, "$1") };
 }

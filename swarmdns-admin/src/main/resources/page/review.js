@@ -63,7 +63,12 @@ export const textFields = () => [
     type: "file",
     help: "Also accepts providers' exports, Route 53 JSON, tinydns data, CSV or TSV with a header, and hosts files.",
   }),
-  field("Or paste its contents", "text", { rows: 7 }, "textarea"),
+  field(
+    "Or paste its contents",
+    "text",
+    { rows: 7, help: "Comments after a semicolon, as in a Cloudflare export, are not imported." },
+    "textarea",
+  ),
 ];
 
 export function modeFields() {

@@ -27,6 +27,16 @@ export function clients({ keys, networks }) {
   return keys.length > 0 ? `${source} with the key ${keys.map(bare).join(" or ")}` : source;
 }
 
+/**
+ * Refers to this view's button in place of the equivalent command.
+ * @param {Zone} zone
+ * @param {GrantInfo} info
+ */
+function withPageAdvice(zone, info) {
+  const command = `make it private with: swarmctl zone set ${zone.origin} --private`;
+  return { ...info, advice: info.advice.replace(command, 'click "Make private" under Privacy') };
+}
+
 export async function tsigKeyField() {
   /** @type {{ keys: { name: string }[] }} */
   const { keys } = await get("keys");
@@ -81,7 +91,7 @@ async function addGrant(zone, { verb, noun }, again) {
       verb !== "QUERY" && grant.names.length === 0 && "The grant also covers the public zones below this zone.",
       verb === "UPDATE" && !values.key && "Without a TSIG key, a forged source address is enough to change records.",
     );
-    return isConfirmed && send("POST", "grants", grant);
+    return isConfirmed && withPageAdvice(zone, await send("POST", "grants", grant));
   });
 }
 
@@ -119,7 +129,7 @@ export async function grantSections(zone, again) {
       .filter(({ grant }) => covers(grant, { ...zone, private: zone.private || isQuery }))
       .concat(metadata_grants.filter(({ grant }) => grant.zones.includes(zone.origin)))
       .filter(({ grant }) => grant.verbs.includes(operation.verb))
-      .map((info) => row(info, again));
+      .map((info) => row(withPageAdvice(zone, info), again));
     const isDormant = isQuery && !zone.private;
     return section(
       operation.title,

@@ -1,9 +1,9 @@
 // The DNSSEC keys of a zone, and the start of a key rollover.
 
 import { get, isOwner, query, send, zonePath } from "./api.js";
-import { changeDialog, ignoreMissing, section } from "./controls.js";
+import { changeDialog, ignoreMissing, section, warningsOf } from "./controls.js";
 import { button, choice, h, table } from "./dom.js";
-import { bare, splitZone, when } from "./words.js";
+import { bare, sentence, splitZone, when } from "./words.js";
 import { signingSteps } from "./zone-panels.js";
 
 /** @import { Zone } from "./api-types.js" */
@@ -40,9 +40,13 @@ function roll(zone, keys, again) {
       `A new ${hasSeparateKeys ? "KSK" : "key"} needs a new DS record at your registrar. This page will show when.`,
     ),
   ];
-  changeDialog({ title: `Key rollover: ${bare(zone.origin)}`, content, verb: "Start rollover", again }, ({ which }) =>
-    send("POST", `${zonePath(zone.origin)}/signing/roll`, { which }),
-  );
+  const title = `Key rollover: ${bare(zone.origin)}`;
+  changeDialog({ title, content, verb: "Start rollover", again }, async ({ which }) => {
+    const reply = await send("POST", `${zonePath(zone.origin)}/signing/roll`, { which });
+    const refusal = warningsOf(reply).find((text) => text.startsWith("no rollover was started"));
+    if (refusal) throw new Error(`${sentence(refusal.split(";")[0])}.`);
+    return reply;
+  });
 }
 
 /**

@@ -7,10 +7,13 @@ import { button, copyable, dialog, dot, h, news, panel } from "./dom.js";
 import { effectFields, overrides } from "./guards.js";
 import { split, TYPES } from "./record-types.js";
 import { difference, linesOf, review } from "./review.js";
-import { bare, count, due, relative, sentence, unicodeName, when } from "./words.js";
+import { bare, count, due, relative, sentence, splitZone, unicodeName, when } from "./words.js";
 
 /** A history entry that changes at most this many RRsets is described in detail; a larger one shows only a count. */
 const TOLD_MAX = 8;
+
+const SIGNING_POLLS_MAX = 45;
+const SIGNING_POLL_MILLIS = 2000;
 
 const differences = new Map();
 
@@ -107,7 +110,27 @@ function dsFields(data) {
   return h("div.ds", h("dl", entries), h("details", h("summary", "As one line"), copyable(data)));
 }
 
+/** Key states change shortly after a DS confirmation, without an event. Polls them while the view is open. */
+async function pollSigning(path, status, reload) {
+  const { hash } = location;
+  const stateOf = (each) => JSON.stringify([each?.keys, each?.next]);
+  let shown = stateOf(status);
+  for (let poll = 0; poll < SIGNING_POLLS_MAX; poll++) {
+    await new Promise((resolve) => setTimeout(resolve, SIGNING_POLL_MILLIS));
+    const state = await get(`${path}/signing`)
+      .catch(ignoreMissing)
+      .then(stateOf, () => shown);
+    if (location.hash !== hash) return;
+    if (state !== shown) await reload();
+    shown = state;
+  }
+}
+
 export async function signing(zone, reload) {
+  if (zone.overlay) {
+    const base = h("a", { href: `#/zone${query({ name: splitZone(zone.origin).origin })}` }, "base zone");
+    return panel("DNSSEC", h("p", "An overlay uses the keys of its ", base, "."));
+  }
   const status = await get(`${zonePath(zone.origin)}/signing`).catch(ignoreMissing);
   return panel("DNSSEC", signingSteps(zone, status, reload));
 }
@@ -130,6 +153,11 @@ export function signingSteps(zone, status, reload) {
   );
   if (!status) return h("p", zone.is_signed ? "Signed externally." : ["Not signed. ", sign]);
   const coming = status.keys.filter(({ entry }) => entry === "COMING").map(({ ds }) => ds);
+  const confirmDs = async () => {
+    const reply = await send("POST", `${path}/signing/published`);
+    pollSigning(path, status, reload);
+    return reply;
+  };
   const waitsForParent = status.ending || status.keys.some(({ entry }) => entry === "WANTED");
   return [
     h("p", status.next ? `${sentence(status.next)}.` : "Signed. No rollover step is pending."),
@@ -139,8 +167,10 @@ export function signingSteps(zone, status, reload) {
       !status.ending && [h("p.hint", "Do not add these DS records at your registrar yet:"), coming.map(dsFields)],
     news(status.warnings),
     waitsForParent &&
-      ask("Confirm DS change", "Confirm only after the parent zone has changed, or DNSSEC validation will fail.", () =>
-        send("POST", `${path}/signing/published`),
+      ask(
+        "Confirm DS change",
+        "Confirm only after the parent zone has changed, or DNSSEC validation will fail.",
+        confirmDs,
       ),
     status.ending
       ? sign

@@ -20,7 +20,8 @@ export function privacy(zone, again) {
     ? `${everyone} will be able to query all records. Grants, secondary servers, catalogs and API keys for enclosing
       zones will also apply. Copies that others make cannot be recalled.`
     : `Clients without a query grant will be answered as if the zone did not exist. Grants and secondary servers will
-      apply only if they name this zone or include private zones.`;
+      apply only if they name this zone or include private zones. The zone's automatic PTR records in public reverse
+      zones will be removed.`;
   const change = async () => {
     const { warnings, secondaries } = await send("POST", `${zonePath(zone.origin)}/make-${target}`);
     const copies = `These secondary servers may still serve a copy; remove the zone there: ${secondaries.join(", ")}`;

@@ -74,7 +74,10 @@ function remove(zone, server, again) {
     if (JSON.stringify(await get(path(address))) !== JSON.stringify(server))
       throw new Error(`Another user has changed ${address}. Reload the page and try again.`);
     const key_overrides = server.key_overrides.filter((each) => each.zone !== zone.origin);
-    return isKept ? send("PUT", path(address), { ...server, zones, key_overrides }) : send("DELETE", path(address));
+    if (!isKept) return send("DELETE", path(address));
+    const { advice = "" } = await send("PUT", path(address), { ...server, zones, key_overrides });
+    // The replacement is intended, so only the other warnings are shown.
+    return { advice: advice.replace(/^replaced the server's previous setting: .*? use --append(?:; )?/, "") };
   });
 }
 

@@ -234,7 +234,7 @@ class TsigKeysAndGrantsTest {
                     RemoveGrantsRequest.newBuilder().addNumbers(1).addNumbers(2).build()));
     assertEquals(
         9, node.state.settings().all(Kind.GRANT).size(), "a failed request revokes no grant");
-    assertTrue(isAudited("grant 10 revoked"));
+    assertTrue(isAudited("grant 10 revoked: transfer; all zones; networks 10.0.10.0/24"));
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.swarmdns.proto.AuditedZone;
 import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -85,7 +86,7 @@ public record AuditHandler(AdminContext context, AuditReader reader) {
     return entry ->
         entry.getTimeMillis() >= request.getFromMillis()
             && entry.getTimeMillis() < until
-            && (request.getAuthor().isEmpty() || entry.getAuthor().equals(request.getAuthor()))
+            && (request.getAuthor().isEmpty() || hasAuthor(entry, request.getAuthor()))
             && (origin.isEmpty() || zones(entry).anyMatch(origin::equalsIgnoreCase));
   }
 
@@ -101,5 +102,13 @@ public record AuditHandler(AdminContext context, AuditReader reader) {
             .map(ZONE_SETTING::matcher)
             .filter(Matcher::lookingAt)
             .map(match -> match.group(1)));
+  }
+
+  /// A dynamic update also matches the name of its TSIG key.
+  static boolean hasAuthor(AuditEntry entry, String name) {
+    var author = entry.getAuthor();
+    var suffix = " with key " + name.toLowerCase(Locale.ROOT) + (name.endsWith(".") ? "" : ".");
+    return author.equals(name)
+        || (author.startsWith("update from ") && author.toLowerCase(Locale.ROOT).endsWith(suffix));
   }
 }

@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Warns about the UPDATE clients and secondary servers that are affected when a view's own zone
-/// takes the place of an inherited zone, or the reverse.
+/// Warns about the clients and secondary servers that are affected when a view's own zone takes the
+/// place of an inherited zone, or the reverse.
 ///
 /// @param own the view's own zone
 /// @param inherited the zone that the view serves without its own zone
@@ -42,6 +42,29 @@ record InheritanceWarnings(Settings settings, ZoneId own, ZoneId inherited) {
   }
 
   Stream<StatusWarning> ofOverlay() {
+    return Stream.concat(ofQueries(), ofUpdates());
+  }
+
+  /// A client that may not query a private overlay is answered from the base zone.
+  private Stream<StatusWarning> ofQueries() {
+    if (!settings.isPrivate(inherited)) {
+      return Stream.empty();
+    }
+    var acl = new Acl(settings);
+    return grantees(Grant.Verb.QUERY)
+        .filter(requester -> acl.decide(Grant.Verb.QUERY, inherited, requester).allowed())
+        .filter(requester -> !acl.decide(Grant.Verb.QUERY, own, requester).allowed())
+        .limit(1)
+        .map(requester ->
+            ZoneMessages.warning(
+                "overlay-lacks-query-grant",
+                own,
+                ("the query grants of %s do not cover the overlay %s, so clients of its view, for example %s, are answered from the base zone;"
+                        + " allow their queries in the overlay's settings on the web page, or run swarmctl grant query %2$s with --from or --key")
+                    .formatted(inherited, own, requester)));
+  }
+
+  private Stream<StatusWarning> ofUpdates() {
     var acl = new Acl(settings);
     return updaters()
         .filter(requester -> !acl.decidePrerequisites(own, requester).allowed())
@@ -85,6 +108,12 @@ record InheritanceWarnings(Settings settings, ZoneId own, ZoneId inherited) {
   /// Returns samples of the view's requesters that may update the inherited zone.
   private Stream<Requester> updaters() {
     var acl = new Acl(settings);
+    return grantees(Grant.Verb.UPDATE)
+        .filter(requester -> acl.decidePrerequisites(inherited, requester).allowed());
+  }
+
+  /// Returns samples of the view's requesters from the grants that might cover the inherited zone.
+  private Stream<Requester> grantees(Grant.Verb verb) {
     var above =
         inherited
             .origin()
@@ -95,11 +124,10 @@ record InheritanceWarnings(Settings settings, ZoneId own, ZoneId inherited) {
         new MetadataAcl(inherited, MetadataEntries.of(settings, inherited.toString())).grants();
     return Stream.concat(
             settings.all(SettingKey.Kind.GRANT).stream().map(Setting::getGrant), ofMetadata)
-        .filter(grant -> grant.getVerbsList().contains(Grant.Verb.UPDATE) && !grant.getException())
+        .filter(grant -> grant.getVerbsList().contains(verb) && !grant.getException())
         .filter(grant ->
             grant.getZonesCount() == 0 || !Collections.disjoint(above, grant.getZonesList()))
-        .flatMap(this::samples)
-        .filter(requester -> acl.decidePrerequisites(inherited, requester).allowed());
+        .flatMap(this::samples);
   }
 
   /// If two networks overlap, one of them contains the first address of the other.

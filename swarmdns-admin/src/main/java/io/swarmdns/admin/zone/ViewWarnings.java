@@ -58,7 +58,7 @@ public record ViewWarnings(AdminContext context) {
             .flatMap(Function.identity()));
   }
 
-  /// Returns the warnings that depend on update grants, secondary servers and the clients of views.
+  /// Returns the warnings that depend on grants, secondary servers and the clients of views.
   public List<StatusWarning> ofSettings() {
     if (context.clusterSettings().views().isEmpty()) {
       return List.of();

@@ -130,7 +130,7 @@ public final class SettingKinds {
               .exported(SettingExports::recipient);
       case BACKUP_SIGNER ->
           new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
-              .audit("backups are signed by another key", "")
+              .audit(SettingTexts::backupSigner, "")
               .notExported(OF_CA);
       case BACKUP_DRILL ->
           new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
@@ -149,8 +149,9 @@ public final class SettingKinds {
                   it -> it.getGrant().getKeysList().stream(),
                   it -> it.getGrant().getZonesList())
               .audit(
-                  (_, now) -> SettingTexts.grant(now) + " made",
-                  it -> SettingTexts.grant(it) + " revoked")
+                  (_, now) ->
+                      SettingTexts.grant(now) + " made: " + SettingTexts.terms(now.getGrant()),
+                  it -> SettingTexts.grant(it) + " revoked: " + SettingTexts.terms(it.getGrant()))
               .exported(SettingExports::grant);
       case SECONDARY ->
           new SettingKind(Restore.AS_SAVED, FeatureLevel.TRANSFERS)
@@ -158,7 +159,7 @@ public final class SettingKinds {
                   withName("secondary %s"),
                   SettingKinds::secondaryKeys,
                   it -> it.getSecondary().getZonesList())
-              .audit("secondary %s is told of changes", "secondary %s removed")
+              .audit(SettingTexts::secondary, "secondary %s removed")
               .exported(SettingExports::secondary);
       case AUTO_PRIMARY ->
           new SettingKind(Restore.REVOCABLE, FeatureLevel.HTTP)

@@ -1,6 +1,7 @@
 package io.swarmdns.authority.settings;
 
 import io.swarmdns.proto.ApiKey;
+import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
@@ -9,9 +10,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /// The audit texts of [SettingKinds] that depend on a setting's value.
 final class SettingTexts {
+  private static final String WITH_PRIVATE = ", including private zones";
+
   private SettingTexts() {}
 
   static String zone(Setting setting, String fact) {
@@ -246,5 +250,48 @@ final class SettingTexts {
       return "a TLS certificate was requested from " + next.getRequest().getDirectory();
     }
     return old.getIssued().equals(next.getIssued()) ? "" : "a TLS certificate was issued";
+  }
+
+  /// Names zones by their IDs, so that the sentence is withheld from callers who may not see them.
+  static String terms(Grant grant) {
+    return String.join(", ", grant.getVerbsList().stream().map(SettingTexts::lowerCase).toList())
+        + zones(grant.getZonesList())
+        + (grant.getIncludePrivate() ? WITH_PRIVATE : "")
+        + (grant.getNetworksCount() == 0
+            ? "; any address"
+            : ViewText.list("networks", grant.getNetworksList()))
+        + ViewText.list("keys", grant.getKeysList())
+        + ViewText.list("names", grant.getNamesList())
+        + ViewText.list("names at or below", grant.getTreesList())
+        + (grant.getKeyName() ? "; the key's name" : "")
+        + (grant.getKeyTree() ? "; names at or below the key's name" : "")
+        + ViewText.list("types", grant.getTypesList());
+  }
+
+  static String secondary(Optional<Setting> before, Setting now) {
+    var server = now.getSecondary();
+    var kept = Set.copyOf(server.getZonesList());
+    var removed =
+        before.stream()
+            .flatMap(old -> old.getSecondary().getZonesList().stream())
+            .filter(zone -> !kept.isEmpty() && !kept.contains(zone))
+            .toList();
+    return "secondary "
+        + name(now)
+        + (before.isEmpty() ? " added" : " changed")
+        + zones(server.getZonesList())
+        + (server.getIncludePrivate() ? WITH_PRIVATE : "")
+        + ViewText.list("removed zones", removed);
+  }
+
+  private static String zones(List<String> zones) {
+    return zones.isEmpty() ? "; all zones" : ViewText.list("zones", zones);
+  }
+
+  static String backupSigner(Optional<Setting> before, Setting now) {
+    return before
+        .filter(old -> !old.getBackupSigner().equals(now.getBackupSigner()))
+        .map(_ -> "backups are signed by another key")
+        .orElse("");
   }
 }

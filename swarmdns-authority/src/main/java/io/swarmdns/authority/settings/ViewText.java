@@ -11,8 +11,9 @@ public final class ViewText {
   private ViewText() {}
 
   static String of(View view) {
-    return "position "
+    return "sort key "
         + view.getPosition()
+        + " (lower keys are matched first)"
         + list("clients", view.getClientsList().stream().map(ViewText::of).toList())
         + list("local addresses", view.getLocalAddressesList().stream().map(ViewText::of).toList())
         + list("references", view.getReferencesList())
@@ -26,7 +27,7 @@ public final class ViewText {
     return (match.getNegated() ? "!" : "") + (text.isEmpty() ? "any" : text);
   }
 
-  private static String list(String title, List<String> all) {
+  static String list(String title, List<String> all) {
     var shown = all.subList(0, Math.min(all.size(), ELEMENTS_SHOWN));
     var more = all.size() == shown.size() ? "" : " and " + (all.size() - shown.size()) + " more";
     return all.isEmpty() ? "" : "; " + title + " " + String.join(", ", shown) + more;

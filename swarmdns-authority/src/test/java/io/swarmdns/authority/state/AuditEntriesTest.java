@@ -4,13 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.MetadataEntries;
+import io.swarmdns.authority.settings.SettingKinds;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.LogEntry;
+import io.swarmdns.proto.Secondary;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class AuditEntriesTest {
@@ -31,5 +36,15 @@ class AuditEntriesTest {
     assertEquals(
         List.of("a.test..office"),
         entry.getSettingZonesList().stream().map(AuditEntry.Owner::getOrigin).toList());
+  }
+
+  @Test
+  void aChangedSecondaryServerNamesTheRemovedZones() {
+    var setting = Setting.newBuilder().setKey(Settings.key(SettingKey.Kind.SECONDARY, "192.0.2.1"));
+    var now = setting.setSecondary(Secondary.newBuilder().addZones("a.test.")).build();
+    var before = setting.setSecondary(now.getSecondary().toBuilder().addZones("b.test.")).build();
+    assertEquals(
+        "secondary 192.0.2.1 changed; zones a.test.; removed zones b.test.",
+        SettingKinds.of(SettingKey.Kind.SECONDARY).changed.of(Optional.of(before), now));
   }
 }

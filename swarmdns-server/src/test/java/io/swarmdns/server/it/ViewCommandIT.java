@@ -76,7 +76,7 @@ final class ViewCommandIT {
         "\"clients\":[\"!10.1.0.0/16\",\"10.2.0.0/16 key order-key.\",\"!10.2.0.0/16\","
             + "\"!10.3.0.1/32\",\"10.0.0.0/8\",\"key order-key.\"],\"local\":[],\"inherit\":false",
         run("view show order -o json"));
-    assertContains("view order created: position", run("audit"));
+    assertContains("view order created: sort key", run("audit"));
     assertFails(3, "still used by view order", "key delete order-key --yes");
 
     assertContains(

@@ -94,4 +94,21 @@ final class ViewWarningsIT {
         () -> client.query("130." + reverse, Type.PTR).equals("NOERROR a.hosts.test."));
     assertEquals("NXDOMAIN", client.query("200." + reverse, Type.PTR));
   }
+
+  @Test
+  void anOverlayOfAPrivateZoneNeedsItsOwnQueryGrant() {
+    var warning = "are answered from the base zone";
+    ctl("zone create closed.test --private --ns ns.example.");
+    ctl("grant query closed.test --from 10.1.0.0/16");
+    for (var command :
+        List.of(
+            "zone create closed.test..office --overlay",
+            "zone show closed.test..office",
+            "status")) {
+      var text = ctl(command);
+      assertTrue(text.contains(warning), command + ": " + text);
+    }
+    ctl("grant query closed.test..office --from 10.1.0.0/16");
+    assertFalse(ctl("status").contains(warning));
+  }
 }
