@@ -27,9 +27,8 @@ final class DisabledRecords {
           .map(AnnotatedRecord::rrset)
           .distinct()
           .toList();
-    } catch (CommandFailure e) {
-      e.rethrowIfUnreachable();
-      return List.of(); // The edit reports a missing zone or an invalid name.
+    } catch (CommandFailure _) {
+      return List.of(); // The edit reports the cause, such as a missing zone.
     }
   }
 
