@@ -59,9 +59,8 @@ final class TopicHints {
       search|find|grep|content|value|filter|match
         to search all zones: swarmctl record search TEXT
       type
-}
-        the type follows the name: swarmctl record add ZONE NAME TYPE DATA
         to list one type in a whole zone: swarmctl record list ZONE '' TYPE
+        the type follows the name: swarmctl record add ZONE NAME TYPE DATA
       prio\\w*|pref\\w*
         the priority is part of the data: swarmctl record add ZONE @ MX 10 HOST
       health\\w*|ready|alive
@@ -100,3 +99,4 @@ final class TopicHints {
         .flatMap(topic -> topic.stream().skip(1))
         .toList();
   }
+}
