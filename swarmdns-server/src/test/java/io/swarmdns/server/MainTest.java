@@ -33,6 +33,7 @@ class MainTest {
         "restore",
         "drill",
         "check-config",
+        "set-config",
         "check-zone",
         "sample-config",
         "kubernetes-zone",
@@ -46,7 +47,7 @@ class MainTest {
 
   @Test
   void everyCommandIsCoveredByTheHelpTest() {
-    assertEquals(11, Main.commandLine().getSubcommands().size());
+    assertEquals(12, Main.commandLine().getSubcommands().size());
   }
 
   @Test

@@ -27,7 +27,7 @@ class AddressChangeIT {
       cluster.await("the moved follower serves the edit", () -> follower.answers(WWW, "192.0.2.1"));
       cluster.await("the moved follower is a voter again", () -> allVote(n1));
 
-      var leader = cluster.named(cluster.leader(n1));
+      var leader = cluster.awaitLeader(n1);
       var moved = cluster.move(leader);
       edit(moved, "192.0.2.2");
       for (String name : new String[] {"n1", "n2", "n3"}) {

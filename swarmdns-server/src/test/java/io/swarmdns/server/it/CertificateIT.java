@@ -52,7 +52,7 @@ final class CertificateIT {
       var third = cluster.join(first, "n3");
       cluster.awaitReady(List.of(second, third));
       cluster.awaitThreeVoters(first);
-      var leader = cluster.named(cluster.leader(first));
+      var leader = cluster.awaitLeader(first);
       var survivor = leader.equals(second) ? third : second;
       var owner = new Operator(survivor, home);
       owner.run("group spread 2");
@@ -81,7 +81,7 @@ final class CertificateIT {
             "doctor",
             "n3 has a self-signed certificate for: api, tls",
             "lead to no node except n1",
-            "request ns1.acme.test NAME_OF_n2 NAME_OF_n3 --accept-terms",
+            "www.acme.test NAME_OF_n2 NAME_OF_n3 --accept-terms",
             "refuses NOTIFY for acme.test. from n2",
             "no backups are created",
             "no drill");

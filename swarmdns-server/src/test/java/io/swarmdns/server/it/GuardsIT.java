@@ -195,7 +195,7 @@ final class GuardsIT {
     owner.run("zone sign batch.test");
     editor.expect(204, batch(0, 10));
     editor.expect(204, batch(10, 10));
-    var leader = cluster.named(cluster.leader(node));
+    var leader = cluster.awaitLeader(node);
     leader.stop();
     var survivor = leader.equals(node) ? other : node;
     new Operator(survivor, home)

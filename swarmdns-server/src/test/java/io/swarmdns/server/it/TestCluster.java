@@ -206,4 +206,11 @@ final class TestCluster implements AutoCloseable {
       }
     }
   }
+
+  /// Returns the leader according to the given node, after waiting for the end of an election.
+  TestNode awaitLeader(TestNode at) throws Exception {
+    var names = new ArrayList<String>();
+    await("there is a leader", () -> names.add(leader(at)) && !names.getLast().isEmpty());
+    return named(names.getLast());
+  }
 }
