@@ -68,7 +68,7 @@
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <pcollections.version>5.0.0</pcollections.version>
     <protobuf.version>4.36.2</protobuf.version>
-        <acme4j.version>4.0.0</acme4j.version>
+    <acme4j.version>4.0.0</acme4j.version>
     <nimbus.version>10.10</nimbus.version>
     <ratis.version>3.3.0</ratis.version>
     <reactor.version>3.8.8</reactor.version>
@@ -126,7 +126,7 @@
         <version>${protobuf.version}</version>
       </dependency>
       <dependency>
-                <groupId>org.shredzone.acme4j</groupId>
+        <groupId>org.shredzone.acme4j</groupId>
         <artifactId>acme4j-client</artifactId>
         <version>${acme4j.version}</version>
       </dependency>

@@ -71,7 +71,7 @@
       <artifactId>protobuf-java-util</artifactId>
     </dependency>
     <dependency>
-            <groupId>org.shredzone.acme4j</groupId>
+      <groupId>org.shredzone.acme4j</groupId>
       <artifactId>acme4j-client</artifactId>
     </dependency>
     <dependency>
