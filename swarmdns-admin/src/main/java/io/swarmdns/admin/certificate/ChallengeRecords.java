@@ -144,8 +144,8 @@ final class ChallengeRecords {
     return serials;
   }
 
-  /// Returns the secondary servers that answer from an older version. A silent server cannot
-  /// mislead the CA.
+  /// Returns the secondary servers that answer from an older version. After a timeout or an error,
+  /// the CA's resolver queries another server, so only an outdated answer fails the validation.
   List<String> laggingServers(Map<String, Integer> serials) {
     return serials.entrySet().stream()
         .flatMap(zone ->

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds nodes that present a self-signed certificate, or whose names the cluster's certificate
-/// omits.
+/// Finds nodes that present a self-signed or expired certificate, or whose names the cluster's
+/// certificate omits.
 ///
 /// @param hosts has already checked the zones
 record CertificateCheck(Settings settings, NameServerCheck hosts) {
@@ -44,7 +44,7 @@ record CertificateCheck(Settings settings, NameServerCheck hosts) {
             .map(name -> name.contains("*") ? "'" + name + "'" : name)
             .collect(Collectors.joining(" ", "swarmctl certificate request ", " --accept-terms"));
     nodes.stream()
-        .filter(node -> node.getSelfSignedServicesCount() > 0)
+        .filter(node -> node.getUntrustedServicesCount() > 0)
         .collect(
             Collectors.groupingBy(
                 node ->
@@ -54,8 +54,8 @@ record CertificateCheck(Settings settings, NameServerCheck hosts) {
                 Collectors.mapping(
                     node ->
                         node.getNode()
-                            + " has a self-signed certificate for: "
-                            + String.join(", ", node.getSelfSignedServicesList()),
+                            + " has a self-signed or expired certificate for: "
+                            + String.join(", ", node.getUntrustedServicesList()),
                     Collectors.joining("; "))))
         .forEach((remedy, text) ->
             list.add(Checklist.Item.CERTIFICATE, DoctorCheck.State.FAILED, text, remedy));

@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -115,18 +116,34 @@ public record DoctorHandler(AdminContext context, BindableService service) {
             "a standalone node keeps its root key; run swarmdnsd init on the first machine, and swarmdnsd join on the others",
             "");
       } else {
-        // The key may be that of an abandoned cluster, and must not overwrite the real one.
+        // The key may belong to an abandoned cluster, and must not overwrite the real one.
         list.add(
             Item.ROOT_KEY,
             State.FAILED,
-            "a root key is still on " + node.getNode() + "; whoever reads it controls its cluster",
+            "a root key is still on "
+                + node.getNode()
+                + "; that key gives full control of its cluster",
             "mv -i %s /media/stick/swarm-root-%s.key".formatted(file, node.getNode()));
       }
     }
   }
 
   private void checkSecondaries(AdminBlockingStub admin, List<ZoneInfo> zones, Checklist list) {
-    var samples = sampleZones(admin, zones);
+    var samples = new TreeSet<String>();
+    for (var server :
+        admin.listSecondaries(ListSecondariesRequest.getDefaultInstance()).getSecondariesList()) {
+      var setting = server.getSetting();
+      sampleZone(setting.getZonesList(), zones)
+          .filter(zone -> samples.size() < NodeExaminer.ZONES_MAX || samples.contains(zone))
+          .ifPresentOrElse(
+              samples::add,
+              () ->
+                  list.add(
+                      Item.SECONDARIES,
+                      State.UNKNOWN,
+                      setting.getAddress() + " serves none of the sampled zones",
+                      "swarmctl secondary show ZONE"));
+    }
     if (!samples.isEmpty()) {
       for (var node :
           examineAll(
@@ -142,32 +159,30 @@ public record DoctorHandler(AdminContext context, BindableService service) {
                     "%s refuses NOTIFY for %s from %s; list all nodes as its primary servers"
                         .formatted(server, zone, node.getNode()),
                     "swarmctl zone show " + zone + " --peer bind"));
+        Set.copyOf(node.getSilentSecondariesList())
+            .forEach(server ->
+                list.add(
+                    Item.SECONDARIES,
+                    State.WARNING,
+                    "%s does not respond to NOTIFY from %s; check the server and the firewalls"
+                        .formatted(server, node.getNode()),
+                    "swarmctl secondary list"));
       }
     }
   }
 
-  /// Returns one zone of each secondary server.
-  private static List<String> sampleZones(AdminBlockingStub admin, List<ZoneInfo> zones) {
-    return admin
-        .listSecondaries(ListSecondariesRequest.getDefaultInstance())
-        .getSecondariesList()
-        .stream()
-        .map(server -> server.getSetting().getZonesList())
-        .flatMap(scopes ->
-            zones.stream()
-                .filter(zone ->
-                    scopes.contains(zone.getOrigin())
-                        || (isPublic(zone)
-                            && (scopes.isEmpty()
-                                || scopes.stream()
-                                    .anyMatch(scope ->
-                                        scope.equals(".")
-                                            || zone.getOrigin().endsWith("." + scope)))))
-                .limit(1))
+  /// Returns one of the zones of a secondary server.
+  private static Optional<String> sampleZone(List<String> scopes, List<ZoneInfo> zones) {
+    return zones.stream()
+        .filter(zone ->
+            scopes.contains(zone.getOrigin())
+                || (isPublic(zone)
+                    && (scopes.isEmpty()
+                        || scopes.stream()
+                            .anyMatch(scope ->
+                                scope.equals(".") || zone.getOrigin().endsWith("." + scope)))))
         .map(ZoneInfo::getOrigin)
-        .distinct()
-        .limit(NodeExaminer.ZONES_MAX)
-        .toList();
+        .findFirst();
   }
 
   private static boolean isPublic(ZoneInfo zone) {
@@ -232,11 +247,13 @@ public record DoctorHandler(AdminContext context, BindableService service) {
                       "swarmctl record add " + name + " @ NS NAME"));
         }
       } catch (StatusRuntimeException e) {
-        list.add(
-            Item.ZONES,
-            State.UNKNOWN,
-            name + " was not checked: " + e.getStatus().getDescription(),
-            command);
+        for (var item : List.of(Item.ZONES, Item.NAME_SERVERS)) {
+          list.add(
+              item,
+              State.UNKNOWN,
+              name + " was not checked: " + e.getStatus().getDescription(),
+              command);
+        }
       }
     }
     if (checked < zones.getZonesCount() || zones.getMore()) {

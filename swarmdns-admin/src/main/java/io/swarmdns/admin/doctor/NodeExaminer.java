@@ -24,7 +24,7 @@ public record NodeExaminer(AdminContext context) {
     var facts =
         NodeExamination.newBuilder()
             .setNode(context.node())
-            .addAllSelfSignedServices(context.nodeInfo().selfSignedServices().get());
+            .addAllUntrustedServices(context.nodeInfo().untrustedServices().get());
     var data = context.dataDirectory().toAbsolutePath().normalize();
     Stream.of(
             data.resolveSibling("swarm-root.key"),
@@ -54,6 +54,8 @@ public record NodeExaminer(AdminContext context) {
             .forEach((server, reply) -> {
               if (reply instanceof SecondaryReply.Refused) {
                 facts.putRefusingSecondaries(server.address().toString(), id.toString());
+              } else if (reply instanceof SecondaryReply.NoResponse) {
+                facts.addSilentSecondaries(server.address().toString());
               }
             });
       }

@@ -11,15 +11,15 @@ import java.util.function.Supplier;
 /// Information about this node that the daemon supplies to the admin service.
 ///
 /// @param webUiUrl the URL of the node's web page; empty if the page is disabled
-/// @param selfSignedServices the configuration sections of the services with a self-signed
-///   certificate
+/// @param untrustedServices the configuration sections of the services with a self-signed or
+///   expired certificate
 /// @param queries the number of queries that the node has received
 /// @param backupSigner the public keys of the node's backup signer; empty if the node signs no
 ///   backups
 /// @param diskReserveBytes the free disk space below which the node rejects changes
 public record LocalNodeInfo(
     Supplier<Optional<String>> webUiUrl,
-    Supplier<List<String>> selfSignedServices,
+    Supplier<List<String>> untrustedServices,
     LongSupplier queries,
     Supplier<Optional<SignerKeys>> backupSigner,
     LongSupplier diskReserveBytes,

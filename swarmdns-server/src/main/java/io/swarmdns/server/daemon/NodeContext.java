@@ -68,7 +68,7 @@ record NodeContext(
             pools.view()),
         new LocalNodeInfo(
             options()::webUrl,
-            new ServedCertificates(options())::selfSignedServices,
+            new ServedCertificates(options())::untrustedServices,
             queries::count,
             () -> BackupSigners.of(member.trust().identity()).map(PointSigner::keys),
             this::diskReserveBytes,

@@ -19,7 +19,7 @@ record ServedCertificates(NodeOptions options) {
   private static final int DNS_NAME = 2;
 
   /// Returns the configuration sections of the enabled services that no client can verify.
-  List<String> selfSignedServices() {
+  List<String> untrustedServices() {
     var configuration = options.configuration();
     var frontends = options.frontends();
     var services = new TreeMap<String, TlsOptions>();
@@ -44,10 +44,7 @@ record ServedCertificates(NodeOptions options) {
     }
     services
         .values()
-        .removeIf(tls ->
-            leaf(tls)
-                .filter(it -> !it.getIssuerX500Principal().equals(it.getSubjectX500Principal()))
-                .isPresent());
+        .removeIf(tls -> leaf(tls).filter(ServedCertificates::isVerifiable).isPresent());
     return List.copyOf(services.keySet());
   }
 
@@ -90,6 +87,15 @@ record ServedCertificates(NodeOptions options) {
       };
     } catch (IOException _) {
       return Optional.empty(); // The listener logs an unusable file.
+    }
+  }
+
+  private static boolean isVerifiable(X509Certificate certificate) {
+    try {
+      certificate.checkValidity();
+      return !certificate.getIssuerX500Principal().equals(certificate.getSubjectX500Principal());
+    } catch (CertificateException _) {
+      return false;
     }
   }
 }

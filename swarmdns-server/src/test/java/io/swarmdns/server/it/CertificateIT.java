@@ -79,7 +79,7 @@ final class CertificateIT {
         owner.expect(
             1,
             "doctor",
-            "n3 has a self-signed certificate for: api, tls",
+            "n3 has a self-signed or expired certificate for: api, tls",
             "lead to no node except n1",
             "www.acme.test NAME_OF_n2 NAME_OF_n3 --accept-terms",
             "refuses NOTIFY for acme.test. from n2",
@@ -106,8 +106,13 @@ final class CertificateIT {
       ca.stop();
       owner.expect(1, "certificate renew", "cannot reach the CA");
       awaitCertificate(survivor, port, "");
+      owner.run("secondary add 127.0.0.1:" + FreePort.choose());
       owner.expect(
-          1, "doctor", "its replacement could not be obtained", leader.name() + " did not reply");
+          1,
+          "doctor",
+          "its replacement could not be obtained",
+          "does not respond to NOTIFY from " + survivor.name(),
+          leader.name() + " did not reply");
       owner.run("certificate remove --yes");
       owner.run("certificate show", "no certificate");
     }
