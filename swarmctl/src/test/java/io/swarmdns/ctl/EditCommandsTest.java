@@ -738,4 +738,21 @@ class EditCommandsTest {
     assertEquals(4, run.code());
     assertTrue(run.err().contains("no node leads"), run.err());
   }
+
+  @Test
+  void aFailedReadOfDisabledRecordsStopsADeletion() {
+    cluster.readErrors.addAll(List.of(Status.RESOURCE_EXHAUSTED, Status.RESOURCE_EXHAUSTED));
+    assertEquals(1, cli.run("record", "list", "example.org").code());
+    var run = cli.run("record", "delete", "example.org", "www");
+    assertEquals(1, run.code());
+    assertTrue(run.err().contains("nothing was changed"), run.err());
+    assertEquals(List.of(), cluster.changesets);
+  }
+
+  @Test
+  void theReadOfDisabledRecordsIsRetried() {
+    cluster.readErrors.addAll(List.of(Status.UNAVAILABLE, Status.NOT_FOUND));
+    assertEquals(0, cli.run("record", "delete", "example.org", "www").code());
+    assertTrue(cluster.readErrors.isEmpty());
+  }
 }

@@ -36,6 +36,7 @@ import io.swarmdns.proto.NodeLive;
 import io.swarmdns.proto.NodeRequest;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
+import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.ReplaceIssuerRequest;
 import io.swarmdns.proto.ShowIssuerRequest;
@@ -47,6 +48,7 @@ import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.Wait;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneInfo;
+import io.swarmdns.proto.ZonePiece;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.proto.ZoneSerial;
 import java.nio.charset.StandardCharsets;
@@ -56,8 +58,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -106,6 +110,14 @@ final class FakeAdminService extends AdminGrpc.AdminImplBase {
   final List<String> drainBlockers = new ArrayList<>();
 
   Consumer<FakeAdminService> afterPlan = swarm -> {};
+
+  /// The errors of the next reads. Later reads fail as on a node that lacks the call.
+  final Queue<Status> readErrors = new ConcurrentLinkedQueue<>();
+
+  @Override
+  public void readZone(ReadZoneRequest request, StreamObserver<ZonePiece> to) {
+    to.onError(Objects.requireNonNullElse(readErrors.poll(), Status.UNIMPLEMENTED).asException());
+  }
 
   void zone(String origin, int serial, String... lines) {
     zones.put(origin, new Zone(serial, List.of(lines)));

@@ -1,5 +1,6 @@
 package io.swarmdns.ctl.connect;
 
+import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
 import io.swarmdns.ctl.outcome.CommandFailure;
@@ -109,6 +110,10 @@ public final class ClusterClient implements AutoCloseable {
         return ResponseIterator.open(node, rpc.invoke(node.admin()), idleTimeout);
       } catch (StatusException e) {
         AdminCallFailure failure = node.classifyFailure(e);
+        var code = e.getStatus().getCode();
+        if (code == Status.Code.NOT_FOUND || code == Status.Code.UNIMPLEMENTED) {
+          throw failure.toFailure().withReason(CommandFailure.Reason.ABSENT);
+        }
         throwIfFinal(failure, true);
         failures.add(failure);
       }
@@ -124,7 +129,10 @@ public final class ClusterClient implements AutoCloseable {
     lines.add(
         failures.size() == 1 ? "cannot reach the cluster:" : "cannot reach any of the nodes:");
     failures.forEach(failure -> lines.add("  " + failure.message()));
-    return new CommandFailure(ExitCode.UNREACHABLE, lines);
+    boolean isPermanent =
+        failures.stream().allMatch(failure -> failure.kind() == AdminCallFailure.Kind.UNREACHABLE);
+    return new CommandFailure(ExitCode.UNREACHABLE, lines)
+        .withReason(isPermanent ? CommandFailure.Reason.OTHER : CommandFailure.Reason.TRANSIENT);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.swarmdns.ctl.edit;
 
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
@@ -20,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Runs one edit and reports its progress and outcome. Text output is printed as events occur; JSON
 /// output is one object at the end.
@@ -85,6 +87,25 @@ public final class EditRunner implements EditSubmitter.Listener {
   public ExitCode finish(SubmissionResult outcome, RequestId id) {
     session.printJson(json -> fields(json, outcome, id));
     return report(outcome, id);
+  }
+
+  /// Reports an edit that is not sent because a preparatory read has failed. If the edit would fail
+  /// too, the report is that of the edit, because scripts parse the outcome.
+  public ExitCode finishUnsent(EditCall call, CommandFailure ofRead) throws InterruptedException {
+    if (ofRead.exitCode() == ExitCode.UNREACHABLE && !options.dryRun()) {
+      var lines = ofRead.lines();
+      // If there are several lines, the first one is a heading.
+      var reasons = lines.stream().skip(lines.size() > 1 ? 1 : 0).map(String::strip).toList();
+      return finish(new SubmissionResult.NotSent(reasons), call.requestId());
+    }
+    var refused =
+        ofRead.exitCode() == ExitCode.REFUSED ? call.plan(session.withoutText()).refused() : null;
+    if (refused == null) {
+      throw new CommandFailure(
+          ofRead.exitCode(),
+          Stream.concat(ofRead.lines().stream(), Stream.of("nothing was changed")).toList());
+    }
+    return finish(new SubmissionResult.Rejected(refused), call.requestId());
   }
 
   private ExitCode plan(EditCall call) throws InterruptedException {

@@ -1,6 +1,7 @@
 package io.swarmdns.ctl.edit;
 
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.ReadZoneRequest;
@@ -33,6 +34,23 @@ public record ZoneReader(CommandSession session, String zone) {
       }
     }
     return found;
+  }
+
+  /// Returns the selected RRsets that have comments or disabled records. A missing zone has none,
+  /// and neither has a node that is too old for this call.
+  public List<NotedRRset> annotated(ReadZoneRequest.Builder request) throws InterruptedException {
+    try {
+      return rrsets(request, ZoneReader::isAnnotated);
+    } catch (CommandFailure e) {
+      if (e.reason() != CommandFailure.Reason.ABSENT) {
+        throw e;
+      }
+      return List.of();
+    }
+  }
+
+  public static boolean isAnnotated(NotedRRset rrset) {
+    return rrset.getDisabledCount() + rrset.getCommentsCount() > 0;
   }
 
   /// Returns a test for the RRsets that an overlay inherits. Writing such an RRset would detach it

@@ -5,11 +5,26 @@ import java.util.List;
 /// Ends a command with an exit code and an error message that states what failed, where, and what
 /// to do.
 public final class CommandFailure extends RuntimeException {
+  /// Distinguishes the failed calls from which a command can recover.
+  public enum Reason {
+    /// The object does not exist, or the node is too old to implement the call.
+    ABSENT,
+    /// No node responded, but a retry may succeed.
+    TRANSIENT,
+    OTHER
+  }
+
+  private final Reason reason;
   private final ExitCode exitCode;
   private final List<String> lines;
 
   public CommandFailure(ExitCode exitCode, List<String> lines) {
+    this(exitCode, lines, Reason.OTHER);
+  }
+
+  private CommandFailure(ExitCode exitCode, List<String> lines, Reason reason) {
     super(String.join("\n", lines));
+    this.reason = reason;
     this.exitCode = exitCode;
     this.lines = List.copyOf(lines);
   }
@@ -41,6 +56,14 @@ public final class CommandFailure extends RuntimeException {
           failures.getFirst().exitCode(),
           failures.stream().flatMap(failure -> failure.lines().stream()).toList());
     }
+  }
+
+  public CommandFailure withReason(Reason other) {
+    return new CommandFailure(exitCode, lines, other);
+  }
+
+  public Reason reason() {
+    return reason;
   }
 
   public ExitCode exitCode() {

@@ -2,8 +2,6 @@ package io.swarmdns.ctl.record;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.edit.ZoneReader;
-import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Listing;
 import io.swarmdns.ctl.output.Printable;
@@ -56,23 +54,14 @@ record AnnotatedRecord(String zone, NotedRRset rrset, String data, RRsetComment 
         .toList();
   }
 
-  static boolean isAnnotated(NotedRRset rrset) {
-    return rrset.getDisabledCount() + rrset.getCommentsCount() > 0;
-  }
-
   /// Returns the selected records that are disabled or have a comment.
   static Stream<AnnotatedRecord> fetch(
       CommandSession session, String zone, ReadZoneRequest.Builder request)
       throws InterruptedException {
-    try {
-      return new ZoneReader(session, zone)
-          .rrsets(request, AnnotatedRecord::isAnnotated).stream()
-              .flatMap(rrset -> of(zone, rrset).stream())
-              .filter(row -> row.isDisabled() || !row.comment.getContent().isEmpty());
-    } catch (CommandFailure e) {
-      e.rethrowUnless(ExitCode.FAILED); // An older node lacks this call, and has no comments.
-      return Stream.empty();
-    }
+    return new ZoneReader(session, zone)
+        .annotated(request).stream()
+            .flatMap(rrset -> of(zone, rrset).stream())
+            .filter(row -> row.isDisabled() || !row.comment.getContent().isEmpty());
   }
 
   /// Ends a listing, and adds the annotated records separately, because scripts take each listed

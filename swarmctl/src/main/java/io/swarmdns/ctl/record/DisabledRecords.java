@@ -1,6 +1,7 @@
 package io.swarmdns.ctl.record;
 
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.edit.ZoneReader;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.Operation;
@@ -10,25 +11,35 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.text.RecordTexts;
 import io.swarmdns.zone.text.RecordTypes;
 import io.swarmdns.zone.text.TextRefused;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
 /// Finds and deletes disabled records, which the ordinary operations ignore.
 final class DisabledRecords {
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
+
   private DisabledRecords() {}
 
-  /// Returns the RRsets of a name that have disabled records.
+  /// Returns the RRsets of a name that have disabled records. Like an edit, the read is retried
+  /// until the timeout expires.
   static List<NotedRRset> at(CommandSession session, String zone, String owner)
       throws InterruptedException {
-    try {
-      return AnnotatedRecord.fetch(session, zone, ReadZoneRequest.newBuilder().setOwner(owner))
-          .filter(AnnotatedRecord::isDisabled)
-          .map(AnnotatedRecord::rrset)
-          .distinct()
-          .toList();
-    } catch (CommandFailure _) {
-      return List.of(); // The edit reports the cause, such as a missing zone.
+    long deadlineNanos = System.nanoTime() + session.cluster().timeout().toNanos();
+    while (true) {
+      try {
+        return new ZoneReader(session, zone)
+            .annotated(ReadZoneRequest.newBuilder().setOwner(owner)).stream()
+                .filter(rrset -> rrset.getDisabledCount() > 0)
+                .toList();
+      } catch (CommandFailure e) {
+        if (e.reason() != CommandFailure.Reason.TRANSIENT
+            || deadlineNanos - System.nanoTime() < RETRY_PAUSE.toNanos()) {
+          throw e;
+        }
+        Thread.sleep(RETRY_PAUSE);
+      }
     }
   }
 

@@ -351,8 +351,9 @@ public final class RecordCommand extends CommandGroup {
     /// Also deletes disabled records if their data is given, or if their RRset has no other
     /// records.
     @Override
-    List<Operation> singleOperations(OwnerState existing) throws InterruptedException {
-      var operations = new ArrayList<>(operations(existing));
+    List<Operation> withDisabledRecords(OwnerState existing, List<Operation> ordinary)
+        throws InterruptedException {
+      var operations = new ArrayList<>(ordinary);
       for (var rrset : DisabledRecords.at(existing.session(), existing.zone(), existing.owner())) {
         if ((type().isEmpty() || type().equalsIgnoreCase(rrset.getType()))
             && (hasData() || rrset.getRecordsCount() == 0)) {

@@ -210,15 +210,22 @@ abstract class RecordEditCommand extends SwarmCommand {
     }
     var existing = ownerState(session, edit.changeset(zone.id()));
     var report = new EditRunner(session, edit, "");
-    var code =
-        report.run(
-            new ChangesetCall(changeset(existing, singleOperations(existing)), edit.level()));
+    var operations = operations(existing);
+    try {
+      operations = withDisabledRecords(existing, operations);
+    } catch (CommandFailure e) {
+      return report.finishUnsent(
+          new ChangesetCall(changeset(existing, operations), edit.level()), e);
+    }
+    var code = report.run(new ChangesetCall(changeset(existing, operations), edit.level()));
     return afterEdit(existing, report, code);
   }
 
-  /// Returns the operations of a command that runs alone, and can therefore afford further reads.
-  List<Operation> singleOperations(OwnerState existing) throws InterruptedException {
-    return operations(existing);
+  /// Extends the operations to disabled records. Only a command that runs alone can afford the
+  /// additional read.
+  List<Operation> withDisabledRecords(OwnerState existing, List<Operation> ordinary)
+      throws InterruptedException {
+    return ordinary;
   }
 
   private Changeset changeset(OwnerState existing) throws InterruptedException {

@@ -3,6 +3,7 @@ package io.swarmdns.ctl.record;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ViewOption;
+import io.swarmdns.ctl.edit.ZoneReader;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
@@ -93,7 +94,7 @@ final class RecordSearchCommand extends SwarmCommand {
     hits.forEach(
         hit -> byZone.computeIfAbsent(hit.getOrigin(), _ -> new ArrayList<>()).add(hit.getRrset()));
     if (byZone.size() > ZONE_READS_MAX) {
-      byZone.values().removeIf(parts -> parts.stream().noneMatch(AnnotatedRecord::isAnnotated));
+      byZone.values().removeIf(parts -> parts.stream().noneMatch(ZoneReader::isAnnotated));
       session.note("many zones match; to see all comments of the matching records, specify a zone");
     }
     var rows = new ArrayList<AnnotatedRecord>();

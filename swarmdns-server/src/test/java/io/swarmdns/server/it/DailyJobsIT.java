@@ -149,4 +149,11 @@ final class DailyJobsIT {
     owner.run("record list tiny.test www", "192.0.2.80");
     owner.expect(REFUSED, create, "exists");
   }
+
+  @Test
+  void anInvalidDeletionIsReportedAsARejectedEdit() throws IOException {
+    owner.load("bad.test", "");
+    owner.expect(REFUSED, "record delete missing.test www -o json", "NO_SUCH_ZONE");
+    owner.expect(REFUSED, "record delete bad.test a..b -o json", "MALFORMED");
+  }
 }
