@@ -9,7 +9,13 @@ import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.RRsetComment;
 import io.swarmdns.proto.ReadZoneRequest;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.text.RecordTexts;
+import io.swarmdns.zone.text.RecordTypes;
+import io.swarmdns.zone.text.TextRefused;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -76,6 +82,21 @@ record AnnotatedRecord(String zone, NotedRRset rrset, String data, RRsetComment 
       session.note("comments and disabled records:");
       rows.forEach(row -> session.terminal().err().println("  " + Printable.of(row.text())));
     }
+  }
+
+  /// Returns the record with the data that the user has typed, in any spelling.
+  static Optional<AnnotatedRecord> find(List<AnnotatedRecord> rows, String typed)
+      throws TextRefused {
+    var first = rows.getFirst();
+    int type = RecordTypes.parse(first.rrset.getType()).orElseThrow();
+    var origin = DomainName.parse(ZoneOrigins.origin(first.zone));
+    byte[] wanted = RecordTexts.parse(type, typed, origin);
+    for (var row : rows) {
+      if (!row.data.isEmpty() && Arrays.equals(wanted, RecordTexts.parse(type, row.data, origin))) {
+        return Optional.of(row);
+      }
+    }
+    return Optional.empty();
   }
 
   boolean isDisabled() {

@@ -7,12 +7,9 @@ import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.RRsetPatch;
 import io.swarmdns.proto.ReadZoneRequest;
-import io.swarmdns.zone.name.DomainName;
-import io.swarmdns.zone.text.RecordTexts;
-import io.swarmdns.zone.text.RecordTypes;
 import io.swarmdns.zone.text.TextRefused;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,13 +43,16 @@ final class DisabledRecords {
   /// Returns the patch that deletes records with their comments; empty if none of them is disabled.
   static Optional<Operation> deletion(
       RecordEditCommand.OwnerState existing, NotedRRset rrset, List<String> data) {
-    int type = RecordTypes.parse(rrset.getType()).orElseThrow();
-    var origin = DomainName.parse(existing.origin());
+
     var rows = AnnotatedRecord.of(existing.zone(), rrset);
-    var deleted =
-        rows.stream()
-            .filter(row -> data.stream().anyMatch(typed -> isSame(type, origin, typed, row.data())))
-            .toList();
+    var deleted = new LinkedHashSet<AnnotatedRecord>();
+    try {
+      for (String typed : data) {
+        AnnotatedRecord.find(rows, typed).ifPresent(deleted::add);
+      }
+    } catch (TextRefused _) {
+      return Optional.empty(); // The edit reports invalid data.
+    }
     if (deleted.stream().noneMatch(AnnotatedRecord::isDisabled)) {
       return Optional.empty();
     }
@@ -73,14 +73,5 @@ final class DisabledRecords {
                   .toList());
     }
     return Optional.of(Operation.newBuilder().setPatch(patch).build());
-  }
-
-  private static boolean isSame(int type, DomainName origin, String typed, String stored) {
-    try {
-      return Arrays.equals(
-          RecordTexts.parse(type, typed, origin), RecordTexts.parse(type, stored, origin));
-    } catch (TextRefused _) {
-      return false; // The edit reports invalid data.
-    }
   }
 }

@@ -9,13 +9,10 @@ import io.swarmdns.proto.RRsetPatch;
 import io.swarmdns.proto.RRsetText;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.zone.input.RdataInput;
-import io.swarmdns.zone.name.DomainName;
-import io.swarmdns.zone.text.RecordTexts;
-import io.swarmdns.zone.text.RecordTypes;
 import io.swarmdns.zone.text.TextRefused;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
 /// `swarmctl record disable`, `enable` and `comment`, which change existing records of one RRset.
@@ -63,23 +60,17 @@ abstract class RecordPatchCommand extends RecordEditCommand {
         patch,
         all,
         hasData()
-            ? rrset(typed).getRecordsList().stream()
-                .map(data -> find(data, stored, existing))
-                .toList()
+            ? rrset(typed).getRecordsList().stream().map(data -> find(data, all, existing)).toList()
             : stored);
     return Operation.newBuilder().setPatch(patch).build();
   }
 
   /// Returns the stored spelling of a record that the user has typed.
-  private String find(String data, List<String> stored, OwnerState existing) {
-    int type = RecordTypes.parse(type()).orElseThrow();
-    var origin = DomainName.parse(existing.origin());
+  private String find(String data, List<AnnotatedRecord> all, OwnerState existing) {
     try {
-      byte[] wanted = RecordTexts.parse(type, data, origin);
-      for (String candidate : stored) {
-        if (Arrays.equals(wanted, RecordTexts.parse(type, candidate, origin))) {
-          return candidate;
-        }
+      var found = AnnotatedRecord.find(all, data);
+      if (found.isPresent()) {
+        return found.get().data();
       }
     } catch (TextRefused e) {
       throw CommandFailure.usage(
@@ -87,7 +78,12 @@ abstract class RecordPatchCommand extends RecordEditCommand {
     }
     throw CommandFailure.refused(
         "%s in %s has no %s record %s; it has: %s"
-            .formatted(existing.owner(), existing.zone(), type(), data, String.join(", ", stored)));
+            .formatted(
+                existing.owner(),
+                existing.zone(),
+                type(),
+                data,
+                all.stream().map(AnnotatedRecord::data).collect(Collectors.joining(", "))));
   }
 
   @Command(
