@@ -1,5 +1,6 @@
 package io.swarmdns.ctl.zone;
 
+import io.swarmdns.convert.SourceLines;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ViewOption;
@@ -14,22 +15,29 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.ExportRequest;
+import io.swarmdns.proto.NotedRRset;
+import io.swarmdns.proto.ReadZoneRequest;
+import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.MovedApex;
 import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.text.ExportComments.Annotation;
 import io.swarmdns.zone.text.OwnerText;
 import io.swarmdns.zone.text.RdataText;
 import io.swarmdns.zone.text.RecordTexts;
 import io.swarmdns.zone.text.RecordTypes;
 import io.swarmdns.zone.text.TextRefused;
+import io.swarmdns.zone.text.ZoneTextWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -48,12 +56,11 @@ import picocli.CommandLine.Parameters;
     })
 final class ZoneCopyCommand extends SwarmCommand {
   /// The lines of an export that have a name but no record data.
-  private static final Pattern NAMED_LINE =
-      Pattern.compile("(?s)(\\$\\S+ |; swarmdns: comment )(\\S+)(.*)");
+  private static final Pattern NAMED_LINE = Pattern.compile("(?s)(\\$\\S+ )(\\S+)(.*)");
 
   private static final Pattern RECORD_LINE =
       Pattern.compile(
-          "(?s)(?<prefix>; swarmdns: disabled |)(?<owner>[^;\\s]\\S*) +(?<ttl>\\d+) +(?:IN )?(?<type>\\S+) *(?<data>.*)");
+          "(?s)(?<owner>[^;\\s]\\S*) +(?<ttl>\\d+) +(?:IN )?(?<type>\\S+) *(?<data>.*)");
 
   @Parameters(index = "0", paramLabel = "FROM", description = "Existing zone.")
   private String from = "";
@@ -96,10 +103,16 @@ final class ZoneCopyCommand extends SwarmCommand {
         for (String line = in.readLine(); line != null; line = in.readLine()) {
           out.write(rewrite(session, apex, line) + "\n");
         }
+        // The export omits the annotations of RRsets from dynamic updates.
+        var writer = new ZoneTextWriter(out);
+        for (var rrset : new ZoneReader(session, source).annotated(ReadZoneRequest.newBuilder())) {
+          writeAnnotations(session, apex, rrset, writer);
+        }
+        writer.flush();
       }
       var header =
           edit.header(target, "copy of " + source).setMustBeNew(true).setPrivate(isPrivate);
-      var upload = ZoneFileUpload.of(copy, header.getFileName());
+      var upload = ZoneFileUpload.of(copy, header.getFileName(), SourceLines.none());
       var code =
           new EditRunner(session, edit, upload.name())
               .run(new ZoneImportCall(placement.applyTo(header).build(), upload));
@@ -131,31 +144,76 @@ final class ZoneCopyCommand extends SwarmCommand {
     }
     var record = RECORD_LINE.matcher(line);
     if (!record.matches()) {
-      // The remaining comments describe the source's view and overrides. $PRIVATE must stay.
+      // Comments hold the source's view, overrides and annotations. $PRIVATE must stay.
       return line.startsWith(";") ? "" : line;
     }
     int type = RecordTypes.parse(record.group("type")).orElseThrow();
-    var original =
-        new RRsetData(0, List.of(RecordTexts.parse(type, record.group("data"), apex.from())));
-    var moved = apex.rrsets(new TreeMap<>(Map.of(type, original))).get(type);
-    if (moved == null) {
+    var data = movedData(apex, type, record.group("data"));
+    if (data.isEmpty()) {
       return "";
     }
-    String data = RdataText.of(type, moved.records().getFirst());
     String text =
         String.join(
             " ",
             owner(apex, record.group("owner")),
             record.group("ttl"),
             record.group("type"),
-            data);
+            data.get());
+    warnOfOldName(session, apex, type, record.group("data"), text);
+    return text;
+  }
+
+  /// Writes the disabled records and the comments of an RRset. The nth comment belongs to the nth
+  /// record in text order, and the move can change that order.
+  private static void writeAnnotations(
+      CommandSession session, MovedApex apex, NotedRRset rrset, ZoneTextWriter writer)
+      throws TextRefused, IOException {
+    var owner = apex.owner(DomainName.parse(rrset.getOwner()));
+    int type = RecordTypes.parse(rrset.getType()).orElseThrow();
+    var texts =
+        Stream.concat(rrset.getRecordsList().stream(), rrset.getDisabledList().stream())
+            .sorted()
+            .toList();
+    var oldPositions = new TreeMap<String, Integer>();
+    for (int i = 0; i < texts.size(); i++) {
+      var data = movedData(apex, type, texts.get(i));
+      if (data.isEmpty()) {
+        return;
+      }
+      oldPositions.put(data.get(), i);
+      if (rrset.getDisabledList().contains(texts.get(i))) {
+        var line = Annotation.disabled(owner, rrset.getTtlSeconds(), type, data.get());
+        warnOfOldName(session, apex, type, texts.get(i), line.text());
+        line.write(writer);
+      }
+    }
+    var comments =
+        texts.size() == rrset.getCommentsCount()
+            ? oldPositions.values().stream().map(rrset::getComments).toList()
+            : rrset.getCommentsList();
+    for (var comment : comments) {
+      Annotation.comment(owner, type, comment.getContent(), comment.getAccount()).write(writer);
+    }
+  }
+
+  /// Returns the data of a record in the copy; empty if records of this type are not copied.
+  private static Optional<String> movedData(MovedApex apex, int type, String data)
+      throws TextRefused {
+    var original = new RRsetData(0, List.of(RecordTexts.parse(type, data, apex.from())));
+    return Optional.ofNullable(apex.rrsets(new TreeMap<>(Map.of(type, original))).get(type))
+        .map(moved -> RdataText.of(type, moved.records().getFirst()));
+  }
+
+  private static void warnOfOldName(
+      CommandSession session, MovedApex apex, int type, String oldData, String newRecord)
+      throws TextRefused {
     String oldName = apex.from().toString().replaceFirst("\\.$", "");
     if (!apex.from().equals(apex.to())
-        && moved.equals(original)
-        && data.toLowerCase(Locale.ROOT).contains(oldName)) {
-      session.warn("this record still contains " + oldName + ": " + text);
+        && oldData.toLowerCase(Locale.ROOT).contains(oldName)
+        && newRecord.endsWith(
+            " " + RdataText.of(type, RecordTexts.parse(type, oldData, apex.from())))) {
+      session.warn("this record still contains " + oldName + ": " + newRecord);
     }
-    return record.group("prefix") + text;
   }
 
   /// Returns the new name with the escapes that a zone file needs.

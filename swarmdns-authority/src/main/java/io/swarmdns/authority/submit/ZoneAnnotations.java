@@ -50,8 +50,6 @@ public final class ZoneAnnotations {
   private static final Pattern DISABLED =
       Pattern.compile("(?is)disabled\\s+(\\S+)\\s+(\\d\\S*)\\s+(?:IN\\s+)?(\\S+)\\s+(.+)");
   private static final Pattern ESCAPE = Pattern.compile("(?i)\\\\(?:u(\\p{XDigit}{4})|(.))");
-  private static final Pattern UNPRINTABLE =
-      Pattern.compile("[\\p{Cc}\\u2028-\\u202E\\u2066-\\u2069\\uFFFD]");
 
   private final ZoneId zone;
   private final Map<UpdatedRRsets.Key, RRsetData> notes = new HashMap<>();
@@ -146,14 +144,6 @@ public final class ZoneAnnotations {
                     : Character.toString(HexFormat.fromHexDigits(found.group(1)))));
   }
 
-  private static String quoted(String text) {
-    return '"'
-        + UNPRINTABLE
-            .matcher(text.replaceAll("[\"\\\\]", "\\\\$0"))
-            .replaceAll(found -> "\\\\u" + HexFormat.of().toHexDigits(found.group().charAt(0)))
-        + '"';
-  }
-
   /// Whether a zone file declares this note.
   public static boolean isDeclarable(ZoneVersion zone, DomainName owner, int type) {
     return (NoteKind.COMMENTS.has(type) || NoteKind.DISABLED.has(type))
@@ -163,27 +153,16 @@ public final class ZoneAnnotations {
   /// Returns the lines for a note, without the times of comments.
   public static List<Annotation> lines(DomainName owner, int noteType, RRsetData note) {
     int type = NoteKind.recordType(noteType);
-    var texts =
-        NoteKind.DISABLED.has(noteType)
-            ? note.records().stream()
-                .map(data ->
-                    "disabled %s %d %s %s"
-                        .formatted(
-                            owner,
-                            note.ttlSeconds(),
-                            RecordTypes.name(type),
-                            RdataText.of(type, data)))
-            : note.records().stream()
-                .map(ZoneAnnotations::comment)
-                .sorted(Comparator.comparingInt(RRsetComment::getPlace))
-                .map(each ->
-                    "comment %s %s %s%s"
-                        .formatted(
-                            owner,
-                            RecordTypes.name(type),
-                            quoted(each.getContent()),
-                            each.getAccount().isEmpty() ? "" : " " + quoted(each.getAccount())));
-    return texts.map(text -> new Annotation(0, text)).toList();
+    return NoteKind.DISABLED.has(noteType)
+        ? note.records().stream()
+            .map(data ->
+                Annotation.disabled(owner, note.ttlSeconds(), type, RdataText.of(type, data)))
+            .toList()
+        : note.records().stream()
+            .map(ZoneAnnotations::comment)
+            .sorted(Comparator.comparingInt(RRsetComment::getPlace))
+            .map(each -> Annotation.comment(owner, type, each.getContent(), each.getAccount()))
+            .toList();
   }
 
   public static RRsetComment comment(byte[] stored) {

@@ -10,6 +10,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.SimpleResolver;
+import org.xbill.DNS.Type;
+import org.xbill.DNS.Update;
 
 /// Runs the commands of docs/daily-jobs.md against one node.
 final class DailyJobsIT {
@@ -155,5 +160,21 @@ final class DailyJobsIT {
     owner.load("bad.test", "");
     owner.expect(REFUSED, "record delete missing.test www -o json", "NO_SUCH_ZONE");
     owner.expect(REFUSED, "record delete bad.test a..b -o json", "MALFORMED");
+  }
+
+  @Test
+  void aCopyKeepsEachCommentWithItsRecord() throws IOException {
+    owner.load("a.test", "@ MX 1 mx\n@ MX 1 mx.m.test.\ndyn A 192.0.2.1\n");
+    owner.run("record comment a.test @ MX 1 mx inside");
+    owner.run("record comment a.test dyn A leased");
+    owner.run("record disable a.test dyn A");
+    owner.run("grant update a.test --from 127.0.0.0/8");
+    var update = new Update(Name.fromString("a.test."));
+    update.add(Name.fromString("dyn.a.test."), Type.A, 60, "192.0.2.2");
+    var resolver = new SimpleResolver(owner.node().dns());
+    resolver.setTCP(true);
+    assertEquals(Rcode.NOERROR, resolver.send(update).getRcode());
+    owner.run("zone copy a.test z.test", "swarmctl: warning: z.test.: MX target mx.z.test.");
+    owner.run("record list z.test", "mx.z.test. ; inside", "192.0.2.1 (disabled) ; leased");
   }
 }

@@ -32,6 +32,33 @@ public final class ExportComments {
 
   /// A line that declares a comment or a disabled record, without its prefix.
   public record Annotation(int line, String text) {
+    private static final Pattern UNPRINTABLE =
+        Pattern.compile("[\\p{Cc}\\u2028-\\u202E\\u2066-\\u2069\\uFFFD]");
+
+    public static Annotation disabled(DomainName owner, int ttlSeconds, int type, String data) {
+      return new Annotation(
+          0, "disabled %s %d %s %s".formatted(owner, ttlSeconds, RecordTypes.name(type), data));
+    }
+
+    public static Annotation comment(DomainName owner, int type, String content, String account) {
+      return new Annotation(
+          0,
+          "comment %s %s %s%s"
+              .formatted(
+                  owner,
+                  RecordTypes.name(type),
+                  quoted(content),
+                  account.isEmpty() ? "" : " " + quoted(account)));
+    }
+
+    private static String quoted(String text) {
+      return '"'
+          + UNPRINTABLE
+              .matcher(text.replaceAll("[\"\\\\]", "\\\\$0"))
+              .replaceAll(found -> "\\\\u" + HexFormat.of().toHexDigits(found.group().charAt(0)))
+          + '"';
+    }
+
     public void write(ZoneTextWriter writer) throws IOException {
       writer.unicodeComment(PREFIX + text);
     }
