@@ -177,4 +177,12 @@ final class DailyJobsIT {
     owner.run("zone copy a.test z.test", "swarmctl: warning: z.test.: MX target mx.z.test.");
     owner.run("record list z.test", "mx.z.test. ; inside", "192.0.2.1 (disabled) ; leased");
   }
+
+  @Test
+  void aNewRecordGetsTheTtlOfDisabledRecords() throws IOException {
+    owner.load("ttl.test", "www 77 A 192.0.2.1\n");
+    owner.run("record disable ttl.test www A");
+    owner.run("record add ttl.test www A 192.0.2.2");
+    owner.run("record list ttl.test www -o json", "'ttl':77,'type':'A','data':'192.0.2.2'");
+  }
 }

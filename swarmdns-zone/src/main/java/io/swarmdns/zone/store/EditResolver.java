@@ -68,8 +68,11 @@ final class EditResolver {
     var present = draft.get(owner, type);
     var like =
         present == null || Placeholders.isOnlyRecord(type, present)
-            ? draft.get(draft.origin(), RrType.SOA)
+            ? draft.get(owner, NoteKind.DISABLED.on(type))
             : present;
+    if (like == null) {
+      like = draft.get(draft.origin(), RrType.SOA);
+    }
     return like == null ? 0 : like.ttlSeconds();
   }
 
