@@ -72,7 +72,10 @@ public record CompareHandler(
     }
 
     void send(ZoneVersion zone, ZoneComparer.Result result) throws InterruptedException {
-      PlanBuilder.of(result.changes(), names -> RrsigLookup.rrsetsAt(zone, names))
+      PlanBuilder.of(
+              result.changes(),
+              CommentDiff.WITHOUT_RECORDS,
+              names -> RrsigLookup.rrsetsAt(zone, names))
           .send(summary(zone, result), responses);
     }
 

@@ -1,6 +1,5 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.authority.submit.ZoneAnnotations;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.AutomaticPtrs;
 import io.swarmdns.zone.store.NoteKind;
@@ -39,10 +38,7 @@ public final class DiffLines {
                         + AutomaticPtrs.network(record).map(it -> " in " + it).orElse("")));
       } else if (type == AutomaticPtrs.MARK) {
         text.append("; %s PTR is automatic\n".formatted(owner));
-      } else if (NoteKind.COMMENTS.has(type)) {
-        var said = ZoneAnnotations.comment(record).getContent().replaceAll("[\\p{C}\\p{Z}]", " ");
-        text.append(
-            "; %s %s: %s\n".formatted(owner, RecordTypes.name(NoteKind.recordType(type)), said));
+
       } else {
         text.append(NoteKind.DISABLED.has(type) ? "; disabled: " : "");
         writer.record(owner, NoteKind.recordType(type), ttlSeconds, record);

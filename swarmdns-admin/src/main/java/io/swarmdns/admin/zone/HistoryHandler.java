@@ -162,7 +162,9 @@ public record HistoryHandler(
       case HistoryPath.None(var refused) -> responses.complete(PlanBuilder.refusal(refused));
       case HistoryPath.Found(int from, int to, var steps) -> {
         var changes = state.withoutDnssec(zone, netChanges(ZoneMessages.changes(steps)));
-        var plan = PlanBuilder.of(changes, signed -> currentRRsets(zone, signed));
+        var plan =
+            PlanBuilder.of(
+                changes, comments(zone, to, changes), signed -> currentRRsets(zone, signed));
         plan.send(
             PlanSummary.newBuilder()
                 .setOrigin(zone.toString())
@@ -183,6 +185,15 @@ public record HistoryHandler(
       new OverlayDiff(base.get(), overlay.get(), store.hasher()).send(responses);
     }
     responses.complete();
+  }
+
+  /// The history has no unchanged records, so comments are paired only for the current version.
+  private CommentDiff comments(ZoneId zone, int serial, List<RRsetChange> changes) {
+    try (var held = store.lease(zone).orElse(null)) {
+      return held != null && held.get().serial() == serial
+          ? CommentDiff.of(held.get(), store.hasher(), changes)
+          : CommentDiff.WITHOUT_RECORDS;
+    }
   }
 
   /// Returns warnings about the changed records, but only if the zone is still at the given serial.

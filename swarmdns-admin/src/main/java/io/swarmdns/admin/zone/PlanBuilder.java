@@ -37,6 +37,7 @@ final class PlanBuilder {
   private final DiffLines lines = new DiffLines();
   private final SignatureTtls before;
   private final SignatureTtls after;
+  private final CommentDiff comments;
   private long added;
   private long removed;
 
@@ -50,7 +51,8 @@ final class PlanBuilder {
 
   /// @param before looks up the covered RRsets of removed RRSIG records
   /// @param after looks up the covered RRsets of added RRSIG records
-  PlanBuilder(SignatureTtls before, SignatureTtls after) {
+  PlanBuilder(SignatureTtls before, SignatureTtls after, CommentDiff comments) {
+    this.comments = comments;
     this.before = before;
     this.after = after;
   }
@@ -60,7 +62,7 @@ final class PlanBuilder {
   }
 
   static PlanBuilder empty() {
-    return new PlanBuilder(_ -> Map.of(), _ -> Map.of());
+    return new PlanBuilder(_ -> Map.of(), _ -> Map.of(), CommentDiff.WITHOUT_RECORDS);
   }
 
   /// Builds the diff for the changes of one zone.
@@ -68,6 +70,7 @@ final class PlanBuilder {
   /// @param there looks up the RRsets, by type, at the names whose RRSIG records change
   static PlanBuilder of(
       List<RRsetChange> changes,
+      CommentDiff comments,
       Function<Set<DomainName>, Map<DomainName, Map<Integer, RRsetData>>> there) {
     var signed =
         changes.stream()
@@ -76,7 +79,7 @@ final class PlanBuilder {
             .collect(Collectors.toSet());
     var others = there.apply(signed);
     SignatureTtls ttls = name -> others.getOrDefault(name, Map.of());
-    var plan = new PlanBuilder(ttls, ttls);
+    var plan = new PlanBuilder(ttls, ttls, comments);
     plan.addAll(DerivedData.authored(changes));
     return plan;
   }
@@ -120,6 +123,10 @@ final class PlanBuilder {
       if (NoteKind.OVERRIDE.has(change.type())) {
         var sign = change.after() == null ? "-" : "+";
         lines.addComment(sign, change.owner(), NoteKind.recordType(change.type()), "override");
+        continue;
+      }
+      if (NoteKind.COMMENTS.has(change.type())) {
+        comments.addTo(lines, change);
         continue;
       }
       var from = change.before();

@@ -28,6 +28,7 @@ import io.swarmdns.proto.Wait;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.CommentPairing;
 import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.RRsetChange;
@@ -171,7 +172,10 @@ public record PlanHandler(
             .addAllWarnings(ofViews.ofChanges(after, changes));
         yield new ZonePlan(
             summary,
-            PlanBuilder.of(changes, signed -> RrsigLookup.rrsetsAt(after, signed)),
+            PlanBuilder.of(
+                changes,
+                CommentDiff.of(after, group.store().hasher(), changes),
+                signed -> RrsigLookup.rrsetsAt(after, signed)),
             aliasWarnings(after));
       }
       case ZoneResult.Replaced(var _, var _, var version) ->
@@ -260,7 +264,7 @@ public record PlanHandler(
             .contains(RecordTypes.name(source.type()) + " " + source.name());
   }
 
-  private static void sendPlan(
+  private void sendPlan(
       ImportBase base,
       LoadedZoneText loaded,
       EffectPreview effects,
@@ -306,15 +310,17 @@ public record PlanHandler(
     return unchanged[0] && !base.changesMarks(loaded.version());
   }
 
-  private static PlanBuilder compare(
-      ImportBase base, ZoneVersion after, PlanSummary.Builder summary) {
+  private PlanBuilder compare(ImportBase base, ZoneVersion after, PlanSummary.Builder summary) {
     var signed = signedNames(base, after);
     var oldRRsets = RrsigLookup.rrsetsAt(base.version().orElseThrow(), signed);
     var newRRsets = RrsigLookup.rrsetsAt(after, signed);
     var plan =
         new PlanBuilder(
             name -> oldRRsets.getOrDefault(name, Map.of()),
-            name -> newRRsets.getOrDefault(name, Map.of()));
+            name -> newRRsets.getOrDefault(name, Map.of()),
+            new CommentDiff(
+                CommentPairing.names(base.version().orElseThrow(), group.store().hasher()),
+                CommentPairing.names(after, group.store().hasher())));
     // The comparison delivers the changes grouped by owner name.
     var ofName = new ArrayList<RRsetChange>();
     var leases = new ArrayList<DomainName>();

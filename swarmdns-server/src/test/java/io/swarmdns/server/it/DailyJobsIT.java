@@ -185,4 +185,18 @@ final class DailyJobsIT {
     owner.run("record add ttl.test www A 192.0.2.2");
     owner.run("record list ttl.test www -o json", "'ttl':77,'type':'A','data':'192.0.2.2'");
   }
+
+  @Test
+  void aDiffShowsOnlyChangedCommentsWithTheirRecords() throws IOException {
+    owner.load("diff.test", "a A 192.0.2.2\na A 192.0.2.3\n");
+    for (String option : List.of(" -n", "")) {
+      var output =
+          owner.run(
+              "record comment diff.test a A 192.0.2.3 spare" + option,
+              "+; a.diff.test. A: spare (for 192.0.2.3)");
+      assertEquals(output.indexOf(" A: "), output.lastIndexOf(" A: "), output);
+    }
+    assertFalse(owner.run("record add diff.test a A 192.0.2.1").contains(" A: "));
+    owner.run("record delete diff.test a A 192.0.2.3", "-; a.diff.test. A: spare (for 192.0.2.3)");
+  }
 }

@@ -2,6 +2,7 @@ package io.swarmdns.zone.store;
 
 import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.text.RdataText;
 import io.swarmdns.zone.text.RecordTexts;
 import io.swarmdns.zone.text.RecordTypes;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /// Keeps each comment with its record. Comments belong to a whole RRset, but clients sort the
 /// enabled and disabled records by their text, and pair the nth record with the nth comment.
@@ -131,7 +133,15 @@ public final class CommentPairing {
     return notes;
   }
 
-  private static List<String> rows(DomainName owner, int noteType, Map<Integer, RRsetData> name) {
+  /// Returns a lookup of all RRsets and notes of a name. The caller must hold a lease on the zone.
+  public static Function<DomainName, Map<Integer, RRsetData>> names(
+      ZoneVersion zone, NameHash hasher) {
+    var lookup = new OwnerLookup(hasher);
+    return owner -> DerivedData.rrsets(zone, owner, lookup);
+  }
+
+  /// Returns the enabled and disabled records of an RRset, in the order of their comments.
+  public static List<String> rows(DomainName owner, int noteType, Map<Integer, RRsetData> name) {
     int type = NoteKind.recordType(noteType);
     var rows = byShownText(NoteKind.DISABLED.on(type), name);
     if (!Ownership.of(owner, name, type).isDerived()) {
