@@ -3,8 +3,10 @@ package io.swarmdns.ctl.bulk;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.edit.ChangesetCall;
+import io.swarmdns.ctl.edit.EditDiffPrinter;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
+import io.swarmdns.ctl.edit.SubmissionResult;
 import io.swarmdns.ctl.edit.ZoneChangePlan;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
@@ -136,6 +138,9 @@ public record BulkEdit(CommandSession session, EditOptions options, YesOption ye
     var report = new EditRunner(session, options, "");
     Optional.ofNullable(previews.get(zone(call.changeset()))).ifPresent(report::afterPreview);
     var outcome = report.submit(call, zone(call.changeset()), result);
+    if (!previews.isEmpty() && outcome instanceof SubmissionResult.Done done) {
+      new EditDiffPrinter(session).printUndo(done.committed());
+    }
     return new BulkReport.ZoneResult(
         report.report(outcome, call.requestId()),
         json -> EditRunner.fields(json, outcome, call.requestId()),

@@ -13,7 +13,7 @@ import java.util.List;
 
 /// Prints the diff of a committed edit to standard error, followed by the command that undoes the
 /// edit.
-record EditDiffPrinter(CommandSession session) {
+public record EditDiffPrinter(CommandSession session) {
   /// The limit on printed diff lines. `zone diff` shows the rest.
   private static final int LINES_MAX = 20;
 
@@ -26,18 +26,38 @@ record EditDiffPrinter(CommandSession session) {
   /// Prints the diff of each zone. A diff that cannot be fetched is skipped, because the edit
   /// itself succeeded.
   void print(Committed committed) throws InterruptedException {
+    fetch(committed, this::show);
+  }
+
+  /// Prints only the undo commands, for an edit whose preview has shown the diff. The preview's
+  /// serial is unsuitable, because another edit may have followed the preview.
+  public void printUndo(Committed committed) throws InterruptedException {
+    fetch(
+        committed,
+        (origin, summary, lines) -> {
+          if (!lines.isEmpty()) {
+            showUndo(origin, summary);
+          }
+        });
+  }
+
+  private interface Output {
+    void show(String origin, PlanSummary summary, List<String> lines);
+  }
+
+  private void fetch(Committed committed, Output output) throws InterruptedException {
     if (session.isJson() || committed.getRepeated()) {
       return;
     }
     for (ZoneSerial zone : committed.getZonesList()) {
-      for (int i = 0; !zone.getRemoved() && i < ATTEMPTS_MAX && !tryPrint(zone); i++) {
+      for (int i = 0; !zone.getRemoved() && i < ATTEMPTS_MAX && !tryPrint(zone, output); i++) {
         Thread.sleep(PAUSE_MILLIS);
       }
     }
     session.terminal().err().flush();
   }
 
-  private boolean tryPrint(ZoneSerial zone) throws InterruptedException {
+  private boolean tryPrint(ZoneSerial zone, Output output) throws InterruptedException {
     var request =
         DiffRequest.newBuilder().setOrigin(zone.getOrigin()).setToSerial(zone.getSerial()).build();
     var summary = PlanSummary.getDefaultInstance();
@@ -50,7 +70,7 @@ record EditDiffPrinter(CommandSession session) {
     } catch (CommandFailure _) {
       return false;
     }
-    show(Printable.of(zone.getOrigin()), summary, lines);
+    output.show(Printable.of(zone.getOrigin()), summary, lines);
     return true;
   }
 
@@ -66,10 +86,15 @@ record EditDiffPrinter(CommandSession session) {
           shown.size() - LINES_MAX, origin);
     }
     if (!shown.isEmpty()) {
-      long before = Integer.toUnsignedLong(summary.getFromSerial());
-      err.println("to undo: swarmctl zone rollback " + origin + " " + before);
+      showUndo(origin, summary);
     }
     session.warn(summary.getWarningsList(), "");
+  }
+
+  private void showUndo(String origin, PlanSummary summary) {
+    long before = Integer.toUnsignedLong(summary.getFromSerial());
+    session.terminal().out().flush();
+    session.terminal().err().println("to undo: swarmctl zone rollback " + origin + " " + before);
   }
 
   private static boolean isSoa(String line) {

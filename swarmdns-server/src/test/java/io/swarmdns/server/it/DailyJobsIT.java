@@ -83,7 +83,13 @@ final class DailyJobsIT {
     owner.run("zone create move.test..office --overlay");
     owner.run("record add move.test..office own A 192.0.2.7");
     owner.expect(USAGE, "record replace 192.0.2.7 192.0.2.8", "192.0.2.8", "--yes");
-    owner.run("record replace 192.0.2.7 192.0.2.8 -y", "v=spf1", "inherited", "2 zones done");
+    owner.run(
+        "record replace 192.0.2.7 192.0.2.8 -y",
+        "v=spf1",
+        "inherited",
+        "2 zones done",
+        "to undo: swarmctl zone rollback move.test. 2",
+        "to undo: swarmctl zone rollback move.test..office");
     owner.run("record list move.test www", "192.0.2.70", "192.0.2.8 ; moving");
     owner.run("record replace a.example.net b.example.net move.test -y -o json", "'committed'");
     owner.run("record list move.test..office", "5 b.example.net.");
