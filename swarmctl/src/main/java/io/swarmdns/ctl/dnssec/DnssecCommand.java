@@ -11,7 +11,10 @@ import io.swarmdns.proto.ListSigningRequest;
 import io.swarmdns.proto.RollKeysRequest;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.proto.ZoneSigning;
 import java.lang.reflect.AnnotatedElement;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -141,9 +144,20 @@ public final class DnssecCommand extends CommandGroup {
     } else if (signing.getDelegationCount() == 0) {
       session.warn(
           "do not add a DS record to the parent zone yet: resolvers may still have"
-              + " unsigned answers in their caches; see swarmctl dnssec status "
+              + " unsigned answers in their caches; "
+              + nextStep(signing)
+              + "see swarmctl dnssec status "
               + zone.id());
     }
+  }
+
+  private static String nextStep(ZoneSigning signing) {
+    return signing.getNextMillis() == 0
+        ? ""
+        : "at %s, %s; "
+            .formatted(
+                Instant.ofEpochMilli(signing.getNextMillis()).truncatedTo(ChronoUnit.SECONDS),
+                signing.getNext());
   }
 
   @Command(

@@ -201,6 +201,7 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
       return new SigningReport(context.clusterSettings())
               .of(id, Optional.ofNullable(zone).map(Lease::get))
               .map(hsm::withHsmStatus)
+              .map(context.parents()::withLocalParent)
               .orElseThrow(() -> notSignedFailure(id))
               .toBuilder()
               .addAllWarnings(context.parents().missingDelegations(id).limit(WARNINGS_MAX).toList())
@@ -236,6 +237,7 @@ public record DnssecHandler(AdminContext context, DnssecOperations zones, HsmRep
       var zone = ZoneId.parse(setting.getKey().getName());
       report
           .of(zone, Optional.empty())
+          .map(context.parents()::withLocalParent)
           .filter(_ -> context.locator().groupOf(zone).isPresent()) // Omit deleted zones.
           .map(hsm::withHsmStatus)
           .ifPresent(reply::addZones);

@@ -11,6 +11,7 @@ import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.View;
+import io.swarmdns.proto.ZoneSigning;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NodeRRsets;
@@ -101,6 +102,24 @@ public record ParentZones(
     return new Lookup(
         localParent(zone).filter(LocalParent::delegates).map(LocalParent::ds).stream().toList(),
         List.of());
+  }
+
+  /// Names the parent zone instead of the registrar in the next step, if this node holds a parent
+  /// that delegates the zone.
+  public ZoneSigning withLocalParent(ZoneSigning status) {
+    if (!status.getNext().contains(RolloverStep.AT_REGISTRAR)) {
+      return status;
+    }
+    return localParent(ZoneId.parse(status.getOrigin()))
+        .filter(LocalParent::delegates)
+        .map(parent ->
+            status
+                .getNext()
+                .replace(
+                    RolloverStep.AT_REGISTRAR,
+                    " in the zone " + parent.zone() + " of this cluster"))
+        .map(next -> status.toBuilder().setNext(next).build())
+        .orElse(status);
   }
 
   /// Returns a node to query if the parent is in a placement group that this node does not hold.

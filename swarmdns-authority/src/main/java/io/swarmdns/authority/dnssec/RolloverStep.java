@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 /// @param atMillis the time of the step; 0 if the step waits for an operator, for the parent zone
 ///   or for signing to finish
 public record RolloverStep(String text, long atMillis) {
+  /// The default place of a DS change; see [ParentZones#withLocalParent].
+  static final String AT_REGISTRAR = " at your registrar";
+
   /// @param zoneTtlSeconds the largest TTL in the zone, if known
   public static Optional<RolloverStep> of(
       SignedZone zone, SigningPolicy policy, int zoneTtlSeconds) {
@@ -49,7 +52,7 @@ public record RolloverStep(String text, long atMillis) {
         ? new RolloverStep(
             "the old DS records will have expired from caches and the signatures will be removed",
             timing.trustExpiry())
-        : new RolloverStep("remove all DS records of the zone at your registrar", 0);
+        : new RolloverStep("remove all DS records of the zone" + AT_REGISTRAR, 0);
   }
 
   /// Derives the next step for each key from the key's state.
@@ -89,13 +92,14 @@ public record RolloverStep(String text, long atMillis) {
           long wanted = timing.dsSubmitTime(key.getEntry());
           yield wanted == RolloverTiming.NEVER
               ? Optional.empty()
-              : step(name + " will be ready for a DS record at your registrar", wanted);
+              : step(name + " will be ready for a DS record" + AT_REGISTRAR, wanted);
         }
         case WANTED ->
             step(
                 "waiting for the parent zone: add the DS record for "
                     + name
-                    + " at your registrar, and remove those of older keys",
+                    + AT_REGISTRAR
+                    + ", and remove those of older keys",
                 0);
         case REPLACED -> hasActiveDs() ? oldKskStep(key, name) : Optional.empty();
         default -> Optional.empty();
@@ -113,8 +117,7 @@ public record RolloverStep(String text, long atMillis) {
     private Optional<RolloverStep> oldKskStep(SigningKey key, String name) {
       if (timing.zone().getParentKeysList().contains(ZoneKeys.tag(key))) {
         return step(
-            "waiting for the parent zone: remove the DS record for " + name + " at your registrar",
-            0);
+            "waiting for the parent zone: remove the DS record for " + name + AT_REGISTRAR, 0);
       }
       long at = timing.kskRemovalTime(key.getEntry());
       var zone = key.getZone();

@@ -205,4 +205,12 @@ final class DailyJobsIT {
     assertFalse(owner.run("record add diff.test a A 192.0.2.1").contains(" A: "));
     owner.run("record delete diff.test a A 192.0.2.3", "-; a.diff.test. A: spare (for 192.0.2.3)");
   }
+
+  @Test
+  void theDsAdviceNamesTheTimeAndALocalParent() throws Exception {
+    owner.load("parent.test", "child NS ns.example.net.\n");
+    owner.run("zone create child.parent.test --ns ns.example.net --sign");
+    owner.await("dnssec status child.parent.test", "DS record in the zone parent.test.");
+    owner.run("dnssec ds child.parent.test", "caches; at 2", "will be ready for a DS record");
+  }
 }
