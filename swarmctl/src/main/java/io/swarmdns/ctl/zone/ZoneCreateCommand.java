@@ -25,6 +25,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -221,7 +223,17 @@ final class ZoneCreateCommand extends SwarmCommand {
         contact != null
             ? contact
             : defaults.getContact().isEmpty() ? "hostmaster" : defaults.getContact();
-    var text = ZoneText.newBuilder().setText(new ZoneSkeleton(names).text(mailbox, servers));
+    var skeleton = new ZoneSkeleton(names);
+    var parsed = servers.stream().map(skeleton::server).toList();
+    if (!edit.dryRun() && !edit.isStrict()) { // A preview has its own warning.
+      skeleton
+          .withoutAddresses(parsed)
+          .forEach(name ->
+              session.warn(
+                  "the name server %s is inside the zone, but has no A or AAAA record; add one with: swarmctl record add %s %1$s A ADDRESS"
+                      .formatted(name, zone.id())));
+    }
+    var text = ZoneText.newBuilder().setText(skeleton.text(mailbox, parsed));
     return create(session, placement.applyTo(ZoneEdit.newBuilder().setCreate(text)));
   }
 
@@ -268,10 +280,10 @@ final class ZoneCreateCommand extends SwarmCommand {
   private record ZoneSkeleton(NameInput names) {
     private static final int TTL_SECONDS = 3600;
 
-    /// @param nameServers each `NAME` or `NAME=ADDRESS,ADDRESS`; the first becomes the SOA MNAME
-    String text(String contact, List<String> nameServers) {
+    /// @param servers the first becomes the SOA MNAME
+    String text(String contact, List<Server> servers) {
       var text = new StringBuilder("$TTL " + TTL_SECONDS + "\n");
-      var servers = nameServers.stream().map(this::server).toList();
+
       // Refresh, retry and expire follow RFC 1912 §2.2. Negative answers are cached for one hour.
       text.append(
           "@ SOA %s %s 1 7200 1800 1209600 3600\n"
@@ -286,6 +298,19 @@ final class ZoneCreateCommand extends SwarmCommand {
         }
       }
       return text.toString();
+    }
+
+    /// Returns the name servers that are inside the zone and have no address.
+    List<String> withoutAddresses(List<Server> servers) {
+      var counts = new TreeMap<String, Integer>();
+      servers.forEach(server ->
+          counts.merge(
+              NameInput.absolute(server.name, names.zone()).toLowerCase(Locale.ROOT),
+              server.addresses.size(),
+              Integer::sum));
+      counts.values().removeIf(count -> count > 0);
+      String suffix = names.zone().equals(".") ? "." : "." + names.zone().toLowerCase(Locale.ROOT);
+      return counts.keySet().stream().filter(name -> ("." + name).endsWith(suffix)).toList();
     }
 
     private record Server(String name, List<String> addresses) {}

@@ -213,4 +213,16 @@ final class DailyJobsIT {
     owner.await("dnssec status child.parent.test", "DS record in the zone parent.test.");
     owner.run("dnssec ds child.parent.test", "caches; at 2", "will be ready for a DS record");
   }
+
+  @Test
+  void aNameServerInsideANewZoneNeedsAnAddress() {
+    for (String option : List.of(" -n", "")) {
+      var output =
+          owner.run(
+              "zone create glue.test --ns ns1 --ns ns2=192.0.2.2 --ns ns.noglue.test" + option,
+              "ns1.glue.test.",
+              "has no A or AAAA");
+      assertEquals(output.indexOf("has no A"), output.lastIndexOf("has no A"), output);
+    }
+  }
 }
