@@ -20,6 +20,9 @@ import java.util.Optional;
 /// @param changeset contains a request ID only if the user specified one
 public record ChangesetCall(Changeset changeset, Wait level, RequestId requestId)
     implements EditCall {
+  /// The nodes' limit on the number of operations and preconditions in one change.
+  public static final int STEPS_MAX = 10_000;
+
   public ChangesetCall(Changeset changeset, Wait level) {
     this(changeset, level, EditCall.idOf(changeset.getRequestId()));
   }

@@ -108,6 +108,16 @@ public final class EditRunner implements EditSubmitter.Listener {
     return finish(new SubmissionResult.Rejected(refused), call.requestId());
   }
 
+  /// Reports an oversized change with the same rejection that a node would send.
+  public ExitCode refuseAsTooLarge(Changeset changeset, String message, String advice) {
+    var refused =
+        Refused.newBuilder()
+            .setKind(Refused.Kind.TOO_LARGE)
+            .addProblems(TextProblem.newBuilder().setMessage(message).setAdvice(advice));
+    return finish(
+        new SubmissionResult.Rejected(refused.build()), EditCall.idOf(changeset.getRequestId()));
+  }
+
   private ExitCode plan(EditCall call) throws InterruptedException {
     var plan = call.plan(session);
     changedNothing = plan.changesNothing();

@@ -7,15 +7,12 @@ import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
-import io.swarmdns.ctl.edit.SubmissionResult;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.ShellWords;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;
-import io.swarmdns.proto.Refused;
-import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.zone.input.InvalidInputException;
 import java.io.IOException;
@@ -48,8 +45,6 @@ import picocli.CommandLine.Parameters;
       "  END"
     })
 final class RecordBatchCommand extends SwarmCommand {
-  /// The nodes' limit on the number of operations and preconditions in one change.
-  private static final int STEPS_MAX = 10_000;
 
   /// A cached parser for each verb, because building a parser takes far longer than parsing a line.
   private final Map<String, CommandLine> parsers = new HashMap<>();
@@ -82,8 +77,12 @@ final class RecordBatchCommand extends SwarmCommand {
     var operations = new ArrayList<Operation>();
     for (int i = 0; i < lines.size(); i++) {
       long steps = changes + changeset.getPreconditionsCount();
-      if (steps > STEPS_MAX) {
-        return refuse(session, changeset.build(), steps);
+      if (steps > ChangesetCall.STEPS_MAX) {
+        return new EditRunner(session, edit, "")
+            .refuseAsTooLarge(
+                changeset.build(),
+                "the batch has " + steps + " operations; the limit is " + ChangesetCall.STEPS_MAX,
+                "split the batch, or import the whole zone");
       }
       var words = ShellWords.of(lines.get(i));
       if (!words.isEmpty()) {
@@ -101,21 +100,6 @@ final class RecordBatchCommand extends SwarmCommand {
             .setOrigin(zone.id())
             .setOperations(Operations.newBuilder().addAllOperations(operations)));
     return EditRunner.run(session, edit, changeset.build());
-  }
-
-  /// Reports an oversized change with the same rejection that a node would send.
-  private ExitCode refuse(CommandSession session, Changeset changeset, long steps) {
-    var refused =
-        Refused.newBuilder()
-            .setKind(Refused.Kind.TOO_LARGE)
-            .addProblems(
-                TextProblem.newBuilder()
-                    .setMessage("the batch has " + steps + " operations; the limit is " + STEPS_MAX)
-                    .setAdvice("split the batch, or import the whole zone"));
-    return new EditRunner(session, edit, "")
-        .finish(
-            new SubmissionResult.Rejected(refused.build()),
-            new ChangesetCall(changeset, edit.level()).requestId());
   }
 
   private static CommandLine parser(String verb) {

@@ -2,6 +2,7 @@ package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.NamePrompt;
+import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.edit.ExportedRecord;
@@ -102,6 +103,15 @@ final class ZoneRecordOptions {
         .addRecords(String.join(" ", fields));
     var changeset = edit.changeset(zone);
     changeset.addPreconditionsBuilder().setOrigin(zone).setSerialIs(serial);
+    int rrsetsMax = ChangesetCall.STEPS_MAX - changeset.getPreconditionsCount();
+    if (operations.getOperationsCount() > rrsetsMax) {
+      return new EditRunner(session, edit, "")
+          .refuseAsTooLarge(
+              changeset.build(),
+              "--ttl would change %,d RRsets of %s, but the limit is %,d; nothing was changed"
+                  .formatted(operations.getOperationsCount(), zone, rrsetsMax),
+              "change the TTLs in the zone's text with: swarmctl zone edit " + zone);
+    }
     changeset.addZonesBuilder().setOrigin(zone).setOperations(operations);
     return EditRunner.run(session, edit, changeset.build());
   }

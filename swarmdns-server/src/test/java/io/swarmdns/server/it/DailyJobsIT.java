@@ -225,4 +225,16 @@ final class DailyJobsIT {
       assertEquals(output.indexOf("has no A"), output.lastIndexOf("has no A"), output);
     }
   }
+
+  @Test
+  void tooManyTtlChangesAreRejectedWithAnAlternative() throws IOException {
+    owner.load("big.test", "$GENERATE 1-9998 h$ A 198.51.100.1\n");
+    owner.expect(
+        REFUSED,
+        "zone set big.test --ttl 1m",
+        "nothing was changed",
+        "swarmctl zone edit big.test");
+    owner.run("record delete big.test h1", "serial 2 ");
+    owner.run("zone set big.test --ttl 1m", "serial 3 ");
+  }
 }
