@@ -112,9 +112,11 @@ final class DailyJobsIT {
   }
 
   @Test
-  void aSignedAndProtectedZoneGetsNewTtls() {
+  void aSignedAndProtectedZoneGetsNewTtls() throws InterruptedException {
     owner.run(
         "zone create new.test --ns ns.example.net --sign --protect", "is protected", "DNSSEC");
+    // Signing raises the serial, which would reject a concurrent zone set.
+    owner.await("record list new.test @ RRSIG", "SOA");
     owner.run("zone set new.test --ttl 1m --negative-ttl 2m --email dns@new.test");
     owner.run(
         "record list new.test -o json",
