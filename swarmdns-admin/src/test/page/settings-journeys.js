@@ -139,7 +139,15 @@ test("a reverse zone follows a forward zone, and the audit log lists the change"
   await see("PTR records follow the addresses in daily.example");
   await click("Audit log");
   await see("2.0.192.in-addr.arpa edited");
+  await see(/^secondary \S+ added/);
+  await see(/^secondary \S+ removed/);
+  assert.equal(await page.getByText(/^(grant|secondary) .*daily.example/).count(), 0);
   await look("audit");
+  await type(/^Zone$/, "sub.daily.example");
+  await click("Filter");
+  await see(/^grant \d+ made: query/);
+  await see(/^grant \d+ revoked: transfer/);
+  await see("removed zones daily.example.");
   await type("Author", "nobody");
   await click("Filter");
   await see("No matching entries");

@@ -91,8 +91,5 @@ export async function audit({ parameters, again }) {
     field("Until", "until", { value: parameters.until, type: "date" }),
     h("button", { id: "filter-audit" }, "Filter"),
   );
-  const note =
-    parameters.zone &&
-    h("p.help", "The zone filter omits changes of grants and secondary servers. Clear it to see them.");
-  return [h("div.head", heading("Audit log")), filters, note, list];
+  return [h("div.head", heading("Audit log")), filters, list];
 }

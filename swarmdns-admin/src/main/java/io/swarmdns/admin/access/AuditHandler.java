@@ -81,13 +81,24 @@ public record AuditHandler(AdminContext context, AuditReader reader) {
 
   private static Predicate<AuditEntry> filter(AuditRequest request) {
     long until = request.getUntilMillis() == 0 ? Long.MAX_VALUE : request.getUntilMillis();
-    var origin =
-        request.getOrigin().isEmpty() ? "" : Arguments.zone(request.getOrigin()).toString();
+    Predicate<AuditEntry> zoneFilter =
+        request.getOrigin().isEmpty() ? _ -> true : concerns(Arguments.zone(request.getOrigin()));
     return entry ->
         entry.getTimeMillis() >= request.getFromMillis()
             && entry.getTimeMillis() < until
             && (request.getAuthor().isEmpty() || hasAuthor(entry, request.getAuthor()))
-            && (origin.isEmpty() || zones(entry).anyMatch(origin::equalsIgnoreCase));
+            && zoneFilter.test(entry);
+  }
+
+  /// The grants of enclosing zones also match a private zone, which may have been public earlier.
+  private static Predicate<AuditEntry> concerns(ZoneId zone) {
+    var id = zone.toString();
+    var enclosing = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    zone.origin().upwards().forEach(name -> enclosing.add(zone.withOrigin(name).toString()));
+    return entry ->
+        zones(entry).anyMatch(id::equalsIgnoreCase)
+            || entry.getZoneTreesList().stream()
+                .anyMatch(tree -> enclosing.contains(tree.getOrigin()));
   }
 
   /// Returns the names of the zones that an entry refers to.

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.state;
 
+import com.google.protobuf.Message;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.SettingKinds;
 import io.swarmdns.authority.settings.Settings;
@@ -7,13 +8,19 @@ import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.AuditedZone;
 import io.swarmdns.proto.FinishedChangeset;
 import io.swarmdns.proto.LogEntry;
+import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.ZoneResult;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /// Builds audit log entries from committed changesets and settings changes.
 final class AuditEntries {
@@ -86,6 +93,54 @@ final class AuditEntries {
                 .setNode(change.getNode())
                 .setRequestId(change.getRequestId())
                 .addAllSettings(sentences)
-                .addAllSettingZones(owners));
+                .addAllSettingZones(owners)
+                .addAllZoneTrees(
+                    entry.getFormat() >= FeatureLevel.ONE_LIFE_CYCLE
+                        ? zoneTrees(change, before)
+                        : List.of()));
+  }
+
+  /// Returns the zones whose terms change. Adding a zone to a secondary server does not concern the
+  /// server's other zones.
+  private static List<AuditEntry.Owner> zoneTrees(SettingsChange change, Settings before) {
+    var removals =
+        change.getRemoveList().stream().map(key -> Setting.newBuilder().setKey(key).build());
+    return Stream.concat(removals, change.getSetList().stream())
+        .flatMap(setting -> {
+          var key = setting.getKey();
+          var old =
+              before
+                  .get(key.getKind(), key.getName())
+                  .map(AuditEntries::termsByZone)
+                  .orElse(Map.of());
+          var now = termsByZone(setting);
+          return Stream.concat(old.keySet().stream(), now.keySet().stream())
+              .filter(zone -> !Objects.equals(old.get(zone), now.get(zone)));
+        })
+        .distinct()
+        .sorted()
+        .map(zone -> AuditEntry.Owner.newBuilder().setOrigin(zone).build())
+        .toList();
+  }
+
+  /// Splits a grant or a secondary server by zone. Other settings have no such terms.
+  private static Map<String, Message> termsByZone(Setting setting) {
+    var terms = new HashMap<String, Message>();
+    if (setting.hasGrant()) {
+      var common = setting.getGrant().toBuilder().clearZones().build();
+      orRoot(setting.getGrant().getZonesList()).forEach(zone -> terms.put(zone, common));
+    } else if (setting.hasSecondary()) {
+      var server = setting.getSecondary();
+      var common = server.toBuilder().clearZones().clearKeyOverrides().build();
+      orRoot(server.getZonesList()).forEach(zone -> terms.put(zone, common));
+      for (var override : server.getKeyOverridesList()) {
+        terms.put(override.getZone(), common.toBuilder().setKey(override.getKey()).build());
+      }
+    }
+    return terms;
+  }
+
+  private static List<String> orRoot(List<String> zones) {
+    return zones.isEmpty() ? List.of(".") : zones;
   }
 }
