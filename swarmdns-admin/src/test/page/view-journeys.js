@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { api, click, commit, confirm, confirmAccess, look, page, saved, see, type, visit } from "./harness.js";
+import { api, click, commit, confirm, confirmAccess, look, page, replace, saved, see, type, visit } from "./harness.js";
 
 test("a private zone in a view is created, edited and found through the list of views", async () => {
   await api("PUT", "networks/10.0.0.0/8", { view: "office" });
@@ -60,6 +60,25 @@ test("a view is created with a warning, reordered, given an overlay and deleted"
   await confirm("Create");
   await page.getByRole("heading", { name: "shop.example view lab overlay" }).waitFor();
   await see("An overlay uses the keys of its base zone.");
+
+  await replace("shop.example", "till.shop.example.", "A", "192.0.2.7");
+  await replace("shop.example", "till.shop.example.", "AAAA", "2001:db8::7");
+  await replace("shop.example..lab", "till.shop.example.", "A", "10.1.0.7");
+  await click(/^Delete till AAAA/);
+  await commit();
+  const tags = page.locator(".records .tag.tilde");
+  assert.deepEqual(await tags.allTextContents(), ["override", "hidden in this view"]);
+  assert.equal((await api("GET", "zones/shop.example..lab/records?owner=till")).rrsets.length, 1);
+  await look("overlay");
+  for (const [name, inherited] of Object.entries({ A: "192.0.2.7", AAAA: "2001:db8::7" })) {
+    await click(`Reset till ${name}`);
+    await see(inherited, page.getByRole("dialog"));
+    await confirm("Reset");
+    await saved();
+    await see(inherited, page.locator(".records"));
+  }
+  assert.equal(await tags.count(), 0);
+
   await api("DELETE", "zones/shop.example..lab");
   await visit("views");
   await click("Delete lab");

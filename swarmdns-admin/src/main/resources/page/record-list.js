@@ -73,7 +73,7 @@ export class RecordList {
   async load() {
     const selection = { type: this.#type.value, sort: this.#sort, after: this.#cursors.at(-1), limit: PAGE_RRSETS };
     const path = (contains) =>
-      `${zonePath(this.#origin)}/records${query({ contains, unused: this.#unused.value, ...selection })}`;
+      `${zonePath(this.#origin)}/records${query({ contains, unused: this.#unused.value, hidden: true, ...selection })}`;
     // The records must load even if the statistics are disabled.
     const read = (contains) => get(`${path(contains)}&usage`).catch(() => get(path(contains)));
     const text = this.#filter.value.trim();
@@ -131,7 +131,9 @@ export class RecordList {
     this.#next = next;
     update(
       this.pager,
-      shown === 0 && h("span.soft", zone.awaited ? "No records yet." : "No matching records."),
+      shown === 0 &&
+        !rrsets.some(({ overridden }) => overridden) &&
+        h("span.soft", zone.awaited ? "No records yet." : "No matching records."),
       shown > 0 &&
         (next || skipped > 0) &&
         h("span.soft", `Records ${number(skipped + 1)} to ${number(skipped + shown)}`, counts && ` of ${number(all)}`),

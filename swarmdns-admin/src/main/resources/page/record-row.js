@@ -63,7 +63,25 @@ function usageOf({ usage }) {
   return ["not seen", usage.added_millis > 0 && h("div", `added ${when(usage.added_millis)}`)];
 }
 
-/** @param actions the callbacks `edit` and `set`; undefined if the zone is read-only */
+function overrideTag(text, rrset, origin, reset) {
+  const label = `Reset ${relative(rrset.owner, origin)} ${rrset.type}`;
+  return [" ", h("span.tag.tilde", text), reset && button("Reset", () => reset(rrset), "bare", label)];
+}
+
+/** Renders an RRset that an overlay hides. */
+export function hiddenRow(rrset, origin, reset) {
+  return h(
+    "tr",
+    h("td.name", domainName(relative(rrset.owner, origin))),
+    h("td.type", rrset.type),
+    h("td.num"),
+    h("td.data", overrideTag("hidden in this view", rrset, origin, reset)),
+    h("td.usage"),
+    h("td.actions"),
+  );
+}
+
+/** @param actions the callbacks `edit`, `set` and `reset`; undefined if the zone is read-only */
 export function recordRow(row, origin, hints, actions) {
   const { was, now } = row;
   const record = now ?? was;
@@ -100,6 +118,7 @@ export function recordRow(row, origin, hints, actions) {
       now && now.data !== was?.data ? both(({ data }) => data) : folded(record.data),
       record.disabled && [" ", h("span.tag", "disabled")],
       manager && [" ", h("span.tag", `managed by ${manager}`)],
+      was?.rrset.overridden && overrideTag("override", was.rrset, origin, actions?.reset),
       was === now && served(was),
       was?.comment && now && was.comment !== now.comment && h("del.comment", was.comment),
       remarks.length > 0 && h("div.comment", remarks.join(" · ")),

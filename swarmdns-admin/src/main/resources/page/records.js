@@ -6,8 +6,9 @@ import { Draft } from "./draft.js";
 import { Findings } from "./findings.js";
 import { effectFields, effectNotes, effectTexts, overrides } from "./guards.js";
 import { RecordForm } from "./record-form.js";
-import { recordRow, state } from "./record-row.js";
-import { count, warnings } from "./words.js";
+import { hiddenRow, recordRow, state } from "./record-row.js";
+import { difference } from "./review.js";
+import { count, relative, warnings } from "./words.js";
 
 const BAR_EFFECTS_MAX = 3;
 
@@ -95,6 +96,25 @@ export class Records {
     this.#check();
   }
 
+  /** Previews and then drops an override of an overlay, together with the uncommitted changes of that RRset. */
+  async #reset({ owner, type }) {
+    const { origin } = this.#zone;
+    const changeset = { zones: [{ origin, operations: { operations: [{ reset: { owner, type } }] } }] };
+    const [plan] = await send("POST", "changesets?dry_run", changeset);
+    const content = [
+      h("p", "This RRset will follow the base zone again."),
+      difference(plan),
+      effectFields(plan.summary.effects),
+    ];
+    dialog(`Reset ${relative(owner, origin)} ${type}`, content, "Reset", async (values) => {
+      const answer = await send("POST", `changesets${query({ override: overrides(values) })}`, changeset);
+      const isReset = (record) => record.owner === owner && record.type === type;
+      this.#clear([...this.#draft.changes].filter(([, { was, now }]) => isReset(was ?? now)));
+      await this.#reload();
+      this.committed(answer);
+    });
+  }
+
   /** Validates the draft with a dry run on the node. */
   async #check() {
     const turn = ++this.#checks;
@@ -142,11 +162,16 @@ export class Records {
     ];
     this.#drawBar(changed, hints(undefined));
     if (this.#editing) return;
+    const reset = this.#isEditable && ((rrset) => this.afterEditor(() => this.#reset(rrset)));
     put(
       this.body,
       this.#rows().map((row, i, rows) => {
         const startsRRset = row.was && row.was.rrset !== rows[i - 1]?.was?.rrset;
-        const actions = { edit: () => this.#edit(row), set: (now) => this.afterEditor(() => this.#set(row, now)) };
+        const actions = {
+          edit: () => this.#edit(row),
+          set: (now) => this.afterEditor(() => this.#set(row, now)),
+          reset,
+        };
         return recordRow(
           row,
           this.#zone.origin,
@@ -154,6 +179,9 @@ export class Records {
           this.#isEditable ? actions : undefined,
         );
       }),
+      this.#rrsets
+        .filter(({ overridden, records, disabled }) => overridden && records.length + disabled.length === 0)
+        .map((rrset) => hiddenRow(rrset, this.#zone.origin, reset)),
     );
     this.#element(focused)?.querySelector(".actions button")?.focus();
   }

@@ -44,6 +44,11 @@ final class AnnotatedRRsets {
   interface Visitor {
     /// Returns whether to continue with the next RRset.
     boolean visit(NotedRRset rrset) throws InterruptedException;
+
+    /// Returns whether to visit the RRsets that an overlay hides, which have no records.
+    default boolean includesHidden() {
+      return false;
+    }
   }
 
   /// Visits all RRsets in canonical order, except for the DNSSEC records that the cluster
@@ -95,7 +100,8 @@ final class AnnotatedRRsets {
         .filter(type ->
             !NoteRule.IN_ZONE_FILE.excludes(type)
                 || NoteKind.DISABLED.has(type)
-                || NoteKind.COMMENTS.has(type))
+                || NoteKind.COMMENTS.has(type)
+                || (NoteKind.OVERRIDE.has(type) && visitor.includesHidden()))
         .map(NoteKind::recordType)
         .forEach(types::add);
     for (int type : types) {
@@ -125,6 +131,7 @@ final class AnnotatedRRsets {
                 .map(ZoneAnnotations::comment)
                 .sorted(Comparator.comparingInt(RRsetComment::getPlace))
                 .toList())
+        .setOverridden(all.containsKey(NoteKind.OVERRIDE.on(type)))
         .setByUpdate(Ownership.of(zone, owner, type) == Ownership.UPDATE_CLIENT);
   }
 }

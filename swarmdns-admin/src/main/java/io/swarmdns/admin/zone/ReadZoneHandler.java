@@ -97,6 +97,11 @@ public final class ReadZoneHandler implements AnnotatedRRsets.Visitor {
   }
 
   @Override
+  public boolean includesHidden() {
+    return request.getHidden();
+  }
+
+  @Override
   public boolean visit(NotedRRset rrset) throws InterruptedException {
     if (remaining > 0 && (type.isEmpty() || type.equals(rrset.getType())) && contains(rrset)) {
       matches.add(rrset);

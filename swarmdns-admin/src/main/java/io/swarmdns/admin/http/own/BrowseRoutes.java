@@ -25,10 +25,11 @@ public final class BrowseRoutes {
     return List.of(
         ZoneOverview.route(),
         Route.of(
-                "GET zones/{zone}/records?contains&owner&type&sort&after&limit&usage&unused",
+                "GET zones/{zone}/records?contains&owner&type&sort&after&limit&usage&unused&hidden",
                 ZONES,
                 "Lists one page of a zone's RRsets, sorted by name, type, ttl, data or usage (-ttl reverses)."
                     + " 'usage' adds each RRset's last query and rate, and 'unused=90d' selects by them."
+                    + " 'hidden' adds the RRsets that an overlay hides."
                     + " The reply also has 'counts' of records by type, and 'next' for the parameter 'after'",
                 BrowseRoutes::records)
             .withReplyType(ZonePiece.getDescriptor()));
@@ -41,6 +42,7 @@ public final class BrowseRoutes {
             .setContains(call.parameter("contains"))
             .setOwner(call.parameter("owner"))
             .setUsage(call.flag("usage", false) || call.parameter("sort").endsWith("usage"))
+            .setHidden(call.flag("hidden", false))
             .setUnused(call.parameter("unused"));
     int limit = Math.clamp(call.number("limit", RRSETS_MAX), 0, RRSETS_MAX);
     var page =
