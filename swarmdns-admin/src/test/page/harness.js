@@ -28,7 +28,7 @@ export const browser = await chromium.launch({
   args: ["--no-proxy-server", "--disable-background-networking"],
 });
 export const context = await browser.newContext({
-  viewport: { width: 1280, height: 900 },
+  viewport: { width: 1280, height: 1040 },
   permissions: ["clipboard-read", "clipboard-write"],
 });
 context.setDefaultTimeout(20_000);

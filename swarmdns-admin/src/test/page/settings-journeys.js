@@ -178,5 +178,5 @@ test("backups are set up with a key that may manage the cluster, and a private k
   await confirmAccess();
   await saved();
   await see("alice", section("Recipients"));
-  await page.setViewportSize({ width: 1280, height: 900 });
+  await page.setViewportSize({ width: 1280, height: 1040 });
 });

@@ -44,7 +44,7 @@ test("an address is found on a phone screen in dark mode", async () => {
     if ((await page.evaluate(() => document.documentElement.scrollWidth)) > 375)
       faults.push(`${place} scrolls horizontally`);
   }
-  await page.setViewportSize({ width: 1280, height: 900 });
+  await page.setViewportSize({ width: 1280, height: 1040 });
 });
 
 test("a backup is created, a grant is added, and an API key is created and revoked", async () => {

@@ -60,7 +60,7 @@ test("a pool's health is shown live, and a steered record follows a forced state
   await page.screenshot({ path: "target/page/steering-phone.png", fullPage: true });
   await see("weight 10");
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
-  await page.setViewportSize({ width: 1280, height: 900 });
+  await page.setViewportSize({ width: 1280, height: 1040 });
   await click("End drain of pool eu");
   await submit("End drain");
   assert.deepEqual((await api("GET", "pools")).drains, []);

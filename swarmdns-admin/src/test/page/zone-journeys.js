@@ -67,6 +67,7 @@ test("records are edited by keyboard, and no change is served before the commit"
   await formClosed();
   await page.locator(".hint.problem").waitFor({ state: "detached" });
   await page.getByRole("button", { name: "Delete old" }).press("Enter");
+  await page.evaluate("scrollTo(0, 0)"); // The manual uses this screenshot.
   await look("zone");
   assert.deepEqual(await dns.resolve4("www.example.org"), ["192.0.2.80"]);
   await commit();
