@@ -352,7 +352,8 @@ zones:
   #load-threads: 0
 
   # Whether loaded zones are cached in the data directory in their in-memory format. After a
-  # restart, zones whose files have not changed are then served immediately.
+  # restart, zones whose files have not changed are then served immediately. So are the large
+  # zones of a cluster.
   # [true or false] SWARMDNS_ZONES_IMAGE_CACHE
   #image-cache: true
 
@@ -630,8 +631,8 @@ cookies:
   # [path, or empty for none] SWARMDNS_COOKIES_SECRET_FILE
   #secret-file: ""
 
-# Response rate limiting (RRL) against reflection attacks. Each limit applies to one kind of
-# response and one client network. Only UDP queries without a valid DNS cookie are limited.
+# Response rate limiting (RRL) against reflection attacks. Each limit applies to one client
+# network. Responses are limited only over UDP and without a valid DNS cookie.
 rate-limit:
   # Whether response rate limiting is enabled.
   # [true or false] SWARMDNS_RATE_LIMIT_ENABLED
@@ -659,9 +660,23 @@ rate-limit:
   # [whole number from 0 to 1000000] SWARMDNS_RATE_LIMIT_ERRORS_PER_SECOND
   #errors-per-second: 200
 
+  # Maximum responses per second of all kinds and names together. 0: no limit.
+  # [whole number from 0 to 1000000] SWARMDNS_RATE_LIMIT_ALL_PER_SECOND
+  #all-per-second: 0
+
+  # Maximum new DoT, DoH and DoQ connections per second. 0: no limit.
+  # [whole number from 0 to 1000000] SWARMDNS_RATE_LIMIT_HANDSHAKES_PER_SECOND
+  #handshakes-per-second: 0
+
+  # Whether traffic above the limits of this section is only counted, as the query event
+  # would_be_rate_limited.
+  # [true or false] SWARMDNS_RATE_LIMIT_DRY_RUN
+  #dry-run: false
+
   # One in this many rate-limited responses is sent truncated or with a cookie instead of being
   # dropped, so that a legitimate client can retry, for example over TCP. 0: all are dropped. 1:
-  # none is dropped.
+  # none is dropped. Unless the value is 0, all-per-second and the limit on relayed queries drop
+  # nothing.
   # [whole number from 0 to 100] SWARMDNS_RATE_LIMIT_SLIP
   #slip: 2
 

@@ -12,6 +12,9 @@ public record RateLimitSection(
     int nodataPerSecond,
     int nxdomainPerSecond,
     int errorsPerSecond,
+    int allPerSecond,
+    int handshakesPerSecond,
+    boolean dryRun,
     int slip,
     int ipv4PrefixLength,
     int ipv6PrefixLength,
@@ -21,9 +24,8 @@ public record RateLimitSection(
       new ConfigSection(
           "rate-limit",
           """
-          Response rate limiting (RRL) against reflection attacks. Each limit applies to one kind
-          of response and one client network. Only UDP queries without a valid DNS cookie are
-          limited.\
+          Response rate limiting (RRL) against reflection attacks. Each limit applies to one \
+          client network. Responses are limited only over UDP and without a valid DNS cookie.\
           """);
 
   private static final ConfigKey<Boolean> ENABLED =
@@ -61,6 +63,25 @@ public record RateLimitSection(
           ValueTypes.wholeNumber(0, 1_000_000),
           "200",
           "Maximum error responses, such as REFUSED and FORMERR, per second. 0: no limit.");
+  private static final ConfigKey<Integer> ALL_PER_SECOND =
+      SECTION.key(
+          "all-per-second",
+          ValueTypes.wholeNumber(0, 1_000_000),
+          "0",
+          "Maximum responses per second of all kinds and names together. 0: no limit.");
+  private static final ConfigKey<Integer> HANDSHAKES_PER_SECOND =
+      SECTION.key(
+          "handshakes-per-second",
+          ValueTypes.wholeNumber(0, 1_000_000),
+          "0",
+          "Maximum new DoT, DoH and DoQ connections per second. 0: no limit.");
+  private static final ConfigKey<Boolean> DRY_RUN =
+      SECTION.key(
+          "dry-run",
+          ValueTypes.flag(),
+          "false",
+          "Whether traffic above the limits of this section is only counted, as the query event"
+              + " would_be_rate_limited.");
   private static final ConfigKey<Integer> SLIP =
       SECTION.key(
           "slip",
@@ -69,7 +90,8 @@ public record RateLimitSection(
           """
           One in this many rate-limited responses is sent truncated or with a cookie instead of
           being dropped, so that a legitimate client can retry, for example over TCP. 0: all are
-          dropped. 1: none is dropped.\
+          dropped. 1: none is dropped. \
+          Unless the value is 0, all-per-second and the limit on relayed queries drop nothing.\
           """);
   private static final ConfigKey<Integer> IPV4_PREFIX_LENGTH =
       SECTION.key(
@@ -104,6 +126,9 @@ public record RateLimitSection(
         values.get(NODATA_PER_SECOND),
         values.get(NXDOMAIN_PER_SECOND),
         values.get(ERRORS_PER_SECOND),
+        values.get(ALL_PER_SECOND),
+        values.get(HANDSHAKES_PER_SECOND),
+        values.get(DRY_RUN),
         values.get(SLIP),
         values.get(IPV4_PREFIX_LENGTH),
         values.get(IPV6_PREFIX_LENGTH),

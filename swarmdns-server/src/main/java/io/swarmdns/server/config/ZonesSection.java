@@ -56,7 +56,8 @@ public record ZonesSection(
           "true",
           """
           Whether loaded zones are cached in the data directory in their in-memory format. After a
-          restart, zones whose files have not changed are then served immediately.\
+          restart, zones whose files have not changed are then served immediately. \
+          So are the large zones of a cluster.\
           """);
 
   static ZonesSection of(ConfigValues values) {

@@ -7,6 +7,7 @@ import io.swarmdns.server.config.RateLimitSection;
 import io.swarmdns.zone.answer.ResponderSettings;
 import io.swarmdns.zone.cookie.CookieSecrets;
 import io.swarmdns.zone.limit.Network;
+import io.swarmdns.zone.limit.NetworkLimits;
 import io.swarmdns.zone.limit.RateLimiting;
 import io.swarmdns.zone.limit.RateLimits;
 import io.swarmdns.zone.limit.RateTable;
@@ -80,7 +81,11 @@ final class ResponderSettingsFactory {
     if (table == null) {
       table = new RateTable(tableBytes);
     }
-    return new RateLimiting(limits(section), table);
+    return new RateLimiting(
+        limits(section),
+        table,
+        new NetworkLimits(section.allPerSecond(), section.handshakesPerSecond()),
+        section.dryRun() ? RateLimiting.Mode.COUNT_ONLY : RateLimiting.Mode.ENFORCE);
   }
 
   private static RateLimits limits(RateLimitSection section) {

@@ -54,11 +54,12 @@ public final class TrafficWarnings {
                 () ->
                     engines.sum(each ->
                         each.timesOf(QueryEvent.DROPPED_RATE_LIMITED)
-                            + each.timesOf(QueryEvent.SLIPPED_RATE_LIMITED)),
+                            + each.timesOf(QueryEvent.SLIPPED_RATE_LIMITED)
+                            + each.timesOf(QueryEvent.HANDSHAKE_RATE_LIMITED)),
                 new SurgeDetector.Threshold(30, 0),
                 new NodeWarning(
                     "flood",
-                    "response rate limiting is dropping or truncating many responses",
+                    "response rate limiting is dropping or truncating many responses, or refusing handshakes",
                     "If your own resolvers are affected, add them to rate-limit.exempt; "
                         + BUSIEST_HINT)),
             new SurgeDetector(

@@ -104,6 +104,11 @@ public final class DnsEventLoop {
     }
   }
 
+  /// See [Responder#admitHandshake].
+  public boolean admitHandshake(ClientPrefix client) {
+    return responder.admitHandshake(client.high(), client.low());
+  }
+
   /// See [Responder#relayCounter].
   Consumer<ResponseClass> relayCounter(Batch batch, int slot) {
     return responder.relayCounter(batch, slot);

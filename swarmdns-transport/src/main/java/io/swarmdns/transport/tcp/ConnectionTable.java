@@ -71,10 +71,13 @@ public final class ConnectionTable {
     return true;
   }
 
-  /// Counts a connection towards the limit of its client.
+  /// Counts a connection towards the limits of its client.
   ///
-  /// @return false if the client has reached its limit and the connection must be closed
+  /// @return false if the client has reached a limit and the connection must be closed
   boolean admitClient(StreamConnection connection) {
+    if (connection.usesTls() && !loop.admitHandshake(connection.client())) {
+      return false;
+    }
     connection.countedForClient = limits.addToClient(connection.client());
     if (!connection.countedForClient) {
       loop.counters().add(Counter.STREAM_REFUSED_CLIENT_LIMIT, 1);

@@ -171,4 +171,9 @@ public final class NettyStream extends ChannelInboundHandlerAdapter implements S
     // Bypass the pipeline, because the TLS handler would wait for unsent data.
     channel.unsafe().close(channel.voidPromise());
   }
+
+  @Override
+  public boolean usesTls() {
+    return channel.pipeline().get(SslHandler.class) != null;
+  }
 }

@@ -417,4 +417,8 @@ public final class StreamConnection implements ReturnPath {
   void close() {
     socket.close();
   }
+
+  boolean usesTls() {
+    return socket.usesTls();
+  }
 }

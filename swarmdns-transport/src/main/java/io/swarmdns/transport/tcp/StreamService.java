@@ -76,6 +76,10 @@ public final class StreamService {
     return forUdpClients;
   }
 
+  public DnsEventLoop loop() {
+    return loop;
+  }
+
   StreamOptions options() {
     return options;
   }

@@ -9,6 +9,11 @@ interface StreamSocket {
 
   void flush();
 
+  /// Returns whether the connection begins with a TLS handshake.
+  default boolean usesTls() {
+    return false;
+  }
+
   /// Returns whether the unsent responses are smaller than [StreamOptions#writeBufferBytes].
   boolean isWritable();
 

@@ -59,7 +59,7 @@ public record DoqServer(TlsIdentity identity, ConnectionLimits limits, FrontendO
         new QuicServerCodecBuilder()
             .sslEngineProvider(
                 channel -> ((QuicSslContext) identity.context()).newEngine(channel.alloc()))
-            .tokenHandler(new QuicRetryTokens())
+            .tokenHandler(new QuicRetryTokens(service.loop()::admitHandshake))
             .maxIdleTimeout(options.streams().idleTimeout().toMillis(), TimeUnit.MILLISECONDS)
             .initialMaxData(UNREAD_BYTES_MAX)
             .initialMaxStreamDataBidirectionalRemote(UNREAD_BYTES_MAX)

@@ -10,6 +10,7 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import javax.crypto.KeyGenerator;
 import javax.crypto.Mac;
 
@@ -25,8 +26,12 @@ final class QuicRetryTokens implements QuicTokenHandler {
   private static final long VALID_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final Mac mac;
+  private final Predicate<ClientPrefix> admitsHandshake;
 
-  QuicRetryTokens() {
+  /// @param admitsHandshake is called only for proven addresses, so that spoofed packets cannot use
+  ///   up the limit of another network
+  QuicRetryTokens(Predicate<ClientPrefix> admitsHandshake) {
+    this.admitsHandshake = admitsHandshake;
     try {
       mac = Mac.getInstance("HmacSHA256");
       mac.init(KeyGenerator.getInstance("HmacSHA256").generateKey());
@@ -54,6 +59,7 @@ final class QuicRetryTokens implements QuicTokenHandler {
     byte[] shown = ByteBufUtil.getBytes(rest.readSlice(MAC_BYTES));
     return System.nanoTime() - madeNanos < VALID_NANOS
             && MessageDigest.isEqual(shown, computeMac(madeNanos, rest, client))
+            && admitsHandshake.test(ClientPrefix.of(client.getAddress()))
         ? ID_AT
         : -1;
   }

@@ -32,5 +32,9 @@ public enum QueryEvent {
   /// The query had an invalid or expired server cookie (RFC 7873 §5.2.4).
   COOKIE_INVALID,
   /// The query had a cookie option of invalid length (RFC 7873 §5.2.2).
-  COOKIE_MALFORMED
+  COOKIE_MALFORMED,
+  /// A TLS or QUIC connection was refused, because its network exceeded the limit on handshakes.
+  HANDSHAKE_RATE_LIMITED,
+  /// A response or handshake exceeded a rate limit, but the limits are only counted.
+  WOULD_BE_RATE_LIMITED
 }

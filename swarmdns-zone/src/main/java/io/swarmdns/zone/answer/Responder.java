@@ -2,7 +2,6 @@ package io.swarmdns.zone.answer;
 
 import io.swarmdns.system.Internal;
 import io.swarmdns.zone.answer.Batch.Transport;
-import io.swarmdns.zone.limit.RateLimiting;
 import io.swarmdns.zone.memory.Epochs;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.message.OptWriter;
@@ -57,7 +56,7 @@ public final class Responder implements AutoCloseable {
   private OutdatedGroups outdated = OutdatedGroups.NONE; // for the current batch
   private Views views = Views.NONE; // for the current batch
   private boolean knowsAllZones; // for the current batch
-  private int limitedCount;
+  private final RateLimiter limiter;
   private volatile ResolvedSettings resolved;
   private final QueryTap tap;
 
@@ -94,6 +93,7 @@ public final class Responder implements AutoCloseable {
     this.traffic = new TrafficRecorder(sink, served);
     this.counters = counters;
     this.tap = tap;
+    this.limiter = new RateLimiter(counters);
     this.reader = served.epochs().register();
     this.steered = new SteeredAnswer(served.steering(), out);
     this.proofs = new Nsec3Prefetcher(served.hasher(), WINDOW);
@@ -149,7 +149,7 @@ public final class Responder implements AutoCloseable {
         }
         var limiting = rules.settings().limiting();
         if (limiting != null) {
-          findAccounts(batch, from, count, limiting);
+          RateLimiter.findAccounts(batch, from, window, count, limiting);
         }
         for (int i = 0; i < count; i++) {
           applyRateLimit(batch, from + i, window[i], rules.settings());
@@ -170,6 +170,14 @@ public final class Responder implements AutoCloseable {
   @Internal
   public Consumer<ResponseClass> relayCounter(Batch batch, int slot) {
     return traffic.relayCounter(batch, slot);
+  }
+
+  /// Returns whether the rate limits allow a TLS or QUIC handshake with a verified address.
+  @Internal
+  public boolean admitHandshake(long addressHigh, long addressLow) {
+    var limiting = resolved.settings().limiting();
+    return limiting == null
+        || limiter.admitHandshake(addressHigh, addressLow, limiting, System.nanoTime() / 1_000_000);
   }
 
   private void readServedZones(Batch batch) {
@@ -281,33 +289,21 @@ public final class Responder implements AutoCloseable {
     };
   }
 
-  /// Computes the rate-limit account of each response and prefetches its table entry.
-  private void findAccounts(Batch batch, int from, int count, RateLimiting limiting) {
-    for (int i = 0; i < count; i++) {
-      var pending = window[i];
-      if (pending.isLimited()) {
-        long network = limiting.network(batch.clientHigh(from + i), batch.clientLow(from + i));
-        // Clients of one network can be in different views, and then get different responses.
-        long account = pending.account.hash() ^ batch.view(from + i).hashCode();
-        pending.accountHash = limiting.table().hash(network, account);
-        pending.accountRead = limiting.table().touch(pending.accountHash);
-      }
-    }
-  }
-
   /// Completes a response: applies the rate limit, marks the query for relaying if necessary, and
   /// sets the final response length.
   private void applyRateLimit(
       Batch batch, int slot, QueryState pending, ResponderSettings settings) {
-    int length = pending.length;
     var limiting = settings.limiting();
-    if (limiting != null
-        && pending.isLimited()
-        && !isWithinRateLimit(batch, slot, pending, limiting)) {
-      length = limited(batch, slot, pending, settings);
-    } else if (pending.truncated) {
-      length = truncated(batch, slot, pending);
-    }
+    var action =
+        limiting != null && pending.isLimited()
+            ? limiter.charge(batch, slot, pending, limiting, nowMillis)
+            : RateLimiter.Action.SEND;
+    int length =
+        switch (action) {
+          case SEND -> pending.truncated ? truncated(batch, slot, pending) : pending.length;
+          case SLIP -> writer.slip(batch, slot, pending, settings);
+          case DROP -> 0;
+        };
     if (length > 0) {
       countAnswer(batch, pending);
     }
@@ -327,29 +323,6 @@ public final class Responder implements AutoCloseable {
       counters.happened(QueryEvent.SENT_TO_TCP);
     }
     return pending.length;
-  }
-
-  /// Charges the response to its account, and returns whether the rate limit allows it to be sent.
-  private boolean isWithinRateLimit(
-      Batch batch, int slot, QueryState pending, RateLimiting limiting) {
-    int rate = pending.account.rate(limiting.limits());
-    return rate == 0
-        || limiting.table().take(pending.accountHash, rate, nowMillis)
-        || limiting.limits().isExempt(batch.clientHigh(slot), batch.clientLow(slot));
-  }
-
-  /// Drops a response that exceeds the rate limit. Every `slip`-th such response is instead
-  /// replaced by a minimal one that lets a legitimate client retry over TCP or with a cookie (RFC
-  /// 7873 §5.2.3). Returns the length of the response.
-  private int limited(Batch batch, int slot, QueryState pending, ResponderSettings settings) {
-    var limiting = settings.limiting();
-    int slip = limiting == null ? 0 : limiting.limits().slip();
-    if (slip == 0 || ++limitedCount % slip != 0) {
-      counters.happened(QueryEvent.DROPPED_RATE_LIMITED);
-      return 0;
-    }
-    counters.happened(QueryEvent.SLIPPED_RATE_LIMITED);
-    return writer.slip(batch, slot, pending, settings);
   }
 
   /// Answers a query with a successfully parsed question, and returns the length of the response.

@@ -23,6 +23,7 @@ import java.lang.foreign.Arena;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -306,7 +307,10 @@ final class AllocationTest {
             "no answer of kind " + kind + " was counted over " + transport + ", zone: " + zone);
       }
     }
-    for (var event : QueryEvent.values()) {
+    // Handshakes are not queries, and a dry run excludes the other events of the rate limits.
+    for (var event :
+        EnumSet.complementOf(
+            EnumSet.of(QueryEvent.HANDSHAKE_RATE_LIMITED, QueryEvent.WOULD_BE_RATE_LIMITED))) {
       assertTrue(
           counters.timesOf(event) > 0, "event " + event + " was never counted, zone: " + zone);
     }

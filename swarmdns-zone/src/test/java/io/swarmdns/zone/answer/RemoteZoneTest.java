@@ -295,6 +295,25 @@ final class RemoteZoneTest {
   }
 
   @Test
+  void aFloodOfRelayedNamesDropsNoQuery() {
+    var limits = new RateLimits(1, 0, 0, 0, 0, 2, 24, 56, List.of());
+    try (var limited = fixture(new RateLimiting(limits, new RateTable(RateTable.BYTES_MIN)))) {
+      for (int i = 0; i < 50; i++) {
+        var batch = new Batch(Transport.UDP, 1);
+        batch.offer(PLENTY);
+        var answer =
+            limited
+                .send(batch, List.of(ResponderFixture.query("x" + i + ".second.test.", Type.A)))
+                .getFirst();
+        assertTrue(
+            batch.relayedTo(0) == 4
+                || ResponderFixture.parse(answer.orElseThrow()).getHeader().getFlag(Flags.TC));
+      }
+      assertTrue(limited.counters.timesOf(QueryEvent.SLIPPED_RATE_LIMITED) > 25);
+    }
+  }
+
+  @Test
   void queriesForOneZoneAreLimitedTogetherBeforeTheyAreRelayed() {
     var limits = new RateLimits(RATE, 0, 0, 0, 0, 0, 24, 56, List.of());
     try (var limited = fixture(new RateLimiting(limits, new RateTable(RateTable.BYTES_MIN)))) {

@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.zone.cookie.CookieSecrets;
 import io.swarmdns.zone.limit.Network;
+import io.swarmdns.zone.limit.NetworkLimits;
 import io.swarmdns.zone.limit.RateLimiting;
 import io.swarmdns.zone.limit.RateLimits;
 import io.swarmdns.zone.limit.RateTable;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.CookieOption;
@@ -414,6 +416,50 @@ final class ResponderTest {
           fixture.counters.answersOf(Batch.Transport.UDP, ZoneClass.UNSIGNED, AnswerKind.POSITIVE));
       assertEquals(answered, fixture.counters.withRcode(Rcode.NOERROR));
       assertEquals(0, fixture.counters.timesOf(QueryEvent.TRUNCATED));
+    }
+  }
+
+  private static ResponderFixture withTotal(int nxdomain, int total, RateLimiting.Mode mode) {
+    var limits = new RateLimits(0, 0, 0, nxdomain, 0, 2, 24, 56, List.of());
+    return fixture(
+        null,
+        new RateLimiting(
+            limits, new RateTable(RateTable.BYTES_MIN), new NetworkLimits(total, 0), mode));
+  }
+
+  private static boolean isComplete(ResponderFixture fixture, String name) {
+    return fixture
+        .send(ResponderFixture.query(name + ".example.test.", Type.A))
+        .filter(answer -> !answer.getHeader().getFlag(Flags.TC))
+        .isPresent();
+  }
+
+  @Test
+  void responsesAboveTheTotalOfANetworkAreTruncatedButNotDropped() {
+    try (var fixture = withTotal(0, 1, RateLimiting.Mode.ENFORCE)) {
+      assertTrue(
+          IntStream.range(0, 50)
+                  .filter(i -> isComplete(fixture, i % 2 == 0 ? "www" : "x" + i))
+                  .count()
+              < 25);
+      assertEquals(0, fixture.counters.timesOf(QueryEvent.DROPPED_RATE_LIMITED));
+    }
+  }
+
+  @Test
+  void randomNamesDoNotUseUpTheTotal() {
+    try (var fixture = withTotal(1, 10, RateLimiting.Mode.ENFORCE)) {
+      assertTrue(IntStream.range(0, 50).filter(i -> isComplete(fixture, "x" + i)).count() < 25);
+      assertTrue(isComplete(fixture, "www"));
+    }
+  }
+
+  @Test
+  void aDryRunOnlyCounts() {
+    try (var fixture = withTotal(1, 1, RateLimiting.Mode.COUNT_ONLY)) {
+      assertTrue(
+          IntStream.range(0, 50).allMatch(i -> isComplete(fixture, i % 2 == 0 ? "www" : "x" + i)));
+      assertTrue(fixture.counters.timesOf(QueryEvent.WOULD_BE_RATE_LIMITED) > 25);
     }
   }
 }
