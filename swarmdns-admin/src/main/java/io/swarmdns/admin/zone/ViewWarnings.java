@@ -19,6 +19,7 @@ import io.swarmdns.zone.store.Zone;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.view.Views;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -35,10 +36,17 @@ public record ViewWarnings(AdminContext context) {
 
   /// Returns the warnings about all zones.
   public Stream<StatusWarning> all() {
+    var abovePrivate = PrivateChildren.enclosingNames(context.clusterSettings());
+    // Most zones have no view, no notes and no private child, and therefore no warnings.
     var zones =
         context.served().current().zones().stream()
-            .filter(zone -> zone.held() != null)
-            .map(Zone::id);
+            .map(Zone::held)
+            .filter(Objects::nonNull)
+            .filter(zone ->
+                !zone.id().isInDefaultView()
+                    || !zone.notes().isEmpty()
+                    || abovePrivate.contains(zone.origin()))
+            .map(ZoneVersion::id);
     return Stream.concat(
         zones.flatMap(id -> withZone(id, this::lasting)),
         deletions(_ -> true).flatMap(InheritanceWarnings::ofDeletion));

@@ -14,6 +14,7 @@ import io.swarmdns.zone.view.Views;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,6 +43,13 @@ public final class PrivateChildren {
         .takeWhile(child -> child.origin().isAtOrBelow(parent.origin()))
         .filter(
             child -> serves(views, parent.view(), child) || serves(views, child.view(), parent));
+  }
+
+  /// Returns the origins of the private zones, and all names above them.
+  public static Set<DomainName> enclosingNames(Settings settings) {
+    return settings.lookup(BY_ORIGIN).keySet().stream()
+        .flatMap(DomainName::upwards)
+        .collect(Collectors.toSet());
   }
 
   private static boolean serves(Views views, String view, ZoneId zone) {

@@ -12,6 +12,7 @@ import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.View;
 import io.swarmdns.proto.ZoneSigning;
+import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.NodeRRsets;
@@ -20,6 +21,7 @@ import io.swarmdns.zone.store.OwnerNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -240,7 +242,14 @@ public record ParentZones(
   /// Returns the warnings for all zones that their parents should delegate. Omits those that only
   /// the resolvers can fix, because such a warning would never end.
   public Stream<StatusWarning> missingDelegations() {
+    // Thousands of zones are directly below a few top-level domains, which are rarely zones here.
+    var isEnclosed = new HashMap<DomainName, Boolean>();
     return children()
+        .filter(zone ->
+            !zone.isInDefaultView()
+                || isEnclosed.computeIfAbsent(
+                    zone.origin().parent().orElse(DomainName.ROOT),
+                    above -> locator.zoneOf(above).isPresent()))
         .flatMap(zone ->
             missingDelegation(zone)
                 .filter(_ -> enclosing(zone).filter(parent -> reveals(parent, zone)).isEmpty())

@@ -18,6 +18,7 @@ import io.swarmdns.zone.store.InView;
 import io.swarmdns.zone.store.OverlayRules;
 import io.swarmdns.zone.store.PrivacyMark;
 import io.swarmdns.zone.store.VersionStamp;
+import io.swarmdns.zone.store.Workbench;
 import io.swarmdns.zone.store.ZoneResult;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -42,6 +43,7 @@ final class ChangesetApplier {
   private final ProposedVersions proposedVersions;
   private final ZoneLedger zones;
   private final Uploads uploads;
+  private final Workbench buffers;
 
   /// The last versions of the zones that the current log entry deletes. This map holds a reference
   /// to each version, because the zone store releases its own reference before this class decides
@@ -69,6 +71,7 @@ final class ChangesetApplier {
     this.proposedVersions = proposedVersions;
     this.zones = zones;
     this.uploads = uploads;
+    buffers = new Workbench(store.hasher());
     store.addListener(this::retainRemoved);
     store.addListener(this::notePrivate);
   }
@@ -246,7 +249,7 @@ final class ChangesetApplier {
 
   private ZoneResult readZone(io.swarmdns.proto.ZoneResult message, InputStream stream)
       throws IOException {
-    var version = CanonicalZoneReader.read(stream, store.hasher(), GroupState.ZONE_BYTES_MAX);
+    var version = CanonicalZoneReader.readWith(stream, buffers, GroupState.ZONE_BYTES_MAX);
     if (!version.id().equals(ZoneMessages.zone(message.getOrigin()))) {
       version.release();
       throw new IOException(

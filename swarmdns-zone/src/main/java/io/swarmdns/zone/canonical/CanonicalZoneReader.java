@@ -1,5 +1,6 @@
 package io.swarmdns.zone.canonical;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
@@ -8,6 +9,7 @@ import io.swarmdns.zone.store.CanonicalRdata;
 import io.swarmdns.zone.store.DigestSum;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.UpdatedRRsets;
+import io.swarmdns.zone.store.Workbench;
 import io.swarmdns.zone.store.ZoneBuilder;
 import io.swarmdns.zone.store.ZoneDigest;
 import io.swarmdns.zone.store.ZoneNotes;
@@ -59,12 +61,19 @@ public final class CanonicalZoneReader {
   /// @throws IOException if reading fails
   public static ZoneVersion read(InputStream from, NameHash hasher, long bytesMax)
       throws IOException {
+    return readWith(from, new Workbench(hasher), bytesMax);
+  }
+
+  /// Like [#read(InputStream, NameHash, long)], with buffers that are reused for many zones.
+  @Internal
+  public static ZoneVersion readWith(InputStream from, Workbench buffers, long bytesMax)
+      throws IOException {
     var source = new StreamSource(from, bytesMax);
     int format = version(source);
     var origin = origin(source);
     var zone =
         format >= StreamLayout.VERSION_WITH_VIEW ? inView(source, origin) : ZoneId.of(origin);
-    try (var builder = new ZoneBuilder(zone, hasher)) {
+    try (var builder = new ZoneBuilder(zone, buffers)) {
       return new CanonicalZoneReader(source, origin, format, builder).read(origin);
     }
   }

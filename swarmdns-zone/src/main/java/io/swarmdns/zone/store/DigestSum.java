@@ -20,6 +20,9 @@ public final class DigestSum {
   /// fit.
   private static final int BUFFER_BYTES = 512;
 
+  /// Cloning avoids the reflection of a lookup, which costs as much as hashing a small zone.
+  private static final MessageDigest PROTOTYPE = lookUpSha256();
+
   private final MessageDigest sha256;
   private final byte[] buffer = new byte[BUFFER_BYTES];
   private int buffered;
@@ -36,9 +39,9 @@ public final class DigestSum {
 
   DigestSum(ZoneDigest begin) {
     try {
-      sha256 = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("the Java runtime does not provide SHA-256", e);
+      sha256 = (MessageDigest) PROTOTYPE.clone();
+    } catch (CloneNotSupportedException e) {
+      throw new IllegalStateException("the SHA-256 implementation cannot be cloned", e);
     }
     high = begin.bits255To192();
     second = begin.bits191To128();
@@ -203,5 +206,13 @@ public final class DigestSum {
   /// Returns the digest of the RRsets added so far.
   public ZoneDigest digest() {
     return new ZoneDigest(high, second, third, low);
+  }
+
+  private static MessageDigest lookUpSha256() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("the Java runtime does not provide SHA-256", e);
+    }
   }
 }

@@ -87,11 +87,13 @@ public final class Views {
     if (zones == null) {
       return Optional.empty();
     }
-    return zones.sources().stream()
-        .map(source -> new ZoneId(origin, source))
-        .filter(zones::serves)
-        .filter(exists)
-        .findFirst();
+    for (var source : zones.sources()) {
+      var zone = new ZoneId(origin, source);
+      if (zones.serves(zone) && exists.test(zone)) {
+        return Optional.of(zone);
+      }
+    }
+    return Optional.empty();
   }
 
   /// Returns the IDs that a zone would have in the other views that serve it.
