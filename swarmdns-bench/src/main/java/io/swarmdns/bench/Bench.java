@@ -27,12 +27,14 @@ import io.swarmdns.bench.membership.HostileClusterSoak;
 import io.swarmdns.bench.membership.IdleSoak;
 import io.swarmdns.bench.membership.JoinBench;
 import io.swarmdns.bench.membership.PartitionsSoak;
+import io.swarmdns.bench.membership.ScaleSoak;
 import io.swarmdns.bench.membership.StartBench;
 import io.swarmdns.bench.membership.SteadySoak;
 import io.swarmdns.bench.membership.UpgradeSoak;
 import io.swarmdns.bench.oncall.OnCallSoak;
 import io.swarmdns.bench.query.AnswerBench;
 import io.swarmdns.bench.query.DnstapBench;
+import io.swarmdns.bench.query.FloodBench;
 import io.swarmdns.bench.query.HostileBench;
 import io.swarmdns.bench.query.JmhBench;
 import io.swarmdns.bench.query.LoadBench;
@@ -112,6 +114,7 @@ import picocli.CommandLine.Spec;
       WarmupBench.class,
       EditBench.class,
       HostileBench.class,
+      FloodBench.class,
       CommitBench.class,
       GuardsBench.class,
       UpdateBench.class,
@@ -136,6 +139,7 @@ import picocli.CommandLine.Spec;
       StatisticsSoak.class,
       XdpSoak.class,
       IdleSoak.class,
+      ScaleSoak.class,
       OnCallSoak.class,
       DelayCommand.class,
       JmhBench.class,

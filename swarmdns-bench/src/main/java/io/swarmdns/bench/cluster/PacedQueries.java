@@ -47,6 +47,7 @@ public final class PacedQueries implements AutoCloseable {
   private final Thread receiver;
   private volatile PhaseCounters phase = phases.getFirst();
   private volatile boolean ended;
+  private long endedNanos;
 
   /// The counters of one phase. Each counter is written by only one thread.
   private static final class PhaseCounters {
@@ -181,14 +182,21 @@ public final class PacedQueries implements AutoCloseable {
 
   /// Stops sending, waits for outstanding responses, and returns the results of each phase.
   public List<Outcome> end() throws InterruptedException {
-    ended = true;
+    stopSending();
     sender.join();
-    TimeUnit.NANOSECONDS.sleep(TIMEOUT_NANOS);
+    TimeUnit.NANOSECONDS.sleep(endedNanos + intervalNanos + TIMEOUT_NANOS - System.nanoTime());
     close();
     receiver.join();
     return phases.stream()
         .map(each -> new Outcome(each.sent, each.answered, each.refused, each.nanos))
         .toList();
+  }
+
+  private void stopSending() {
+    if (!ended) {
+      ended = true;
+      endedNanos = System.nanoTime();
+    }
   }
 
   @Override
@@ -214,6 +222,7 @@ public final class PacedQueries implements AutoCloseable {
   /// Stops all streams, and returns the results of each phase summed over the streams. All streams
   /// must have the same number of phases.
   public static List<Outcome> endAll(List<PacedQueries> streams) throws InterruptedException {
+    streams.forEach(PacedQueries::stopSending);
     var totals = new ArrayList<>(streams.getFirst().end());
     for (PacedQueries stream : streams.subList(1, streams.size())) {
       var phases = stream.end();

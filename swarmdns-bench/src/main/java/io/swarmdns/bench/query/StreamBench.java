@@ -107,7 +107,7 @@ public final class StreamBench extends BenchCommand {
     return Files.write(file, lines);
   }
 
-  private static void makeCertificate(Path home) throws IOException, InterruptedException {
+  static void makeCertificate(Path home) throws IOException, InterruptedException {
     ExternalCommand.run(
         home,
         "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30"
