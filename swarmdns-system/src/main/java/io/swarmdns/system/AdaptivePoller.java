@@ -41,6 +41,11 @@ public final class AdaptivePoller {
     schedule(intervals.busy());
   }
 
+  /// Runs the next poll without delay.
+  public void pollNow() {
+    schedule(Duration.ZERO);
+  }
+
   /// Records activity, which switches the poller to the busy interval. The call is very cheap if
   /// the poller already uses that interval.
   public void markActive() {
@@ -48,6 +53,16 @@ public final class AdaptivePoller {
     if (isIdle) {
       wake();
     }
+  }
+
+  public boolean hasRecentActivity() {
+    return System.nanoTime() - activeNanos < intervals.idleAfter().toNanos();
+  }
+
+  /// Returns a delay that makes all tasks with this interval run together, which is cheaper because
+  /// they find their code in the processor's caches.
+  public static Duration untilNextMultiple(Duration interval) {
+    return interval.minusNanos(Math.floorMod(System.nanoTime(), interval.toNanos()));
   }
 
   private synchronized void wake() {
@@ -68,10 +83,10 @@ public final class AdaptivePoller {
 
   private synchronized void scheduleNext() {
     isIdle = true; // set before the check, so that a concurrent markActive() calls wake()
-    if (System.nanoTime() - activeNanos < intervals.idleAfter().toNanos()) {
+    if (hasRecentActivity()) {
       isIdle = false;
     }
-    schedule(isIdle ? intervals.idle() : intervals.busy());
+    schedule(isIdle ? untilNextMultiple(intervals.idle()) : intervals.busy());
   }
 
   private synchronized void schedule(Duration delay) {

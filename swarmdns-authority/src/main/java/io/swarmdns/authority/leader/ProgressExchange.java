@@ -15,6 +15,7 @@ import io.swarmdns.proto.AppliedReport;
 import io.swarmdns.proto.MemoryReport;
 import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.SwarmProgress;
+import io.swarmdns.system.AdaptivePoller;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -98,7 +100,8 @@ public final class ProgressExchange implements AutoCloseable {
         tracker,
         peers,
         Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("swarm-progress").daemon().factory()));
+            Thread.ofPlatform().name("swarm-progress").daemon().factory()),
+        AdaptivePoller::untilNextMultiple);
   }
 
   /// Creates an exchange that uses the given executor.
@@ -111,6 +114,18 @@ public final class ProgressExchange implements AutoCloseable {
       ProgressTracker tracker,
       Function<String, Optional<PeerGrpc.PeerStub>> peers,
       ScheduledExecutorService thread) {
+    this(self, log, state, tracker, peers, thread, UnaryOperator.identity());
+  }
+
+  /// @param alignment converts the poll interval to the delay until the next poll
+  private ProgressExchange(
+      String self,
+      ReplicatedLog log,
+      GroupState state,
+      ProgressTracker tracker,
+      Function<String, Optional<PeerGrpc.PeerStub>> peers,
+      ScheduledExecutorService thread,
+      UnaryOperator<Duration> alignment) {
     this.thread = thread;
     this.self = self;
     this.log = log;
@@ -136,16 +151,20 @@ public final class ProgressExchange implements AutoCloseable {
             scheduleSend();
           }
         });
+    schedulePoll(alignment);
+  }
+
+  private void schedulePoll(UnaryOperator<Duration> alignment) {
     var _ =
-        thread.scheduleWithFixedDelay(
+        thread.schedule(
             () -> {
+              schedulePoll(alignment);
               urgentPolls.updateAndGet(left -> Math.max(0, left - 1));
               isHeartbeatDue = true;
               poll();
             },
-            POLL_MILLIS,
-            POLL_MILLIS,
-            TimeUnit.MILLISECONDS);
+            alignment.apply(Duration.ofMillis(POLL_MILLIS)).toNanos(),
+            TimeUnit.NANOSECONDS);
   }
 
   /// The commit index that a leader last reported to this node, or -1 if no leader has reported
@@ -241,8 +260,8 @@ public final class ProgressExchange implements AutoCloseable {
     }
   }
 
-  /// Sends progress, and logs exceptions instead of throwing them. The executor never repeats a
-  /// scheduled task that has thrown, and this node would then not detect a new leader.
+  /// Sends progress, and logs exceptions instead of throwing them, because the executor would
+  /// discard them silently.
   private void poll() {
     try {
       send();

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /// group ([GroupRoster]), while this node is the leader. Every assigned node that is alive in
 /// gossip becomes a member, and [VoterPlacement] chooses the voters.
 ///
-/// [#tick] must be called about once a second, by one thread at a time.
+/// [#tick] must be called at least every few seconds, by one thread at a time.
 public final class MembershipReconciler {
   /// A node counts as caught up if it lags by at most this many log entries.
   public static final long LAG_MAX = 1_000;

@@ -78,6 +78,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
 
   private volatile Optional<EarlyZonePublisher> early = Optional.empty();
   private volatile Optional<IxfrJournalFile> ixfrJournal = Optional.empty();
+  private volatile Optional<SnapshotImages> images = Optional.empty();
   private volatile TextSigner textSigner = _ -> Optional.empty();
   private volatile ReplacementCheck replacementCheck = _ -> false;
 
@@ -279,6 +280,12 @@ public final class GroupState extends GroupContents implements LogStateMachine {
     ixfrJournal = Optional.of(new IxfrJournalFile(file));
   }
 
+  /// Enables the cache of zone images, which shortens a restart. Call this before the log is
+  /// opened.
+  public void setImageDirectory(Path directory) {
+    images = Optional.of(new SnapshotImages(directory, store.hasher()));
+  }
+
   @Override
   public void apply(long term, long index, byte[] bytes) {
     try {
@@ -399,7 +406,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
     if (!uploads.isEmpty() || upgradeNeeded) {
       return Optional.empty();
     }
-    var frozen = freeze();
+    var frozen = images.map(cache -> cache.savingAfter(freeze())).orElseGet(this::freeze);
     return Optional.of(
         ixfrJournal
             .<LogSnapshot>map(
@@ -473,7 +480,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
       SnapshotPartSource parts, long index, long term, Optional<EarlyZonePublisher> publisher)
       throws IOException {
     proposedVersions.discard();
-    try (var restored = SnapshotReader.read(parts, store.hasher(), publisher)) {
+    try (var restored = SnapshotReader.read(parts, store.hasher(), publisher, images)) {
       var last = restored.position();
       if (last.index() > index) {
         throw new IOException(
@@ -483,9 +490,9 @@ public final class GroupState extends GroupContents implements LogStateMachine {
                 + index);
       }
       var changes = removalsExcept(restored::hasZone);
-      restored
-          .takeVersions()
-          .forEach(version -> changes.add(InView.of(new ZoneChange.Restore(version))));
+      var versions = restored.takeVersions();
+      var outdatedCache = images.filter(cache -> versions.stream().anyMatch(cache::lacks));
+      versions.forEach(version -> changes.add(InView.of(new ZoneChange.Restore(version))));
       applyingIndex = last.index();
       if (store.commitInViews(changes) instanceof Commit.Refused refused) {
         throw new IOException(
@@ -502,6 +509,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
       // positions.
       setPosition(last.term(), last.index(), last.timeMillis());
       held = new LogPosition(term, index);
+      outdatedCache.ifPresent(cache -> cache.saveLater(freeze()));
     }
     listeners.forEach(listener -> listener.applied(position, Map.of()));
   }

@@ -1,6 +1,7 @@
 package io.swarmdns.authority.state;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.WireFormat;
 import io.swarmdns.proto.SnapshotPart;
 import io.swarmdns.proto.SnapshotTrailer;
 import java.io.DataInputStream;
@@ -9,6 +10,8 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.PushbackInputStream;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
@@ -68,6 +71,7 @@ public final class SnapshotFrames {
 
   /// Reads snapshot parts in sequence. Not thread-safe.
   public static final class Reader implements SnapshotPartSource {
+    private final PushbackInputStream lookahead;
     private final DataInputStream in;
     private final CRC32C checksum = new CRC32C();
     private long parts;
@@ -77,7 +81,8 @@ public final class SnapshotFrames {
     ///
     /// @throws IOException if the input is not a snapshot
     public Reader(InputStream from) throws IOException {
-      in = new DataInputStream(from);
+      lookahead = new PushbackInputStream(from, HEAD_BYTES + 1);
+      in = new DataInputStream(lookahead);
       byte[] magic = in.readNBytes(MAGIC.length);
       if (!Arrays.equals(magic, MAGIC)) {
         throw new IOException("the data is not a snapshot: wrong magic number");
@@ -109,6 +114,22 @@ public final class SnapshotFrames {
       } catch (InvalidProtocolBufferException e) {
         throw new IOException("cannot parse snapshot part " + parts + ": " + e.getMessage(), e);
       }
+    }
+
+    @Override
+    public long skipZoneStream() throws IOException {
+      long before = parts;
+      byte[] head = new byte[HEAD_BYTES + 1];
+      in.readFully(head);
+      while (WireFormat.getTagFieldNumber(head[HEAD_BYTES] & 0xff)
+          == SnapshotPart.ZONE_STREAM_FIELD_NUMBER) {
+        bytes += head.length;
+        skip(ByteBuffer.wrap(head).getInt() - 1L);
+        parts++;
+        in.readFully(head);
+      }
+      lookahead.unread(head);
+      return parts - before;
     }
 
     /// The number of bytes read or skipped so far.

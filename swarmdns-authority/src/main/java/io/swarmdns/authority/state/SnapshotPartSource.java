@@ -10,4 +10,11 @@ public interface SnapshotPartSource {
   ///
   /// @throws IOException if the part is damaged or missing
   SnapshotPart read() throws IOException;
+
+  /// Skips the following parts of a zone stream, if that is cheaper than reading them.
+  ///
+  /// @return the number of skipped parts
+  default long skipZoneStream() throws IOException {
+    return 0;
+  }
 }

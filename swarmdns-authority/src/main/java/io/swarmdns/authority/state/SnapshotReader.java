@@ -18,6 +18,7 @@ import io.swarmdns.zone.canonical.CanonicalZoneReader;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.VersionStamp;
+import io.swarmdns.zone.store.Workbench;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,8 +34,9 @@ import java.util.function.BiConsumer;
 /// reader releases all content that the caller has not taken over.
 public final class SnapshotReader implements AutoCloseable {
   private final SnapshotPartSource source;
-  private final NameHash hasher;
+  private final Workbench buffers;
   private final Optional<EarlyZonePublisher> publisher;
+  private Optional<SnapshotImages> images = Optional.empty();
   private SnapshotPart next;
   private long parts;
 
@@ -49,7 +51,7 @@ public final class SnapshotReader implements AutoCloseable {
       SnapshotPartSource source, NameHash hasher, Optional<EarlyZonePublisher> publisher)
       throws IOException {
     this.source = source;
-    this.hasher = hasher;
+    buffers = new Workbench(hasher);
     this.publisher = publisher;
     next = source.read();
   }
@@ -64,9 +66,13 @@ public final class SnapshotReader implements AutoCloseable {
   /// @param publisher publishes zones while the rest of the snapshot is still being read
   /// @throws IOException if the snapshot is damaged
   static SnapshotReader read(
-      SnapshotPartSource source, NameHash hasher, Optional<EarlyZonePublisher> publisher)
+      SnapshotPartSource source,
+      NameHash hasher,
+      Optional<EarlyZonePublisher> publisher,
+      Optional<SnapshotImages> images)
       throws IOException {
     var reader = new SnapshotReader(source, hasher, publisher);
+    reader.images = images;
     try {
       reader.readAll();
       return reader;
@@ -201,7 +207,16 @@ public final class SnapshotReader implements AutoCloseable {
     advance();
     var stamp = ZoneMessages.stamp(message.getState());
     var zone = ZoneMessages.zone(message.getOrigin());
-    versions.add(readVersion(zone, stamp));
+    var cached = images.flatMap(cache -> cache.load(header, zone, stamp));
+    if (cached.isPresent()) {
+      versions.add(cached.get());
+      parts += source.skipZoneStream();
+      while (next.hasZoneStream()) {
+        advance();
+      }
+    } else {
+      versions.add(readVersion(zone, stamp));
+    }
     var history = new ZoneHistory();
     if (zones.putIfAbsent(zone, new ReplicatedZone(history, stamp)) != null) {
       throw new IOException("zone " + zone + " appears twice in the snapshot");
@@ -231,7 +246,8 @@ public final class SnapshotReader implements AutoCloseable {
   }
 
   private ZoneVersion readVersion(ZoneId zone, VersionStamp stamp) throws IOException {
-    var version = CanonicalZoneReader.read(new ChunkInput(), hasher, GroupState.ZONE_BYTES_MAX);
+    var version =
+        CanonicalZoneReader.readWith(new ChunkInput(), buffers, GroupState.ZONE_BYTES_MAX);
     if (!version.id().equals(zone) || !stamp.equals(VersionStamp.of(version))) {
       version.release();
       throw new IOException(

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// A snapshot of a placement group's state at one log index, ready to be written. It holds leases
 /// on the zone versions and copies of the remaining state.
@@ -57,6 +58,10 @@ public record SnapshotWriter(
     }
     var requests = new LinkedHashMap<>(ledger.all());
     return new SnapshotWriter(header, settings, requests, frozen, deleted);
+  }
+
+  Stream<ZoneVersion> versions() {
+    return zones.stream().map(zone -> zone.version.get());
   }
 
   @Override

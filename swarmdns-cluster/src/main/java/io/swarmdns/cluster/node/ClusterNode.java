@@ -8,6 +8,7 @@ import io.swarmdns.authority.leader.EditCounts;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.leader.PeerGroupDispatcher;
 import io.swarmdns.authority.live.LiveWaits;
+import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.settings.ServedZoneUpdater;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
@@ -39,6 +40,7 @@ import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.PrivateFiles;
+import io.swarmdns.gossip.log.ratis.SharedHeartbeats;
 import io.swarmdns.gossip.membership.Membership;
 import io.swarmdns.gossip.membership.MembershipListener;
 import io.swarmdns.gossip.membership.StandaloneMembership;
@@ -81,6 +83,9 @@ public final class ClusterNode implements AutoCloseable {
       new AdaptivePoller.Intervals(
           Duration.ofMillis(250), Duration.ofSeconds(1), Duration.ofSeconds(30));
 
+  /// Without changes of members or settings, only long timeouts can affect the placement.
+  private static final int IDLE_TICKS_PER_PLACEMENT = 5;
+
   private final ClusterFiles files;
   private final ClusterOptions options;
   private final InstantSource clock = InstantSource.system();
@@ -98,12 +103,14 @@ public final class ClusterNode implements AutoCloseable {
   private final AdaptivePoller ticker;
   private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
   private final NodeRelay relay = new NodeRelay();
+  private final SharedHeartbeats heartbeats = new SharedHeartbeats(PeerIds::node);
   private final PeerChannels channels;
   private final EnrolledKeys keys;
   private final RemovalHandler removal;
   private final DuplicateNodeGuard duplicates;
   private final RecoveryMonitor recovery;
   private final Runnable evict;
+  private int idleTicks;
   private volatile @Nullable JoinedNode joined;
 
   /// @param zones the node's zones, which no other component may change
@@ -153,6 +160,8 @@ public final class ClusterNode implements AutoCloseable {
             this::settings,
             new AuditLogger(timer, System::nanoTime),
             signing.signer(),
+            zones.cachesImages(),
+            heartbeats,
             shared);
     var place = LogLocation.ofRootGroup(files, options, admission, identity.subject().cluster());
     rootGroup = new LocalGroup(place, zones.rootStore(), context);
@@ -334,6 +343,8 @@ public final class ClusterNode implements AutoCloseable {
         });
     var reconciler = new SettingsReconciler(context, rootGroup.group().editor(), admission, files);
     ticker.start(() -> tick(reconciler, settingsWriter));
+    ticker.pollNow(); // A sole voter is ready at once.
+
     var saving = LeaderContact.SAVE_INTERVAL;
     timer.repeatOn(workers, saving, saving, groups::saveLeaderContact);
   }
@@ -397,8 +408,11 @@ public final class ClusterNode implements AutoCloseable {
     if (!lifecycle.isCurrent()) {
       ticker.markActive(); // poll often, to notice at once when the node has caught up
     }
+    if (ticker.hasRecentActivity() || ++idleTicks % IDLE_TICKS_PER_PLACEMENT == 0) {
+      groups.reconcileMembers();
+      reconciler.tick();
+    }
     groups.tick();
-    reconciler.tick();
     lifecycle.update(() -> removal.isRemoved() || isDuplicate());
     groups.reconcile(lifecycle.isCurrent());
     now.gossip().publishGroups();
@@ -498,6 +512,7 @@ public final class ClusterNode implements AutoCloseable {
   @Override
   public void close() {
     groups.close();
+    heartbeats.close();
     timer.shutdown();
     channels.close();
     stopWorkers();

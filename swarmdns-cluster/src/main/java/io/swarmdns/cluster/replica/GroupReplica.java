@@ -425,15 +425,21 @@ public final class GroupReplica implements AutoCloseable {
     if (now != null) {
       joined().monitor.check(now.peers::hasFreeSpace);
     }
-    var members = reconciler;
-    if (now != null && members != null) {
-      members.tick();
+    if (now != null && reconciler != null) {
       now.rollbackDetector.tick();
       now.divergence.tick();
       now.peerMonitor.tick(status(), settings.get().featureLevel());
       if (isReplayed() && settings.get().featureLevel() < FeatureLevel.RECOVERY) {
         now.supervisor.rejoinIfMoved();
       }
+    }
+  }
+
+  /// Starts a change of the log's members, if one is needed. Call this from the thread of [#tick].
+  void reconcileMembers() {
+    var members = reconciler;
+    if (members != null && !isSuspended(opened().opener)) {
+      members.tick();
     }
   }
 

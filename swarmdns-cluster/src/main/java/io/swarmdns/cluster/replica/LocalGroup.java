@@ -21,6 +21,7 @@ import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.log.WriteDelay;
 import io.swarmdns.gossip.log.ratis.LogSeeder;
+import io.swarmdns.gossip.log.ratis.SharedHeartbeats;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.GroupPart;
 import io.swarmdns.proto.PeerGrpc;
@@ -95,6 +96,8 @@ public final class LocalGroup implements AutoCloseable {
       Supplier<Settings> settings,
       AuditLogger audit,
       ClusterSigner signer,
+      boolean cachesImages,
+      SharedHeartbeats heartbeats,
       GroupReplica.SharedContext shared) {
     /// Returns whether this node is still enrolled in the cluster.
     boolean isEnrolled() {
@@ -151,18 +154,18 @@ public final class LocalGroup implements AutoCloseable {
   /// @throws IOException if the log cannot be opened; the message includes advice for the operator
   public void open() throws IOException {
     Files.createDirectories(location.incarnationFile().getParent());
+    if (context.cachesImages()) {
+      group.state().setImageDirectory(location.directory().resolveSibling("images"));
+    }
     boolean hasBegun = location.incarnation().read() > 0;
     if (LogSeeder.isUntouched(location.directory(), location.id())) {
       LogSeeder.restore(location.directory(), location.id(), group.state());
     }
-    group.open(
+    var opener =
         new LogOpener(
-            location,
-            context.options(),
-            context.trust(),
-            context.admission(),
-            node,
-            group.state()));
+            location, context.options(), context.trust(), context.admission(), node, group.state());
+    opener.shareHeartbeats(context.heartbeats());
+    group.open(opener);
     // A node that has lost its log and has no snapshot receives the whole state again, and counts
     // as unsynchronized until that state is complete.
     boolean hasLog = !group.status().members().isEmpty();

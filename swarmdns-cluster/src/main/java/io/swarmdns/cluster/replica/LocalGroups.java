@@ -261,6 +261,11 @@ public final class LocalGroups implements LocalCopies, AutoCloseable {
     groups.values().forEach(LocalGroup::tick);
   }
 
+  /// See [GroupReplica#reconcileMembers].
+  public void reconcileMembers() {
+    groups.values().forEach(group -> group.group().reconcileMembers());
+  }
+
   /// Opens and drops groups to match the settings. Call this whenever the settings may have
   /// changed.
   ///

@@ -10,9 +10,11 @@ import io.swarmdns.gossip.log.ratis.RatisLog;
 import io.swarmdns.gossip.log.ratis.RatisLogOptions;
 import io.swarmdns.gossip.log.ratis.RatisLogOptions.DiskReserve;
 import io.swarmdns.gossip.log.ratis.RatisLogOptions.Timing;
+import io.swarmdns.gossip.log.ratis.SharedHeartbeats;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -36,6 +38,7 @@ public final class LogOpener {
   private volatile String peerId = "";
   private volatile int highestUsed;
   private volatile BooleanSupplier suspended = () -> false;
+  private volatile Optional<SharedHeartbeats> heartbeats = Optional.empty();
 
   /// @param machine the state machine to which log entries are applied
   public LogOpener(
@@ -62,6 +65,11 @@ public final class LogOpener {
   /// Sets the condition under which the log is isolated and read-only. Call this before [#open].
   public void suspendWhile(BooleanSupplier condition) {
     suspended = condition;
+  }
+
+  /// Combines this log's heartbeats with those of the node's other logs. Call this before [#open].
+  public void shareHeartbeats(SharedHeartbeats shared) {
+    heartbeats = Optional.of(shared);
   }
 
   /// Opens the node's existing log, or creates or joins a log if the node has none.
@@ -219,6 +227,7 @@ public final class LogOpener {
             trust.trustNodes(),
             new RaftPeerAccess(trust, suspended))
         .boundTo(options.bindHost())
+        .sharing(heartbeats)
         .with(options.wan() ? Timing.FAR : Timing.NEAR)
         .with(DiskReserve.of(options.freeBytesMin()));
   }

@@ -118,9 +118,11 @@ public final class Node implements AutoCloseable {
     dataDirectory = DataDirectory.lock(configuration.node().dataDirectory());
     var files = new ClusterFiles(dataDirectory.path());
     boolean isStandalone = files.isStandalone();
-    // A cluster member gets its zones from the replicated log, so it needs no image cache.
-    boolean keepsImages = isStandalone && configuration.zones().imageCache();
-    cache = ZoneImageCache.open(keepsImages ? dataDirectory.imageFile() : null);
+    var imageFile = configuration.zones().imageCache() ? dataDirectory.imageFile() : null;
+    cache =
+        isStandalone || imageFile == null
+            ? ZoneImageCache.open(imageFile)
+            : ZoneImageCache.openSeedOnly(imageFile);
     store =
         new ZoneStore(cache.hasher(), new ZoneChecks(cache.hasher(), ZoneChecks.WholeZones.LOADED));
     served =
@@ -154,7 +156,7 @@ public final class Node implements AutoCloseable {
     registerStore(store);
     timer.repeat(RECLAIM_INTERVAL, RECLAIM_INTERVAL, store.epochs()::collect);
     queries = new QueryServer(configuration, served, statistics.sink());
-    var zones = new ZoneStores(store, served, this::newStore);
+    var zones = new ZoneStores(store, served, this::newStore, configuration.zones().imageCache());
     var context =
         new NodeContext(
             configuration,

@@ -69,6 +69,22 @@ public final class ZoneImageCache implements AutoCloseable {
         file, seed.isPresent() ? new NameHash(seed.getAsLong()) : NameHash.random());
   }
 
+  /// Opens a cache that stores only the seed of the name hash. A cluster member keeps its images
+  /// beside its snapshots, but they are valid only with the same seed.
+  public static ZoneImageCache openSeedOnly(Path file) {
+    var seed = ImageFile.hashSeed(file, ZoneVersion.IMAGE_LAYOUT);
+    if (seed.isPresent()) {
+      return new ZoneImageCache(null, new NameHash(seed.getAsLong()));
+    }
+    var hasher = NameHash.random();
+    try {
+      ImageFile.write(file, hasher.seed(), ZoneVersion.IMAGE_LAYOUT, List.of());
+    } catch (IOException e) {
+      LOG.warn("cannot write {}, so the next start will be slower: {}", file, ExceptionText.of(e));
+    }
+    return new ZoneImageCache(null, hasher);
+  }
+
   private static List<StoredZone> read(Path file) {
     long begun = System.nanoTime();
     var outcome =

@@ -1,5 +1,6 @@
 package io.swarmdns.zone.canonical;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.name.SortKey;
 import io.swarmdns.zone.store.NodeCursor;
 import io.swarmdns.zone.store.NodeNames;
@@ -21,6 +22,7 @@ public final class ZoneDiff {
   private final NodeRRsets oldSide;
   private final NodeRRsets newSide;
   private boolean wanted = true;
+  private boolean isCaseSensitive;
 
   private ZoneDiff(ZoneVersion before, Predicate<RRsetChange> visitor) {
     this.before = before;
@@ -60,6 +62,15 @@ public final class ZoneDiff {
               + after.origin());
     }
     new ZoneDiff(before, visitor).walk(new Side(before.nodes()), new Side(after.nodes()));
+  }
+
+  /// Like [#each], but also reports RRsets that differ only in the letter case of their data.
+  @Internal
+  public static void eachCaseSensitive(
+      ZoneVersion before, ZoneVersion after, Predicate<RRsetChange> visitor) {
+    var diff = new ZoneDiff(before, visitor);
+    diff.isCaseSensitive = true;
+    diff.walk(new Side(before.nodes()), new Side(after.nodes()));
   }
 
   /// A cursor over the nodes of one version, with the sort key of the current node.
@@ -118,7 +129,7 @@ public final class ZoneDiff {
           i == oldCount
               ? 1
               : j == youngCount ? -1 : Integer.compare(oldSide.type(i), newSide.type(j));
-      if (order != 0 || !oldSide.isSame(i, newSide, j)) {
+      if (order != 0 || !isSame(i, j)) {
         var owner = NodeNames.absolute(from == 0 ? to : from, before.origin());
         wanted =
             visitor.test(
@@ -139,5 +150,12 @@ public final class ZoneDiff {
     }
     rrsets.read(node);
     return rrsets.count();
+  }
+
+  private boolean isSame(int i, int j) {
+    return oldSide.isSame(i, newSide, j)
+        && (!isCaseSensitive
+            || Arrays.deepEquals(
+                oldSide.data(i).records().toArray(), newSide.data(j).records().toArray()));
   }
 }

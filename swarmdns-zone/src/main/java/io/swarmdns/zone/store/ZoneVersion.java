@@ -83,6 +83,25 @@ public final class ZoneVersion extends Counted {
     return of(ZoneImage.at(region, address, length, ZoneId.of(origin)));
   }
 
+  /// Like [#ofImage(Region, long, long, DomainName)], for a zone in any view.
+  @Internal
+  public static ZoneVersion ofImageInView(Region region, long address, long length, ZoneId id) {
+    return of(ZoneImage.at(region, address, length, id));
+  }
+
+  /// Returns the content of the base image, without edits and notes. The caller must release it.
+  @Internal
+  public ZoneVersion withoutEdits() {
+    image.region().retain();
+    return of(image);
+  }
+
+  /// Returns an object that is the same for all versions with this base image.
+  @Internal
+  public Object imageKey() {
+    return image;
+  }
+
   /// Returns the address of the base image. The caller must hold a lease while reading the image.
   public long imageAddress() {
     return image.address();

@@ -150,12 +150,13 @@ final class RaftConnections implements AutoCloseable {
       if (isClosed) {
         throw new IOException("the replicated log is closed");
       }
-      return channels.computeIfAbsent(purpose, _ -> open());
+      return channels.computeIfAbsent(purpose, _ -> open(loop()));
     }
 
-    private ManagedChannel open() {
-      return EventLoops.configure(NettyChannelBuilder.forTarget(address), loop())
-          .executor(loop())
+    /// Opens a connection that the caller must close.
+    synchronized ManagedChannel open(EventLoop thread) {
+      return EventLoops.configure(NettyChannelBuilder.forTarget(address), thread)
+          .executor(thread)
           .sslContext(tls)
           .intercept(interceptor)
           .proxyDetector(_ -> null)

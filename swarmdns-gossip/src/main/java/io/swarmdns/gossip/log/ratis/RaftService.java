@@ -10,6 +10,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.gossip.channel.CallExecutors;
+import io.swarmdns.proto.HeartbeatsGrpc;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.security.cert.CertificateException;
@@ -73,6 +74,15 @@ final class RaftService {
         ServerServiceDefinition.builder(RaftMethods.ADMIN_SERVICE)
             .addMethod(RaftMethods.JOIN_OR_LEAVE, calls(this::joinOrLeave))
             .build());
+  }
+
+  ServerServiceDefinition definition(SharedHeartbeats heartbeats) {
+    return ServerServiceDefinition.builder(HeartbeatsGrpc.SERVICE_NAME)
+        .addMethod(
+            CallExecutors.nonBlocking(HeartbeatsGrpc.getExchangeMethod()),
+            calls((request, caller) ->
+                CompletableFuture.completedFuture(heartbeats.receive(request, caller))))
+        .build();
   }
 
   private CompletableFuture<AppendEntriesReplyProto> append(

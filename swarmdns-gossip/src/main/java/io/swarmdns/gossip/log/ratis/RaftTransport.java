@@ -127,7 +127,9 @@ public final class RaftTransport implements ServerFactory, RaftServerRpc {
 
   @Override
   public RaftServerRpc newRaftServerRpc(RaftServer server) {
-    builder.addServices(new RaftService(server, options.access(), groups, votes).definitions());
+    var service = new RaftService(server, options.access(), groups, votes);
+    builder.addServices(service.definitions());
+    options.heartbeats().map(service::definition).ifPresent(builder::addService);
     return this;
   }
 
@@ -139,13 +141,7 @@ public final class RaftTransport implements ServerFactory, RaftServerRpc {
       RaftServer.Division server, LeaderState state, FollowerInfo follower) {
     var replicator =
         new Replicator(
-            server,
-            state,
-            follower,
-            connections.add(follower.getPeer()),
-            quorum,
-            writes,
-            options.timing());
+            server, state, follower, connections.add(follower.getPeer()), quorum, writes, options);
     Optional.ofNullable(replicators.put(follower.getId(), new WeakReference<>(replicator)))
         .map(WeakReference::get)
         .ifPresent(Replicator::supersede);

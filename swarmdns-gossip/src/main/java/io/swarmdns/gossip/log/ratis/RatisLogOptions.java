@@ -4,6 +4,7 @@ import io.swarmdns.gossip.channel.RecoveryInterceptor;
 import io.swarmdns.gossip.log.LogMember;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.UUID;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -34,7 +35,8 @@ public record RatisLogOptions(
     Timing timing,
     Snapshots snapshots,
     Bounds bounds,
-    DiskReserve diskReserve) {
+    DiskReserve diskReserve,
+    Optional<SharedHeartbeats> heartbeats) {
   /// The timeouts of the Raft protocol.
   ///
   /// @param electionMin the lower bound of the randomized election timeout. The heartbeat interval
@@ -75,6 +77,12 @@ public record RatisLogOptions(
             Duration.ofSeconds(5),
             Duration.ofSeconds(120),
             Duration.ofSeconds(60));
+
+    /// All heartbeats of a node are sent at the same moments, which saves wake-ups.
+    long nextHeartbeatNanos(long nowNanos) {
+      long interval = electionMin.toNanos() / 2;
+      return nowNanos - Math.floorMod(nowNanos, interval) + interval;
+    }
 
     /// @throws IllegalArgumentException unless `0 < electionMin < electionMax`
     public Timing {
@@ -188,7 +196,8 @@ public record RatisLogOptions(
         Timing.NEAR,
         Snapshots.DEFAULT,
         Bounds.DEFAULT,
-        DiskReserve.DEFAULT);
+        DiskReserve.DEFAULT,
+        Optional.empty());
   }
 
   /// Returns a copy with different timeouts.
@@ -216,6 +225,25 @@ public record RatisLogOptions(
     return copy(newBindHost, timing, snapshots, bounds, diskReserve);
   }
 
+  /// Returns a copy that combines its heartbeats with those of other logs while it is idle.
+  public RatisLogOptions sharing(Optional<SharedHeartbeats> shared) {
+    return new RatisLogOptions(
+        directory,
+        peerId,
+        host,
+        bindHost,
+        port,
+        group,
+        keys,
+        trust,
+        access,
+        timing,
+        snapshots,
+        bounds,
+        diskReserve,
+        shared);
+  }
+
   private RatisLogOptions copy(
       String newBindHost,
       Timing newTiming,
@@ -235,6 +263,7 @@ public record RatisLogOptions(
         newTiming,
         newSnapshots,
         newBounds,
-        newReserve);
+        newReserve,
+        heartbeats);
   }
 }

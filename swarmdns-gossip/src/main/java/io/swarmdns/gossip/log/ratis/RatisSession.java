@@ -10,10 +10,12 @@ import io.swarmdns.gossip.log.MemberChange;
 import io.swarmdns.gossip.log.MemberChangeRefusedException;
 import io.swarmdns.gossip.log.SavedSnapshot;
 import io.swarmdns.gossip.log.WriteDelay;
+import io.swarmdns.proto.IdleLog;
 import io.swarmdns.system.AdaptivePoller;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,7 +25,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.ApplySignal;
+import org.apache.ratis.server.impl.ElectionTimer;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.ExitUtils;
 import org.jspecify.annotations.Nullable;
@@ -32,11 +37,15 @@ import org.slf4j.LoggerFactory;
 
 /// One run of a Ratis server with this log's Raft group, from its start until it stops for any
 /// reason.
-final class RatisSession implements LogSession, RatisStateMachine.Observer, GroupAccess.LogView {
+final class RatisSession
+    implements LogSession,
+        RatisStateMachine.Observer,
+        GroupAccess.LogView,
+        SharedHeartbeats.Follower {
   private static final Logger LOG = LoggerFactory.getLogger(RatisSession.class);
   private static final AdaptivePoller.Intervals POLL_INTERVALS =
       new AdaptivePoller.Intervals(
-          Duration.ofMillis(100), Duration.ofSeconds(1), Duration.ofSeconds(1));
+          Duration.ofMillis(100), Duration.ofSeconds(2), Duration.ofSeconds(1));
 
   static {
     // By default, Ratis exits the JVM after some failures. Disable that, because this process
@@ -74,7 +83,12 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
   private volatile boolean closing;
   private volatile boolean wasMember;
   private boolean failing;
+  private boolean hasApplySignal;
   private volatile @Nullable String lastLeader;
+  private volatile @Nullable Members members;
+
+  /// Caches the conversion, because each change and each periodic check reads the status.
+  private record Members(RaftConfiguration configuration, Set<LogMember> all) {}
 
   /// Validates the log and starts Ratis on it. If the disk is too full, only replays the log, and
   /// returns a session that is already stopped.
@@ -170,10 +184,12 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
     try {
       engine().start(logBytes);
       division = engine().division().orElse(null);
+      engine().division().ifPresent(ElectionTimer::skipIfSoleVoter);
     } catch (IOException | RuntimeException e) {
       close();
       throw e;
     }
+    options.heartbeats().ifPresent(shared -> shared.register(requests.group(), this));
     poller.start(this::poll);
   }
 
@@ -210,6 +226,10 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
         submitter.retrySnapshot();
       }
       persistHardState(current);
+      if (!hasApplySignal && current.getInfo().getLifeCycleState().isRunning()) {
+        ApplySignal.install(current);
+        hasApplySignal = true;
+      }
       failing = false;
     } catch (IOException | RuntimeException e) {
       if (!failing) { // Log only the first failure: polls run up to ten times per second.
@@ -260,6 +280,20 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
   }
 
   @Override
+  public boolean acceptHeartbeat(IdleLog expected) {
+    var current = division;
+    return current != null
+        && health.isRunning()
+        && !options.access().isSuspended()
+        && options.peerId().equals(expected.getFollower())
+        && current.getInfo().getLifeCycleState().isRunning()
+        && current.getInfo().getCurrentTerm() == expected.getTerm()
+        && leader().equals(Optional.of(expected.getLeader()))
+        && current.getRaftLog().getLastCommittedIndex() == expected.getCommittedIndex()
+        && ElectionTimer.restart(current);
+  }
+
+  @Override
   public LogHealth health() {
     return health;
   }
@@ -281,16 +315,28 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality") // Each change creates a new configuration.
   public Set<LogMember> members() {
     var current = division;
-    return current == null ? Set.of() : RatisPeers.members(current.getRaftConf());
+    if (current == null) {
+      return Set.of();
+    }
+    var configuration = current.getRaftConf();
+    var known = members;
+    if (known == null || known.configuration != configuration) {
+      known =
+          new Members(
+              configuration, Collections.unmodifiableSet(RatisPeers.members(configuration)));
+      members = known;
+    }
+    return known.all;
   }
 
   @Override
   public LogStatus status() {
     var latest = snapshots.getLatestSnapshot();
     long snapshotIndex = latest == null ? -1 : latest.getIndex();
-    return RatisStatus.of(division, snapshotIndex, health)
+    return RatisStatus.of(division, snapshotIndex, health, members())
         .orElseGet(() ->
             RatisStatus.idle(engine == null ? machine.heldIndex() : -1, snapshotIndex, health));
   }
@@ -468,6 +514,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
       }
     }
     timer.shutdownNow();
+    options.heartbeats().ifPresent(shared -> shared.unregister(this));
     var current = division;
     try (hardState) {
       if (current != null && wasRunning) {

@@ -1,6 +1,7 @@
 package io.swarmdns.gossip.log.ratis;
 
 import io.swarmdns.gossip.log.LogHealth;
+import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogRole;
 import io.swarmdns.gossip.log.LogStatus;
 import java.util.Map;
@@ -34,7 +35,10 @@ final class RatisStatus {
   /// Returns the division's status, or empty until the division has started and has opened its log
   /// and state machine.
   static Optional<LogStatus> of(
-      RaftServer.@Nullable Division division, long snapshotIndex, LogHealth health) {
+      RaftServer.@Nullable Division division,
+      long snapshotIndex,
+      LogHealth health,
+      Set<LogMember> members) {
     if (division == null || division.getInfo().getCurrentRole() == null) {
       return Optional.empty();
     }
@@ -49,7 +53,7 @@ final class RatisStatus {
               division.getRaftLog().getLastCommittedIndex(),
               info.getLastAppliedIndex(),
               snapshotIndex,
-              RatisPeers.members(division.getRaftConf()),
+              members,
               info.isLeader() ? RatisPeers.followers(division) : Map.of(),
               health));
     } catch (IllegalStateException _) {

@@ -2,6 +2,7 @@ package io.swarmdns.gossip.log.ratis;
 
 import io.netty.channel.EventLoop;
 import io.swarmdns.gossip.log.ratis.RaftConnections.Purpose;
+import io.swarmdns.proto.IdleLog;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.time.Duration;
@@ -52,6 +53,10 @@ final class Replicator extends LogAppenderBase {
   /// timeout.
   private static final int LARGE_BYTES = 128 << 10;
 
+  /// The time without entries after which the log uses [SharedHeartbeats].
+  private static final long IDLE_NANOS = Duration.ofSeconds(2).toNanos();
+
+  private final RatisLogOptions options;
   private final RaftConnections.Peer peer;
   private final EventLoop loop;
   private final long heartbeatNanos;
@@ -81,6 +86,8 @@ final class Replicator extends LogAppenderBase {
   private long heartbeatDueNanos = metadataDueNanos;
   private long pauseEndNanos = metadataDueNanos;
   private long snapshotDueNanos = metadataDueNanos;
+  private long busyNanos = metadataDueNanos;
+  private @Nullable HeartbeatLease lease;
   private long responseDueNanos;
   private long lastCallId = -1;
   private @Nullable SnapshotSender snapshot;
@@ -94,8 +101,10 @@ final class Replicator extends LogAppenderBase {
       RaftConnections.Peer peer,
       FollowerQuorum quorum,
       WriteMonitor writes,
-      RatisLogOptions.Timing timing) {
+      RatisLogOptions options) {
     super(server, state, follower);
+    this.options = options;
+    var timing = options.timing();
     this.peer = peer;
     this.quorum = quorum;
     this.writes = writes;
@@ -193,7 +202,7 @@ final class Replicator extends LogAppenderBase {
     } catch (IOException | RuntimeException e) {
       fail(e);
     }
-    wakeAt(pauseEndNanos - now > 0 ? pauseEndNanos : heartbeatDueNanos);
+    wakeAt(pauseEndNanos - now > 0 ? pauseEndNanos : ownHeartbeatDueNanos());
     if (metadataDueNanos - now > 0) {
       wakeAt(metadataDueNanos);
     }
@@ -245,7 +254,7 @@ final class Replicator extends LogAppenderBase {
       return;
     }
     boolean isUrgent = isResponsive && lastCallId < confirmationCallId.get();
-    boolean isHeartbeatDue = now - heartbeatDueNanos >= 0;
+    boolean isHeartbeatDue = now - ownHeartbeatDueNanos() >= 0;
     if (isUrgent) {
       metadataDueNanos = now;
     }
@@ -330,8 +339,10 @@ final class Replicator extends LogAppenderBase {
 
   private void send(Purpose purpose, AppendEntriesRequestProto request, long now)
       throws IOException {
-    // All replicators of a node send their heartbeats at the same moments, which saves wake-ups.
-    heartbeatDueNanos = now - Math.floorMod(now, heartbeatNanos) + heartbeatNanos;
+    heartbeatDueNanos = options.timing().nextHeartbeatNanos(now);
+    if (request.getEntriesCount() > 0) {
+      endLease();
+    }
     if (isRunning()) { // Otherwise the request may carry the commit index of another leader.
       stream(purpose).send(request);
     }
@@ -396,6 +407,7 @@ final class Replicator extends LogAppenderBase {
       // An acknowledgement may have been lost. A follower has synced all entries up to its commit
       // index.
       match = Math.min(request.getPreviousLog().getIndex(), reply.getFollowerCommit());
+      options.heartbeats().ifPresent(shared -> shareIfIdle(shared, reply.getFollowerCommit()));
     }
     if (getFollower().updateMatchIndex(match)) {
       getLeaderState().onFollowerSuccessAppendEntries(getFollower());
@@ -412,6 +424,42 @@ final class Replicator extends LogAppenderBase {
                 : getNextIndexForInconsistency(
                     request.getEntries(0).getIndex(), reply.getNextIndex()));
     pauseEndNanos = System.nanoTime() + REJECTION_PAUSE_NANOS;
+    endLease();
+  }
+
+  /// Starts or renews the lease if both nodes have committed the whole log.
+  private void shareIfIdle(SharedHeartbeats shared, long followerCommit) {
+    long now = System.nanoTime();
+    if (followerCommit != getRaftLog().getNextIndex() - 1
+        || (lease != null && !lease.isValid(now))) {
+      endLease();
+    } else if (lease != null) {
+      lease.renew(now);
+    } else if (now - busyNanos > IDLE_NANOS) {
+      var log =
+          IdleLog.newBuilder()
+              .setGroup(SharedHeartbeats.id(getServer().getMemberId().getGroupId()))
+              .setLeader(options.peerId())
+              .setFollower(getFollowerId().toString())
+              .setTerm(term)
+              .setCommittedIndex(followerCommit);
+      lease = new HeartbeatLease(log.build(), this, options.access());
+      shared.add(lease, peer, options.timing());
+    }
+  }
+
+  private void endLease() {
+    busyNanos = System.nanoTime();
+    if (lease != null) {
+      lease.end();
+      lease = null;
+    }
+  }
+
+  private long ownHeartbeatDueNanos() {
+    return lease != null && lease.isActive()
+        ? heartbeatDueNanos + Math.floorMod(-heartbeatDueNanos, HeartbeatLease.RENEWAL_NANOS)
+        : heartbeatDueNanos;
   }
 
   private void fail(Throwable failure) {
@@ -426,6 +474,7 @@ final class Replicator extends LogAppenderBase {
   }
 
   private void cancelCalls() {
+    endLease();
     streams.values().forEach(RaftStream::cancel);
     streams.clear();
     pending = null;

@@ -15,10 +15,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.zip.CRC32C;
-import org.apache.ratis.io.MD5Hash;
 
 /// A snapshot file, in the format described in docs/formats/log-snapshot.md.
 ///
@@ -26,8 +23,7 @@ import org.apache.ratis.io.MD5Hash;
 /// the payload length and a CRC32C of all preceding bytes.
 ///
 /// @param payloadBytes the size of the state machine's payload
-/// @param md5 the MD5 hash of the whole file, which Ratis verifies after a snapshot transfer
-record SnapshotFile(Path path, long term, long index, long payloadBytes, MD5Hash md5)
+record SnapshotFile(Path path, long term, long index, long payloadBytes)
     implements Comparable<SnapshotFile> {
   private static final long MAGIC = 0x53444e53_534e4150L; // "SDNSSNAP"
   private static final int VERSION = 1;
@@ -58,7 +54,7 @@ record SnapshotFile(Path path, long term, long index, long payloadBytes, MD5Hash
       out.write(ByteBuffer.allocate(4).putInt((int) sums.crc.getValue()).array());
       out.flush();
       channel.force(true);
-      return new SnapshotFile(path, term, index, payloadBytes, sums.md5());
+      return new SnapshotFile(path, term, index, payloadBytes);
     }
   }
 
@@ -106,8 +102,7 @@ record SnapshotFile(Path path, long term, long index, long payloadBytes, MD5Hash
       if (payloadBytes != size - HEADER_BYTES - TRAILER_BYTES || expected.getInt() != crc) {
         throw new IOException("snapshot " + path + " is corrupt: its length or checksum is wrong");
       }
-      return new SnapshotFile(
-          path, header.getLong(12), header.getLong(20), payloadBytes, sums.md5());
+      return new SnapshotFile(path, header.getLong(12), header.getLong(20), payloadBytes);
     }
   }
 
@@ -146,7 +141,7 @@ record SnapshotFile(Path path, long term, long index, long payloadBytes, MD5Hash
   }
 
   SnapshotFile at(Path newPath) {
-    return new SnapshotFile(newPath, term, index, payloadBytes, md5);
+    return new SnapshotFile(newPath, term, index, payloadBytes);
   }
 
   /// Orders snapshots from newest to oldest.
@@ -155,19 +150,38 @@ record SnapshotFile(Path path, long term, long index, long payloadBytes, MD5Hash
     return Long.compare(other.index, index);
   }
 
-  /// Computes the length, CRC32C and MD5 of the bytes written.
+  /// Verifies the checksum of a file that is read in pieces.
+  static final class Verifier {
+    private final CRC32C crc = new CRC32C();
+    private long coveredBytesLeft;
+    private int stored;
+
+    Verifier(long fileBytes) {
+      coveredBytesLeft = fileBytes - Integer.BYTES;
+    }
+
+    void add(ByteBuffer piece) {
+      int covered = (int) Math.min(piece.remaining(), coveredBytesLeft);
+      crc.update(piece.slice(piece.position(), covered));
+      coveredBytesLeft -= covered;
+      for (int at = piece.position() + covered; at < piece.limit(); at++) {
+        stored = (stored << Byte.SIZE) | (piece.get(at) & 0xff);
+      }
+    }
+
+    boolean isIntact() {
+      return coveredBytesLeft == 0 && stored == (int) crc.getValue();
+    }
+  }
+
+  /// Computes the length and CRC32C of the bytes written.
   private static final class ChecksumStream extends FilterOutputStream {
     private final CRC32C crc = new CRC32C();
-    private final MessageDigest digest;
+
     private long count;
 
     ChecksumStream(OutputStream out) {
       super(out);
-      try {
-        digest = MessageDigest.getInstance("MD5");
-      } catch (NoSuchAlgorithmException e) {
-        throw new IllegalStateException("this Java runtime does not support MD5", e);
-      }
     }
 
     @Override
@@ -178,13 +192,9 @@ record SnapshotFile(Path path, long term, long index, long payloadBytes, MD5Hash
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
       crc.update(bytes, offset, length);
-      digest.update(bytes, offset, length);
+
       out.write(bytes, offset, length);
       count += length;
-    }
-
-    MD5Hash md5() {
-      return MD5Hash.newInstance(digest.digest());
     }
   }
 

@@ -16,9 +16,10 @@ import org.slf4j.LoggerFactory;
 /// Decides when to take a snapshot, and writes the snapshot in the background.
 ///
 /// A starting node must apply all entries after its newest snapshot before it can answer queries.
-/// To keep that time short, a snapshot is taken in three cases:
+/// To keep that time short, a snapshot is taken in four cases:
 /// - The number or total size of the entries since the last snapshot reaches a threshold.
 /// - The time since the last snapshot is much longer than the time it took to write.
+/// - A bulk change has ended, and the log has grown by a large part of the last snapshot's size.
 /// - The log is closed.
 ///
 /// The apply thread captures the state between two entries, and another thread writes the captured
@@ -30,6 +31,17 @@ final class SnapshotScheduler {
   /// The interval between time-triggered snapshots is at least this multiple of the last snapshot's
   /// write time.
   static final int INTERVAL_FACTOR = 50;
+
+  /// Entries of this size belong to a bulk change, which counts as ended after [#BULK_PAUSE].
+  static final int LARGE_ENTRY_BYTES = 32 << 10;
+
+  static final Duration BULK_PAUSE = Duration.ofSeconds(5);
+
+  /// The growth of the log below which a bulk change is replayed quickly enough.
+  static final int BULK_BYTES_MIN = 4 << 20;
+
+  /// Replaying entries takes about four times as long as restoring as many bytes of a snapshot.
+  private static final int REPLAY_COST_FACTOR = 4;
 
   /// The time limit for the final snapshot when the log closes. Service managers allow 30 seconds
   /// for the whole shutdown.
@@ -45,6 +57,7 @@ final class SnapshotScheduler {
   // Accessed only by the apply thread.
   private long entriesSince;
   private long bytesSince;
+
   private long startedNanos;
   private long reportedIndex = -1;
 
@@ -53,6 +66,8 @@ final class SnapshotScheduler {
 
   private boolean isLarge;
 
+  private volatile long bulkBytes;
+  private volatile long largeEntryNanos;
   private volatile boolean requested;
   private volatile CountDownLatch written = new CountDownLatch(0);
   private volatile long writeNanos;
@@ -80,10 +95,17 @@ final class SnapshotScheduler {
     requested = true;
   }
 
-  /// Returns whether a requested snapshot has not started yet, and no other is being written. May
-  /// be called from any thread.
+  /// Returns whether a wanted snapshot has not started yet, and no other is being written. May be
+  /// called from any thread.
   boolean isPending() {
-    return requested && !isWriting();
+    return (requested || hasBulkChangeEnded()) && !isWriting();
+  }
+
+  private boolean hasBulkChangeEnded() {
+    return bulkBytes >= BULK_BYTES_MIN
+        && REPLAY_COST_FACTOR * bulkBytes
+            >= store.newest().map(SnapshotFile::payloadBytes).orElse(0L)
+        && clock.getAsLong() - largeEntryNanos >= BULK_PAUSE.toNanos();
   }
 
   /// Records the index of the snapshot from which the state was loaded, so that [#poll] never
@@ -100,6 +122,10 @@ final class SnapshotScheduler {
   void applied(TermIndex at, int bytes) {
     entriesSince++;
     bytesSince += bytes;
+    if (bytes >= LARGE_ENTRY_BYTES) {
+      largeEntryNanos = clock.getAsLong();
+      bulkBytes = bytesSince;
+    }
     if ((requested || isDue()) && !isWriting()) {
       begin(at);
     }
@@ -121,7 +147,7 @@ final class SnapshotScheduler {
   ///
   /// @return the index up to which the log can be purged, or -1 if that index has not advanced
   long poll(TermIndex at) {
-    if (requested && !isWriting() && at.getIndex() >= 0) {
+    if (isPending() && at.getIndex() >= 0) {
       begin(at);
     }
     long purgeable = purgeableIndex(at.getIndex());
@@ -139,7 +165,8 @@ final class SnapshotScheduler {
     long covered = store.purgeableIndex();
     if (covered != sizedIndex) {
       sizedIndex = covered;
-      isLarge = store.logBytes() >= 2 * thresholds.afterBytes();
+      // Every start reads the whole log, even the entries that a snapshot covers.
+      isLarge = store.logBytes() >= thresholds.afterBytes() / 2;
     }
     return isLarge ? covered : Math.min(covered, applied - thresholds.afterEntries());
   }
@@ -184,6 +211,7 @@ final class SnapshotScheduler {
     var latest = store.getLatestSnapshot();
     if (latest != null && latest.getIndex() >= at.getIndex()) {
       requested = false;
+      bulkBytes = 0;
       return;
     }
     var content = machine.snapshot();
@@ -192,6 +220,7 @@ final class SnapshotScheduler {
     }
     entriesSince = 0;
     bytesSince = 0;
+    bulkBytes = 0;
     startedNanos = clock.getAsLong();
     requested = false;
     var done = new CountDownLatch(1);

@@ -40,6 +40,9 @@ final class SnapshotStore implements StateMachineStorage {
   private final LogDirectory directory;
   private volatile List<SnapshotFile> newestFirst = List.of();
 
+  /// Cached, because Ratis reads it for every request, and creating it takes a system call.
+  private volatile @Nullable SnapshotInfo latest;
+
   SnapshotStore(LogDirectory directory) {
     this.directory = directory;
   }
@@ -188,11 +191,12 @@ final class SnapshotStore implements StateMachineStorage {
       }
     }
     newestFirst = sorted.stream().limit(KEPT).toList();
+    latest = newest().map(SnapshotStore::info).orElse(null);
   }
 
+  /// Without an MD5 hash, Ratis computes one during a transfer. A hash here would slow every start.
   private static SnapshotInfo info(SnapshotFile file) {
-    return new SingleFileSnapshotInfo(
-        new FileInfo(file.path(), file.md5()), file.term(), file.index());
+    return new SingleFileSnapshotInfo(new FileInfo(file.path(), null), file.term(), file.index());
   }
 
   Optional<SnapshotFile> newest() {
@@ -231,7 +235,7 @@ final class SnapshotStore implements StateMachineStorage {
 
   @Override
   public @Nullable SnapshotInfo getLatestSnapshot() {
-    return newest().map(SnapshotStore::info).orElse(null);
+    return latest;
   }
 
   /// Does nothing: the state machine calls [#scan] to load the snapshots.

@@ -1,9 +1,12 @@
 package io.swarmdns.gossip.log.ratis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.gossip.log.RecordingMachine;
 import io.swarmdns.testkit.time.Poll;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,5 +98,37 @@ final class SnapshotSchedulerTest {
     Files.write(log.current().resolve("log_inprogress_0"), new byte[20_000]);
     scheduler.finish(at());
     assertEquals(102, scheduler.poll(at()));
+  }
+
+  @Test
+  void theEndOfABulkChangeTriggersASnapshot() {
+    scheduler =
+        new SnapshotScheduler(machine, store, RatisLogOptions.Snapshots.DEFAULT, () -> nanos);
+    edit();
+    scheduler.applied(at(), SnapshotScheduler.BULK_BYTES_MIN);
+    assertFalse(scheduler.isPending());
+    nanos += SnapshotScheduler.BULK_PAUSE.toNanos();
+    edit();
+    assertTrue(scheduler.isPending());
+    scheduler.poll(at());
+    awaitSnapshot(2);
+    assertFalse(scheduler.isPending());
+  }
+
+  @Test
+  void damageIsDetectedWhereverTheFileIsSplit() throws Exception {
+    edit();
+    scheduler.finish(at());
+    byte[] intact = Files.readAllBytes(store.newest().orElseThrow().path());
+    for (int at = 0; at < intact.length; at++) {
+      for (int flip = 0; flip <= 1; flip++) {
+        byte[] bytes = intact.clone();
+        bytes[at] ^= (byte) flip;
+        var verifier = new SnapshotFile.Verifier(bytes.length);
+        verifier.add(ByteBuffer.wrap(bytes, 0, at));
+        verifier.add(ByteBuffer.wrap(bytes, at, bytes.length - at));
+        assertEquals(flip == 0, verifier.isIntact());
+      }
+    }
   }
 }

@@ -1,0 +1,38 @@
+package org.apache.ratis.server.impl;
+
+import java.util.List;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftServer;
+
+/// Controls a follower's election timer.
+///
+/// This class is in a Ratis package because it needs package-private access. It is specific to the
+/// Ratis version in the root POM. Thread-safe.
+public final class ElectionTimer {
+  private ElectionTimer() {}
+
+  /// Records a heartbeat without taking a lock. Returns false if the server follows no leader.
+  public static boolean restart(RaftServer.Division division) {
+    // Unlike the types for AppendEntries, this type changes nothing but the time.
+    return ((RaftServerImpl) division)
+        .updateLastRpcTime(FollowerState.UpdateType.REQUEST_VOTE)
+        .isPresent();
+  }
+
+  /// Starts an election at once if no other member votes, because no other leader can exist.
+  public static void skipIfSoleVoter(RaftServer.Division division) {
+    var server = (RaftServerImpl) division;
+    synchronized (server) { // Ratis holds this lock while changing the role.
+      var voters =
+          server.getRaftConf().getAllPeers(RaftPeerRole.FOLLOWER).stream()
+              .map(RaftPeer::getId)
+              .toList();
+      if (voters.equals(List.of(server.getId()))
+          && server.getInfo().isFollower()
+          && server.isRunning()) {
+        server.changeToCandidate(false);
+      }
+    }
+  }
+}
