@@ -7,9 +7,9 @@ import io.swarmdns.server.config.RateLimitSection;
 import io.swarmdns.zone.answer.ResponderSettings;
 import io.swarmdns.zone.cookie.CookieSecrets;
 import io.swarmdns.zone.limit.Network;
-import io.swarmdns.zone.limit.NetworkLimits;
 import io.swarmdns.zone.limit.RateLimiting;
 import io.swarmdns.zone.limit.RateLimits;
+import io.swarmdns.zone.limit.RatePolicy;
 import io.swarmdns.zone.limit.RateTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -81,11 +81,12 @@ final class ResponderSettingsFactory {
     if (table == null) {
       table = new RateTable(tableBytes);
     }
-    return new RateLimiting(
-        limits(section),
-        table,
-        new NetworkLimits(section.allPerSecond(), section.handshakesPerSecond()),
-        section.dryRun() ? RateLimiting.Mode.COUNT_ONLY : RateLimiting.Mode.ENFORCE);
+    var policy =
+        new RatePolicy(
+            section.allPerSecond(),
+            section.handshakesPerSecond(),
+            section.dryRun() ? RatePolicy.Mode.COUNT_ONLY : RatePolicy.Mode.ENFORCE);
+    return new RateLimiting(limits(section), table.with(policy));
   }
 
   private static RateLimits limits(RateLimitSection section) {

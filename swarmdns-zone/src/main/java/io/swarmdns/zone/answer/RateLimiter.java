@@ -1,6 +1,7 @@
 package io.swarmdns.zone.answer;
 
 import io.swarmdns.zone.limit.RateLimiting;
+import io.swarmdns.zone.limit.RatePolicy;
 
 /// Applies the rate limits to the responses and handshakes of one [Responder]. Does not allocate.
 /// Confined to one thread.
@@ -71,7 +72,7 @@ final class RateLimiter {
   }
 
   private boolean isOnlyCounted(RateLimiting limiting) {
-    if (limiting.mode() == RateLimiting.Mode.ENFORCE) {
+    if (limiting.table().policy().mode() == RatePolicy.Mode.ENFORCE) {
       return false;
     }
     counters.happened(QueryEvent.WOULD_BE_RATE_LIMITED);

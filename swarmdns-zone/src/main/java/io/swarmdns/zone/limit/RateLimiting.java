@@ -4,14 +4,7 @@ import io.swarmdns.system.Internal;
 
 /// The configured response rate limits and the table of token buckets that enforces them. All event
 /// loops share the table.
-
-public record RateLimiting(
-    RateLimits limits, RateTable table, NetworkLimits perNetwork, Mode mode) {
-  /// The treatment of traffic that exceeds a limit.
-  public enum Mode {
-    ENFORCE,
-    COUNT_ONLY
-  }
+public record RateLimiting(RateLimits limits, RateTable table) {
 
   // The other accounts of a network are hashes of names.
   private static final long TOTAL_ACCOUNT = -1;
@@ -19,21 +12,22 @@ public record RateLimiting(
 
   private static final long MAPPED_V4 = 0x0000_ffffL;
 
-  /// Enforces only the limits for each kind of response.
-  public RateLimiting(RateLimits limits, RateTable table) {
-    this(limits, table, NetworkLimits.NONE, Mode.ENFORCE);
-  }
-
   /// Charges a response to the client's network, and returns whether it is within the total.
   @Internal
   public boolean takeResponse(long addressHigh, long addressLow, long nowMillis) {
-    return take(TOTAL_ACCOUNT, perNetwork.responses(), addressHigh, addressLow, nowMillis);
+    return take(
+        TOTAL_ACCOUNT, table.policy().responsesPerNetwork(), addressHigh, addressLow, nowMillis);
   }
 
   /// Charges a handshake to the client's network, and returns whether it is within the limit.
   @Internal
   public boolean takeHandshake(long addressHigh, long addressLow, long nowMillis) {
-    return take(HANDSHAKE_ACCOUNT, perNetwork.handshakes(), addressHigh, addressLow, nowMillis);
+    return take(
+        HANDSHAKE_ACCOUNT,
+        table.policy().handshakesPerNetwork(),
+        addressHigh,
+        addressLow,
+        nowMillis);
   }
 
   /// An exempt client must not use up the tokens of its network.

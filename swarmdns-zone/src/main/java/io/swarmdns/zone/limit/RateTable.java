@@ -1,5 +1,6 @@
 package io.swarmdns.zone.limit;
 
+import io.swarmdns.system.Internal;
 import io.swarmdns.zone.memory.HugePages;
 import io.swarmdns.zone.memory.Memory;
 import java.lang.foreign.MemorySegment;
@@ -43,7 +44,8 @@ public final class RateTable {
   private final MemorySegment memory; // keeps the memory at `lines` allocated
   private final long lines;
   private final long lineMask;
-  private final long key = new SecureRandom().nextLong() | 1;
+  private final long key;
+  private final RatePolicy policy;
 
   /// @param bytes the table size, which is rounded down to a power of two and raised to at least
   ///   [#BYTES_MIN]
@@ -52,6 +54,28 @@ public final class RateTable {
     memory = HugePages.allocate(size);
     lines = memory.address();
     lineMask = size / LINE_BYTES - 1;
+    key = new SecureRandom().nextLong() | 1;
+    policy = RatePolicy.DEFAULT;
+  }
+
+  private RateTable(RateTable shared, RatePolicy policy) {
+    memory = shared.memory;
+    lines = shared.lines;
+    lineMask = shared.lineMask;
+    key = shared.key;
+    this.policy = policy;
+  }
+
+  /// Returns a view of the same accounts under another policy. The table carries the policy because
+  /// [RateLimiting] is a released record, which cannot gain a component.
+  @Internal
+  public RateTable with(RatePolicy other) {
+    return new RateTable(this, other);
+  }
+
+  @Internal
+  public RatePolicy policy() {
+    return policy;
   }
 
   /// Returns the hash that identifies a token bucket.

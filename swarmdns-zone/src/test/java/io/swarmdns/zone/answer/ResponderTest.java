@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.zone.cookie.CookieSecrets;
 import io.swarmdns.zone.limit.Network;
-import io.swarmdns.zone.limit.NetworkLimits;
 import io.swarmdns.zone.limit.RateLimiting;
 import io.swarmdns.zone.limit.RateLimits;
+import io.swarmdns.zone.limit.RatePolicy;
 import io.swarmdns.zone.limit.RateTable;
 import java.util.Arrays;
 import java.util.List;
@@ -419,12 +419,12 @@ final class ResponderTest {
     }
   }
 
-  private static ResponderFixture withTotal(int nxdomain, int total, RateLimiting.Mode mode) {
+  private static ResponderFixture withTotal(int nxdomain, int total, RatePolicy.Mode mode) {
     var limits = new RateLimits(0, 0, 0, nxdomain, 0, 2, 24, 56, List.of());
     return fixture(
         null,
         new RateLimiting(
-            limits, new RateTable(RateTable.BYTES_MIN), new NetworkLimits(total, 0), mode));
+            limits, new RateTable(RateTable.BYTES_MIN).with(new RatePolicy(total, 0, mode))));
   }
 
   private static boolean isComplete(ResponderFixture fixture, String name) {
@@ -436,7 +436,7 @@ final class ResponderTest {
 
   @Test
   void responsesAboveTheTotalOfANetworkAreTruncatedButNotDropped() {
-    try (var fixture = withTotal(0, 1, RateLimiting.Mode.ENFORCE)) {
+    try (var fixture = withTotal(0, 1, RatePolicy.Mode.ENFORCE)) {
       assertTrue(
           IntStream.range(0, 50)
                   .filter(i -> isComplete(fixture, i % 2 == 0 ? "www" : "x" + i))
@@ -448,7 +448,7 @@ final class ResponderTest {
 
   @Test
   void randomNamesDoNotUseUpTheTotal() {
-    try (var fixture = withTotal(1, 10, RateLimiting.Mode.ENFORCE)) {
+    try (var fixture = withTotal(1, 10, RatePolicy.Mode.ENFORCE)) {
       assertTrue(IntStream.range(0, 50).filter(i -> isComplete(fixture, "x" + i)).count() < 25);
       assertTrue(isComplete(fixture, "www"));
     }
@@ -456,7 +456,7 @@ final class ResponderTest {
 
   @Test
   void aDryRunOnlyCounts() {
-    try (var fixture = withTotal(1, 1, RateLimiting.Mode.COUNT_ONLY)) {
+    try (var fixture = withTotal(1, 1, RatePolicy.Mode.COUNT_ONLY)) {
       assertTrue(
           IntStream.range(0, 50).allMatch(i -> isComplete(fixture, i % 2 == 0 ? "www" : "x" + i)));
       assertTrue(fixture.counters.timesOf(QueryEvent.WOULD_BE_RATE_LIMITED) > 25);

@@ -177,7 +177,6 @@ record SnapshotFile(Path path, long term, long index, long payloadBytes)
   /// Computes the length and CRC32C of the bytes written.
   private static final class ChecksumStream extends FilterOutputStream {
     private final CRC32C crc = new CRC32C();
-
     private long count;
 
     ChecksumStream(OutputStream out) {
@@ -192,7 +191,6 @@ record SnapshotFile(Path path, long term, long index, long payloadBytes)
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
       crc.update(bytes, offset, length);
-
       out.write(bytes, offset, length);
       count += length;
     }

@@ -57,7 +57,6 @@ final class SnapshotScheduler {
   // Accessed only by the apply thread.
   private long entriesSince;
   private long bytesSince;
-
   private long startedNanos;
   private long reportedIndex = -1;
 
