@@ -1,5 +1,6 @@
 package io.swarmdns.bench.cluster;
 
+import java.util.concurrent.CountDownLatch;
 import io.swarmdns.proto.Wait;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ public final class SteadyEdits implements AutoCloseable {
   private final List<Thread> threads = new ArrayList<>();
   private final Histogram nanos = new ConcurrentHistogram(NANOS_MAX, 3);
   private final AtomicLong failed = new AtomicLong();
-  private volatile boolean ended;
+  private final CountDownLatch ended = new CountDownLatch(1);
 
   /// The results of a run. Latency is the time until an edit is durable on a majority.
   public record Result(long edits, long failed, double p50Millis, double p99Millis) {}
@@ -31,7 +32,7 @@ public final class SteadyEdits implements AutoCloseable {
 
   /// Starts submitting edits.
   ///
-  /// @param perSecond the total number of edits per second, a multiple of 10
+  /// @param perSecond the total number of edits per second
   public static SteadyEdits start(BenchNode node, String origin, int perSecond) {
     var edits = new SteadyEdits(node.newAdminClient());
     long interval = TimeUnit.SECONDS.toNanos(WRITERS) / perSecond;
@@ -47,11 +48,9 @@ public final class SteadyEdits implements AutoCloseable {
   private void write(String origin, String prefix, long offsetNanos, long intervalNanos) {
     long due = System.nanoTime() + offsetNanos;
     try {
-      for (int i = 0; !ended; i++) {
+      for (int i = 0; ; i++) {
         long left = due - System.nanoTime();
-        if (left > 0) {
-          TimeUnit.NANOSECONDS.sleep(left);
-        }
+        if (ended.await(left, TimeUnit.NANOSECONDS)) { return; }
         var request = RecordEdits.address(origin, prefix + i % NAMES, i, Wait.COMMITTED);
         switch (EditAttempt.send(admin, request, TIMEOUT_MILLIS)) {
           case AttemptResult.Done done ->
@@ -69,8 +68,7 @@ public final class SteadyEdits implements AutoCloseable {
 
   /// Stops submitting, waits for outstanding edits, and returns the results.
   public Result end() throws InterruptedException {
-    ended = true;
-    for (Thread thread : threads) {
+    ended.countDown(); for (Thread thread : threads) {
       thread.join();
     }
     close();
@@ -83,7 +81,6 @@ public final class SteadyEdits implements AutoCloseable {
 
   @Override
   public void close() {
-    ended = true;
-    admin.close();
+    ended.countDown(); admin.close();
   }
 }

@@ -42,8 +42,9 @@ public final class ScaleSoak extends ClusterBenchCommand {
   /// Nodes poll more often for half a minute after any change.
   private static final int REST_SECONDS = 32;
 
-  private static final int QUERIES_PER_NODE = 10;
-  private static final int EDITS_PER_SECOND = 10;
+  // At five times these rates, 20 new JVMs saturate two cores.
+private static final int QUERIES_PER_NODE = 2;
+  private static final int EDITS_PER_SECOND = 2;
 
   /// A zone in group 0, which every node holds.
   private static final String EVERYWHERE = "everywhere.test.";
@@ -63,13 +64,14 @@ public final class ScaleSoak extends ClusterBenchCommand {
         IntStream.range(0, plain.size())
             .mapToObj(i -> plain.get(i).withExtraConfig("  region: r" + i % REGIONS + "\n"))
             .toList();
-    try (var cluster =
-        BenchCluster.create(lightweightProgram(), homes.subList(0, sizes.getFirst()))) {
+    // A starting node has not lowered the priority of its threads yet, and would starve the others.
+var program = lightweightProgram().wrappedIn(List.of("nice", "-n", "19"));
+try (var cluster = BenchCluster.create(program, homes.subList(0, sizes.getFirst()))) {
       cluster.edit(RecordEdits.create(EVERYWHERE));
       var zones = PlacedZones.create(cluster, GROUPS, COPIES, ZONES, directory);
       for (int size : sizes) {
         for (var home : homes.subList(cluster.nodes().size(), size)) {
-          start(cluster.prepare(lightweightProgram(), home));
+          start(cluster.prepare(program, home));
         }
         cluster.awaitHealthy();
         PlacedZones.spread(cluster.node(0).admin(), GROUPS, COPIES);

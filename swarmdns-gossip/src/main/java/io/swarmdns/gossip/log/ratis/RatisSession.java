@@ -1,5 +1,6 @@
 package io.swarmdns.gossip.log.ratis;
 
+import org.apache.ratis.util.LifeCycle;
 import io.swarmdns.gossip.log.CommittedEntries;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogMember;
@@ -226,7 +227,7 @@ final class RatisSession
         submitter.retrySnapshot();
       }
       persistHardState(current);
-      if (!hasApplySignal && current.getInfo().getLifeCycleState().isRunning()) {
+      if (!hasApplySignal && hasStarted(current)) {
         ApplySignal.install(current);
         hasApplySignal = true;
       }
@@ -279,15 +280,17 @@ final class RatisSession
     return repairs.isEmpty() ? new LogHealth.Ok() : new LogHealth.Repaired(repairs);
   }
 
-  @Override
+  /// `State.isRunning` also includes a server that is still opening its log.
+private static boolean hasStarted(RaftServer.Division division) { return division.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING; }
+
+@Override
   public boolean acceptHeartbeat(IdleLog expected) {
     var current = division;
     return current != null
         && health.isRunning()
         && !options.access().isSuspended()
         && options.peerId().equals(expected.getFollower())
-        && current.getInfo().getLifeCycleState().isRunning()
-        && current.getInfo().getCurrentTerm() == expected.getTerm()
+        && hasStarted(current) && current.getInfo().getCurrentTerm() == expected.getTerm()
         && leader().equals(Optional.of(expected.getLeader()))
         && current.getRaftLog().getLastCommittedIndex() == expected.getCommittedIndex()
         && ElectionTimer.restart(current);
