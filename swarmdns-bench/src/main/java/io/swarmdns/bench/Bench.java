@@ -1,15 +1,11 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.backup.ArchiveBench;
 import io.swarmdns.bench.backup.BackupBench;
 import io.swarmdns.bench.backup.BackupSoak;
 import io.swarmdns.bench.backup.DisasterRecoverySoak;
 import io.swarmdns.bench.backup.RestoreBench;
-import io.swarmdns.bench.change.BusyBench;
 import io.swarmdns.bench.change.CommitBench;
 import io.swarmdns.bench.change.DeletionBench;
-import io.swarmdns.bench.change.EditBench;
-import io.swarmdns.bench.change.GuardsBench;
 import io.swarmdns.bench.change.HosterBench;
 import io.swarmdns.bench.change.HttpBench;
 import io.swarmdns.bench.change.OverlayBench;
@@ -25,7 +21,6 @@ import io.swarmdns.bench.membership.DelayCommand;
 import io.swarmdns.bench.membership.FailureDetectionBench;
 import io.swarmdns.bench.membership.HostileClusterSoak;
 import io.swarmdns.bench.membership.IdleSoak;
-import io.swarmdns.bench.membership.JoinBench;
 import io.swarmdns.bench.membership.PartitionsSoak;
 import io.swarmdns.bench.membership.ScaleSoak;
 import io.swarmdns.bench.membership.StartBench;
@@ -44,7 +39,6 @@ import io.swarmdns.bench.query.ServeCommand;
 import io.swarmdns.bench.query.StagesBench;
 import io.swarmdns.bench.query.StatisticsSoak;
 import io.swarmdns.bench.query.StreamBench;
-import io.swarmdns.bench.query.WarmupBench;
 import io.swarmdns.bench.query.XdpBench;
 import io.swarmdns.bench.query.XdpSoak;
 import io.swarmdns.bench.routing.RelayBench;
@@ -53,7 +47,6 @@ import io.swarmdns.bench.servers.BenchServer;
 import io.swarmdns.bench.servers.BenchServerProcess;
 import io.swarmdns.bench.sign.OutageBench;
 import io.swarmdns.bench.sign.SignBench;
-import io.swarmdns.bench.sign.SignedBench;
 import io.swarmdns.bench.steer.SteerBench;
 import io.swarmdns.bench.steer.SteeringSoak;
 import io.swarmdns.bench.transfer.CatalogBench;
@@ -97,7 +90,6 @@ import picocli.CommandLine.Spec;
       AnswerBench.class,
       XdpBench.class,
       DnstapBench.class,
-      ArchiveBench.class,
       StreamBench.class,
       TransferBench.class,
       CatalogBench.class,
@@ -105,26 +97,20 @@ import picocli.CommandLine.Spec;
       DeletionBench.class,
       OverlayBench.class,
       SignBench.class,
-      SignedBench.class,
       SteerBench.class,
       OutageBench.class,
       HttpBench.class,
       HosterBench.class,
       LoadBench.class,
-      WarmupBench.class,
-      EditBench.class,
       HostileBench.class,
       FloodBench.class,
       CommitBench.class,
-      GuardsBench.class,
       UpdateBench.class,
       FailoverBench.class,
       FailureDetectionBench.class,
-      JoinBench.class,
       RestoreBench.class,
       StartBench.class,
       BackupBench.class,
-      BusyBench.class,
       RoutingBench.class,
       RelayBench.class,
       PartitionsSoak.class,

@@ -6,6 +6,10 @@ import java.time.Duration;
 /// Polls a condition until it holds or a timeout expires.
 public final class Await {
   private static final long POLL_MILLIS = 20;
+  private static final long POLL_MILLIS_MAX = 500;
+
+  /// Long waits poll less often, so that the polls do not slow the awaited work.
+  private static final int WAIT_PER_POLL_INTERVAL = 30;
 
   /// A condition that is expected to become true.
   @FunctionalInterface
@@ -21,13 +25,15 @@ public final class Await {
   /// @throws IOException if the timeout expires first
   public static void until(String what, Duration timeout, Condition condition)
       throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + timeout.toNanos();
+    long begun = System.nanoTime();
+    long deadline = begun + timeout.toNanos();
     while (!condition.holds()) {
       if (System.nanoTime() > deadline) {
         throw new IOException(
             "timed out after " + timeout.toSeconds() + " s waiting until " + what);
       }
-      Thread.sleep(POLL_MILLIS);
+      long waitedMillis = (System.nanoTime() - begun) / 1_000_000;
+      Thread.sleep(Math.clamp(waitedMillis / WAIT_PER_POLL_INTERVAL, POLL_MILLIS, POLL_MILLIS_MAX));
     }
   }
 }

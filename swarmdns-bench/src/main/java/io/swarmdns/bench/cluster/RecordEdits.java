@@ -64,13 +64,6 @@ public final class RecordEdits {
     return request(Changeset.newBuilder().addZones(zone), Wait.COMMITTED);
   }
 
-  public static EditRequest removeName(String origin, String owner) {
-    return request(
-        Changeset.newBuilder()
-            .addZones(zone(origin, Operation.newBuilder().setRemoveName(owner).build())),
-        Wait.COMMITTED);
-  }
-
   /// Returns a request that sets a name's A RRset to one address, derived from `number`.
   public static EditRequest address(String origin, String owner, int number, Wait wait) {
     return request(

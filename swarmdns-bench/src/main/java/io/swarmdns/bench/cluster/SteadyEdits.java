@@ -1,9 +1,9 @@
 package io.swarmdns.bench.cluster;
 
-import java.util.concurrent.CountDownLatch;
 import io.swarmdns.proto.Wait;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.HdrHistogram.ConcurrentHistogram;
@@ -50,7 +50,9 @@ public final class SteadyEdits implements AutoCloseable {
     try {
       for (int i = 0; ; i++) {
         long left = due - System.nanoTime();
-        if (ended.await(left, TimeUnit.NANOSECONDS)) { return; }
+        if (ended.await(left, TimeUnit.NANOSECONDS)) {
+          return;
+        }
         var request = RecordEdits.address(origin, prefix + i % NAMES, i, Wait.COMMITTED);
         switch (EditAttempt.send(admin, request, TIMEOUT_MILLIS)) {
           case AttemptResult.Done done ->
@@ -68,7 +70,8 @@ public final class SteadyEdits implements AutoCloseable {
 
   /// Stops submitting, waits for outstanding edits, and returns the results.
   public Result end() throws InterruptedException {
-    ended.countDown(); for (Thread thread : threads) {
+    ended.countDown();
+    for (Thread thread : threads) {
       thread.join();
     }
     close();
@@ -81,6 +84,7 @@ public final class SteadyEdits implements AutoCloseable {
 
   @Override
   public void close() {
-    ended.countDown(); admin.close();
+    ended.countDown();
+    admin.close();
   }
 }

@@ -43,7 +43,7 @@ public final class ScaleSoak extends ClusterBenchCommand {
   private static final int REST_SECONDS = 32;
 
   // At five times these rates, 20 new JVMs saturate two cores.
-private static final int QUERIES_PER_NODE = 2;
+  private static final int QUERIES_PER_NODE = 2;
   private static final int EDITS_PER_SECOND = 2;
 
   /// A zone in group 0, which every node holds.
@@ -65,8 +65,8 @@ private static final int QUERIES_PER_NODE = 2;
             .mapToObj(i -> plain.get(i).withExtraConfig("  region: r" + i % REGIONS + "\n"))
             .toList();
     // A starting node has not lowered the priority of its threads yet, and would starve the others.
-var program = lightweightProgram().wrappedIn(List.of("nice", "-n", "19"));
-try (var cluster = BenchCluster.create(program, homes.subList(0, sizes.getFirst()))) {
+    var program = lightweightProgram().wrappedIn(List.of("nice", "-n", "19"));
+    try (var cluster = BenchCluster.create(program, homes.subList(0, sizes.getFirst()))) {
       cluster.edit(RecordEdits.create(EVERYWHERE));
       var zones = PlacedZones.create(cluster, GROUPS, COPIES, ZONES, directory);
       for (int size : sizes) {

@@ -1,5 +1,5 @@
 /// Benchmarks and soak tests of nodes that join, idle, fail or are upgraded. Start reading with
-/// [JoinBench].
+/// [StartBench].
 @NullMarked
 package io.swarmdns.bench.membership;
 

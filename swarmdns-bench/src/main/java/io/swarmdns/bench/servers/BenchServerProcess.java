@@ -127,20 +127,6 @@ public final class BenchServerProcess implements AutoCloseable {
     return process.pid();
   }
 
-  /// Writes a line to the server's standard input and returns the next line of its standard output.
-  /// Not thread-safe.
-  ///
-  /// @throws IOException if the server has exited
-  public String sendCommand(String command) throws IOException {
-    process.outputWriter().append(command).append('\n').flush();
-    String answer = process.inputReader().readLine();
-    if (answer == null) {
-      throw new IOException(
-          "server '" + kind.label() + "' has exited; its log: " + Files.readString(log));
-    }
-    return answer;
-  }
-
   /// Pins all threads of the server's processes to the first CPU core.
   public void pinToFirstCore() throws IOException, InterruptedException {
     for (ProcessHandle each : processes()) {
