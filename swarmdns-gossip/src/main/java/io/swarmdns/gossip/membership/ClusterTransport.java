@@ -8,6 +8,7 @@ import io.swarmdns.proto.GossipFrame;
 import io.swarmdns.proto.MembershipRecord;
 import io.swarmdns.proto.MembershipTable;
 import io.swarmdns.proto.Rumor;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,9 @@ final class ClusterTransport implements Transport {
   private static final int OUTBOXES_MAX = 256;
   private static final long UNUSED_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+  /// The time that a starting node waits for the other seeds after the first one has responded.
+  private static final Duration SEED_GRACE = Duration.ofMillis(500);
+
   private final MemberIdentity self;
   private final MemberAddress address;
   private final PeerChannels channels;
@@ -41,6 +45,8 @@ final class ClusterTransport implements Transport {
 
   /// The members that were declared dead, by name.
   private final Map<String, LostMember> lost = new ConcurrentHashMap<>();
+
+  private final Sinks.Empty<Void> firstSeedResponse = Sinks.empty();
 
   private volatile boolean stopped;
   private volatile @Nullable GossipFrame lastSync;
@@ -81,13 +87,15 @@ final class ClusterTransport implements Transport {
           default -> false;
         };
     try {
-      if (answer) {
-        if (!pending.complete(sender.name(), frame)) {
+      if (!answer) {
+        emit(FrameCodec.decode(frame));
+      } else if (!pending.complete(sender.name(), frame)) {
+        if (!frame.getQualifier().equals(Qualifiers.SYNC_ACK)) {
           counters.drop(DropReason.UNSOLICITED);
           return;
         }
-      } else {
-        emit(FrameCodec.decode(frame));
+        // The late response of a seed counts as a periodic one, which has no correlation ID.
+        emit(FrameCodec.decode(frame.toBuilder().clearCorrelationId().build()));
       }
       counters.received().increment();
     } catch (IllegalArgumentException e) {
@@ -179,9 +187,21 @@ final class ClusterTransport implements Transport {
       GossipFrame frame = FrameCodec.encode(request);
       return MemberAddress.parse(to)
           .map(peer -> pending.request(frame, peer.name(), send(to, frame)))
+          .map(response ->
+              frame.getQualifier().equals(Qualifiers.SYNC) ? limitSeedWait(response) : response)
           .orElseGet(
               () -> Mono.error(new IllegalArgumentException("invalid gossip address: " + to)));
     });
+  }
+
+  /// Scalecube would delay the start until every seed has responded. All known members are seeds,
+  /// so in a large cluster one of them is often down, or has not reconnected yet.
+  private Mono<Message> limitSeedWait(Mono<Message> response) {
+    return response
+        .doOnNext(_ -> {
+          var _ = firstSeedResponse.tryEmitEmpty();
+        })
+        .takeUntilOther(firstSeedResponse.asMono().then(Mono.delay(SEED_GRACE)));
   }
 
   @Override

@@ -1,5 +1,8 @@
 package io.swarmdns.gossip.membership;
 
+import io.scalecube.cluster.ClusterMath;
+import java.time.Duration;
+
 /// The timing parameters of SWIM failure detection and dissemination. All times are in
 /// milliseconds.
 ///
@@ -22,6 +25,7 @@ package io.swarmdns.gossip.membership;
 /// @param syncInterval the interval between full membership table exchanges with one member or seed
 /// @param syncTimeout the timeout for the initial table exchange at startup
 /// @param metadataTimeout the timeout for fetching a member's metadata, including connection setup
+
 public record DetectionProfile(
     int pingInterval,
     int pingTimeout,
@@ -48,5 +52,11 @@ public record DetectionProfile(
       throw new IllegalArgumentException(
           "the ping timeout must be positive and shorter than the ping interval");
     }
+  }
+
+  /// Returns the time during which an update is repeated.
+  Duration disseminationTime(int members) {
+    return Duration.ofMillis(
+        ClusterMath.gossipDisseminationTime(gossipRepeat, members, gossipInterval));
   }
 }

@@ -36,7 +36,9 @@ import org.slf4j.LoggerFactory;
 public final class SwimMembership implements Membership {
   private static final Logger LOG = LoggerFactory.getLogger(SwimMembership.class);
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
-  private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(5);
+
+  /// The time beyond the planned gossip rounds for announcing a departure.
+  private static final Duration LEAVE_MARGIN = Duration.ofSeconds(3);
 
   private final ClusterTrust trust;
   private final MembershipSettings settings;
@@ -340,9 +342,10 @@ public final class SwimMembership implements Membership {
 
   @Override
   public void close() {
+    var timeout = settings.profile().disseminationTime(table.all().size() + 1).plus(LEAVE_MARGIN);
     cluster.shutdown();
     try {
-      cluster.onShutdown().block(LEAVE_TIMEOUT);
+      cluster.onShutdown().block(timeout);
     } catch (RuntimeException e) {
       LOG.warn(
           "cannot confirm that other nodes were notified of this node's departure: {}",

@@ -9,6 +9,8 @@ import io.swarmdns.gossip.identity.TestCluster;
 import io.swarmdns.proto.Phase;
 import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,6 +77,25 @@ class SwimMembershipTest {
     Poll.until(
         "c is notified that a and b have joined",
         () -> c.events.containsAll(List.of("joined a", "joined b")));
+  }
+
+  @Test
+  void aSilentSeedDoesNotBlockTheStart() throws IOException {
+    TestNode a = start(cluster.node("a"), 0);
+    int endlessSync = Integer.MAX_VALUE;
+    var profile = new DetectionProfile(500, 250, 3, 3, 250, 8, 3, 5_000, endlessSync, 2_000);
+    try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        var b =
+            TestNode.start(
+                cluster,
+                cluster.node("b"),
+                directory,
+                0,
+                profile,
+                new HostPort("127.0.0.1", silent.getLocalPort()),
+                a.at())) {
+      Poll.until("b sees a", () -> b.sees("a"));
+    }
   }
 
   @Test

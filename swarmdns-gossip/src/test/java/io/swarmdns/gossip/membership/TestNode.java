@@ -42,6 +42,17 @@ final class TestNode implements AutoCloseable {
   static TestNode start(
       TestCluster swarm, Identity identity, Path directory, int port, HostPort... seeds)
       throws IOException {
+    return start(swarm, identity, directory, port, DetectionProfile.LAN, seeds);
+  }
+
+  static TestNode start(
+      TestCluster swarm,
+      Identity identity,
+      Path directory,
+      int port,
+      DetectionProfile profile,
+      HostPort... seeds)
+      throws IOException {
     ClusterTrust trust = swarm.trust(identity);
     GossipService inlet = new GossipService();
     ClusterServer server =
@@ -64,11 +75,7 @@ final class TestNode implements AutoCloseable {
     SwimMembership membership =
         SwimMembership.start(
             new MembershipSettings(
-                self,
-                at,
-                DetectionProfile.LAN,
-                List.of(seeds),
-                directory.resolve(name + ".members.txt")),
+                self, at, profile, List.of(seeds), directory.resolve(name + ".members.txt")),
             trust,
             inlet,
             channels,

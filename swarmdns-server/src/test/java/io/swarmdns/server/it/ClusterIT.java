@@ -67,6 +67,8 @@ class ClusterIT {
       edit(n3, "192.0.2.2", "--wait", "live");
       all.forEach(node -> assertTrue(node.answers(WWW, "192.0.2.2"), node.name()));
 
+      all.forEach(
+          node -> assertFalse(node.logTail().contains("RatisSession.poll"), node.logTail()));
       aTokenWorksOnlyOnce(cluster, token);
       aTokenExpires(cluster, n1);
       theClusterSurvivesALeaderFailure(cluster, all);

@@ -1,6 +1,5 @@
 package io.swarmdns.gossip.log.ratis;
 
-import org.apache.ratis.util.LifeCycle;
 import io.swarmdns.gossip.log.CommittedEntries;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogMember;
@@ -32,6 +31,7 @@ import org.apache.ratis.server.impl.ApplySignal;
 import org.apache.ratis.server.impl.ElectionTimer;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.ExitUtils;
+import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -227,10 +227,7 @@ final class RatisSession
         submitter.retrySnapshot();
       }
       persistHardState(current);
-      if (!hasApplySignal && hasStarted(current)) {
-        ApplySignal.install(current);
-        hasApplySignal = true;
-      }
+      hasApplySignal = hasApplySignal || ApplySignal.install(current);
       failing = false;
     } catch (IOException | RuntimeException e) {
       if (!failing) { // Log only the first failure: polls run up to ten times per second.
@@ -280,17 +277,15 @@ final class RatisSession
     return repairs.isEmpty() ? new LogHealth.Ok() : new LogHealth.Repaired(repairs);
   }
 
-  /// `State.isRunning` also includes a server that is still opening its log.
-private static boolean hasStarted(RaftServer.Division division) { return division.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING; }
-
-@Override
+  @Override
   public boolean acceptHeartbeat(IdleLog expected) {
     var current = division;
     return current != null
         && health.isRunning()
         && !options.access().isSuspended()
         && options.peerId().equals(expected.getFollower())
-        && hasStarted(current) && current.getInfo().getCurrentTerm() == expected.getTerm()
+        && current.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING
+        && current.getInfo().getCurrentTerm() == expected.getTerm()
         && leader().equals(Optional.of(expected.getLeader()))
         && current.getRaftLog().getLastCommittedIndex() == expected.getCommittedIndex()
         && ElectionTimer.restart(current);

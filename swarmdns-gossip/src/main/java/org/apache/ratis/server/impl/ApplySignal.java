@@ -24,10 +24,11 @@ public final class ApplySignal extends AwaitForSignal {
     super("apply");
   }
 
-  /// Replaces the signal of a server that has been started.
-  public static void install(RaftServer.Division division) {
+  /// Replaces the signal. Returns false if the call must be repeated, because the server is still
+  /// starting.
+  public static boolean install(RaftServer.Division division) {
     if (Runtime.version().feature() > JAVA_MAX) {
-      return;
+      return true;
     }
     try {
       var field = StateMachineUpdater.class.getDeclaredField("awaitForSignal");
@@ -37,6 +38,10 @@ public final class ApplySignal extends AwaitForSignal {
       var original = (AwaitForSignal) field.get(updater);
       field.set(updater, new ApplySignal());
       original.signal();
+      return true;
+    } catch (IllegalStateException _) {
+      // Ratis creates the thread after the server has entered the state RUNNING.
+      return false;
     } catch (ReflectiveOperationException e) {
       throw new LinkageError("this version of Ratis has no field awaitForSignal", e);
     }
