@@ -92,11 +92,17 @@ public final class IdleSoak extends ClusterBenchCommand {
   private void print(BenchNode node, boolean isLeader, Usage now, Usage before, double seconds)
       throws IOException {
     var used = now.threadsSince(before);
+    long jitNanos =
+        used.stream()
+            .filter(thread -> thread.name().contains("Compiler"))
+            .mapToLong(ThreadUsage::nanos)
+            .sum();
     System.out.printf(
-        "RESULT quiet case=%s leads=%b cpu_percent=%.2f wakeups_per_s=%.0f memory_mib=%d%n",
+        "RESULT quiet case=%s leads=%b cpu_percent=%.2f jit_percent=%.2f wakeups_per_s=%.0f memory_mib=%d%n",
         node.name(),
         isLeader,
         now.cpu().minus(before.cpu()).micros() / 1e4 / seconds,
+        jitNanos / 1e7 / seconds,
         used.stream().mapToLong(ThreadUsage::wakeUps).sum() / seconds,
         ProcessMemory.kibibytes(node.pid(), "status", "VmRSS:") / 1024);
     used.stream()
