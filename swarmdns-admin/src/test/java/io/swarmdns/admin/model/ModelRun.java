@@ -52,9 +52,17 @@ record ModelRun(long seed, Path directory, ClusterCa authority, Set<Enum<?>> see
     var failure = run(draws);
     if (failure.isPresent()) {
       var shortest = shorten(failure.get());
+      var steps =
+          shortest.draws().stream().map(draw -> draw.operation() + ":" + draw.seed()).toList();
       throw new AssertionError(
-          "seed %d with %s:%s%n%s"
-              .formatted(seed, thresholds(), shortest.trace(), shortest.cause()),
+          "seed %d with %s:%s%n%s%nfor rare-sequences.txt: %d %s"
+              .formatted(
+                  seed,
+                  thresholds(),
+                  shortest.trace(),
+                  shortest.cause(),
+                  seed,
+                  String.join(" ", steps)),
           shortest.cause());
     }
   }

@@ -104,7 +104,13 @@ final class ZoneOperations {
     for (var key : Model.keys(id)) {
       var old = step.before.get(id, key);
       var records = file.get(key).records();
-      if (!old.byUpdate()
+      var alias = new RRsetKey(key.owner(), "ALIAS");
+      if (old.byUpdate()
+          && key.type().equals("A")
+          && step.before.get(id, alias).exists()
+          && file.get(alias).exists()) {
+        file.rrsets.put(key, old); // Only a new ALIAS record replaces the addresses of an UPDATE.
+      } else if (!old.byUpdate()
           || (key.type().equals("A")
               && file.source(key.owner()).isPresent()
               && records.isEmpty())) {

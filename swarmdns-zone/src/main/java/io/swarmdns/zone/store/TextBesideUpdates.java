@@ -1,6 +1,8 @@
 package io.swarmdns.zone.store;
 
+import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.RrType;
 import java.util.List;
 
 /// The result of merging a zone file into a zone that DNS UPDATEs have modified. RRsets written by
@@ -35,9 +37,12 @@ public record TextBesideUpdates(ZoneVersion version, List<RRsetChange> left) {
     var kept = UpdatedRRsets.NONE;
     for (var key : before.updated().all()) {
       var data = there.get(key.owner(), key.type());
-      if (data != null
-          && Ownership.of(before, key.owner(), key.type()) == Ownership.UPDATE_CLIENT
-          && !Ownership.of(text, key.owner(), key.type()).isDerived()) {
+      if (data == null
+          || Ownership.of(before, key.owner(), key.type()) != Ownership.UPDATE_CLIENT) {
+        continue;
+      }
+      keepFixedFamily(text, before, key.owner(), key.type());
+      if (!Ownership.of(text, key.owner(), key.type()).isDerived()) {
         kept = kept.with(key.owner(), key.type());
         draft.put(key.owner(), key.type(), data);
       }
@@ -53,6 +58,20 @@ public record TextBesideUpdates(ZoneVersion version, List<RRsetChange> left) {
       return new TextBesideUpdates(version, left);
     } finally {
       text.release();
+    }
+  }
+
+  /// Keeps the addresses of an UPDATE client beside an existing ALIAS record. An export omits these
+  /// addresses, so the ALIAS record in the file would otherwise replace them.
+  private static void keepFixedFamily(
+      ZoneVersion text, ZoneVersion before, DomainName owner, int type) {
+    var current = before.notes().at(owner);
+    var imported = text.notes().at(owner);
+    if (AliasFamilies.isFixed(current, type)
+        && imported.containsKey(RrType.ALIAS)
+        && !imported.containsKey(AliasFamilies.FIXED)) {
+      text.rememberNotes(
+          text.notes().with(owner, AliasFamilies.FIXED, current.get(AliasFamilies.FIXED)));
     }
   }
 
