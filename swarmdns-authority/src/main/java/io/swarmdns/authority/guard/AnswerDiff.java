@@ -8,6 +8,7 @@ import io.swarmdns.proto.AnswerEffect.Outcome;
 import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.steer.HealthCheck.Reach;
 import io.swarmdns.zone.store.AliasFamilies;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
@@ -186,7 +187,16 @@ final class AnswerDiff {
         || (next.result() == Result.DATA
             && SourceRecord.isDerived(before.zone, name, type)
             && SourceRecord.isDerived(zone, name, type)
-            && SourceRecord.at(before.zone, name).equals(SourceRecord.at(zone, name)));
+            && keepsSource(name));
+  }
+
+  /// An unchanged source record keeps its restriction, which the preview of an import also lacks.
+  private boolean keepsSource(DomainName name) {
+    var old = SourceRecord.at(before.zone, name);
+    var next = SourceRecord.at(after.orElseThrow().zone, name);
+    return old.equals(next)
+        || old.equals(
+            next.map(it -> new SourceRecord(name, it.type(), it.data(), Reach.PUBLIC_ONLY)));
   }
 
   private Optional<Outcome> outcome(DomainName name, int type, Answer old, Answer next) {

@@ -25,38 +25,25 @@ public final class PairedRounds {
   /// Prints the median ratio of the query rates, with its 95 % confidence interval.
   public static void compare(String title, Load ours, Load other)
       throws IOException, InterruptedException {
-    compareRates(
-        title + " qps", seconds -> qps(ours, seconds), seconds -> qps(other, seconds), ROUNDS);
-  }
-
-  /// Measures operations per second.
-  @FunctionalInterface
-  public interface Rate {
-    double measure(double seconds) throws IOException, InterruptedException;
-  }
-
-  /// @param title ends with the key of the rate
-  public static void compareRates(String title, Rate ours, Rate other, int rounds)
-      throws IOException, InterruptedException {
-    var _ = ours.measure(WARM_UP_SECONDS) + other.measure(WARM_UP_SECONDS);
+    var _ = qps(ours, WARM_UP_SECONDS) + qps(other, WARM_UP_SECONDS);
     var rates = new Measurements();
-    double[] ratios = new double[rounds];
-    for (int round = 0; round < rounds; round++) {
+    double[] ratios = new double[ROUNDS];
+    for (int round = 0; round < ROUNDS; round++) {
       boolean isOursFirst = round % 2 == 0;
-      double first = (isOursFirst ? ours : other).measure(ROUND_SECONDS);
-      double second = (isOursFirst ? other : ours).measure(ROUND_SECONDS);
+      double first = qps(isOursFirst ? ours : other, ROUND_SECONDS);
+      double second = qps(isOursFirst ? other : ours, ROUND_SECONDS);
       ratios[round] = isOursFirst ? first / second : second / first;
       rates.add(isOursFirst ? first : second);
     }
     Arrays.sort(ratios);
-    int spread = (int) Math.ceil(Math.sqrt(rounds));
+    int spread = (int) Math.ceil(Math.sqrt(ROUNDS));
     System.out.printf(
-        "RESULT %s=%.0f of_other=%.3f of_other_low=%.3f of_other_high=%.3f%n",
+        "RESULT %s qps=%.0f of_other=%.3f of_other_low=%.3f of_other_high=%.3f%n",
         title,
         rates.median(),
-        ratios[rounds / 2],
-        ratios[rounds / 2 - spread],
-        ratios[rounds / 2 + spread]);
+        ratios[ROUNDS / 2],
+        ratios[ROUNDS / 2 - spread],
+        ratios[ROUNDS / 2 + spread]);
   }
 
   private static double qps(Load load, double seconds) throws IOException, InterruptedException {
