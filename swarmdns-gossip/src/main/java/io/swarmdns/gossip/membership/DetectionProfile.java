@@ -25,7 +25,6 @@ import java.time.Duration;
 /// @param syncInterval the interval between full membership table exchanges with one member or seed
 /// @param syncTimeout the timeout for the initial table exchange at startup
 /// @param metadataTimeout the timeout for fetching a member's metadata, including connection setup
-
 public record DetectionProfile(
     int pingInterval,
     int pingTimeout,
