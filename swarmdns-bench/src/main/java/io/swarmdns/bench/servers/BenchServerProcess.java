@@ -28,15 +28,12 @@ public final class BenchServerProcess implements AutoCloseable {
 
   private final BenchServer kind;
   private final int port;
-  private final Path log;
   private final Process process;
   private final double startSeconds;
 
-  private BenchServerProcess(
-      BenchServer kind, int port, Path log, Process process, double startSeconds) {
+  private BenchServerProcess(BenchServer kind, int port, Process process, double startSeconds) {
     this.kind = kind;
     this.port = port;
-    this.log = log;
     this.process = process;
     this.startSeconds = startSeconds;
   }
@@ -77,7 +74,7 @@ public final class BenchServerProcess implements AutoCloseable {
       process.destroy();
       throw e;
     }
-    return new BenchServerProcess(kind, port, log, process, (System.nanoTime() - startNanos) / 1e9);
+    return new BenchServerProcess(kind, port, process, (System.nanoTime() - startNanos) / 1e9);
   }
 
   /// Fails if the port is in use. With `SO_REUSEPORT`, a second server could bind the same port,
