@@ -4,6 +4,6 @@ package io.swarmdns.gossip.log;
 public enum WriteDelay {
   /// This node's disk takes seconds to sync the log, or has recently made this node step down.
   SLOW_DISK,
-  /// This node leads, but has not completed any of its pending proposals for several seconds.
+  /// This node leads, but needs several seconds or longer to commit a proposal.
   NO_COMMITS
 }

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Tracks the proposals in flight on this node, and limits their number and total size.
@@ -17,15 +18,21 @@ import org.jspecify.annotations.Nullable;
 /// append, the entry is not in the log. If it fails later, the outcome is unknown. The error from
 /// Ratis does not distinguish these cases: it is "not the leader" in both. Thread-safe.
 final class Proposals {
+  /// How long a slow commit counts if no other commit follows.
+  private static final Duration DELAY_MEMORY = Duration.ofSeconds(5);
+
+  private final LongSupplier nanoTime;
   private final int entriesMax;
   private final long bytesMax;
   private final Map<Long, Proposal> inFlight = new ConcurrentHashMap<>();
   private final AtomicLong nextCallId = new AtomicLong();
   private int entries;
   private long bytes;
-  private long progressNanos;
+  private long lastCommitNanos;
+  private long lastCommitDelayNanos;
 
-  Proposals(int entriesMax, long bytesMax) {
+  Proposals(int entriesMax, long bytesMax, LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     this.entriesMax = entriesMax;
     this.bytesMax = bytesMax;
   }
@@ -35,9 +42,11 @@ final class Proposals {
     final long callId;
     final CompletableFuture<Long> future = new CompletableFuture<>();
     private final int bytes;
+    private final long beganNanos;
     private volatile boolean appending;
 
-    private Proposal(long callId, int bytes) {
+    private Proposal(long callId, int bytes, long beganNanos) {
+      this.beganNanos = beganNanos;
       this.callId = callId;
       this.bytes = bytes;
     }
@@ -60,13 +69,10 @@ final class Proposals {
                 + bytesMax
                 + " bytes; try again later");
       }
-      if (entries == 0) {
-        progressNanos = System.nanoTime();
-      }
       entries++;
       bytes += entryBytes;
     }
-    var proposal = new Proposal(nextCallId.incrementAndGet(), entryBytes);
+    var proposal = new Proposal(nextCallId.incrementAndGet(), entryBytes, nanoTime.getAsLong());
     inFlight.put(proposal.callId, proposal);
     return proposal;
   }
@@ -81,6 +87,7 @@ final class Proposals {
 
   void committed(Proposal proposal, long index) {
     if (end(proposal)) {
+      recordCommit(proposal);
       proposal.future.complete(index);
     }
   }
@@ -115,9 +122,20 @@ final class Proposals {
     }
   }
 
-  /// Returns how long proposals have been in flight without any of them completing.
-  synchronized Duration stalledFor() {
-    return entries == 0 ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - progressNanos);
+  /// Returns how long commits currently take. A recent commit counts too, because with a slow disk
+  /// the result would otherwise fall to zero after each commit.
+  synchronized Duration commitDelay() {
+    long now = nanoTime.getAsLong();
+    long nanos = now - lastCommitNanos < DELAY_MEMORY.toNanos() ? lastCommitDelayNanos : 0;
+    for (var proposal : inFlight.values()) {
+      nanos = Math.max(nanos, now - proposal.beganNanos);
+    }
+    return Duration.ofNanos(nanos);
+  }
+
+  private synchronized void recordCommit(Proposal proposal) {
+    lastCommitNanos = nanoTime.getAsLong();
+    lastCommitDelayNanos = lastCommitNanos - proposal.beganNanos;
   }
 
   private boolean end(Proposal proposal) {
@@ -125,7 +143,6 @@ final class Proposals {
       return false;
     }
     synchronized (this) {
-      progressNanos = System.nanoTime();
       entries--;
       bytes -= proposal.bytes;
     }

@@ -133,7 +133,8 @@ final class RatisSession
     this.requests = new RatisRequests(options.peerId(), options.group());
     this.connections = new RaftConnections(options);
     this.memberChanger = new MemberChanger(options, requests, connections);
-    this.proposals = new Proposals(options.bounds().entries(), options.bounds().bytes());
+    this.proposals =
+        new Proposals(options.bounds().entries(), options.bounds().bytes(), System::nanoTime);
     this.snapshotScheduler = new SnapshotScheduler(machine, snapshots, options.snapshots());
     this.hardState = new HardStateFile(directory, options.peerId(), found.lostTail());
     this.disk = new DiskSpaceCheck(directory.storage(), options.diskReserve(), System::nanoTime);

@@ -126,7 +126,8 @@ final class StandaloneSession implements LogSession {
     snapshotScheduler = new SnapshotScheduler(machine, snapshots, options.snapshots());
     snapshots.newest().ifPresent(newest -> snapshotScheduler.loaded(newest.index()));
     hardState = new HardStateFile(directory, options.peerId(), found.lostTail());
-    proposals = new Proposals(options.bounds().entries(), options.bounds().bytes());
+    proposals =
+        new Proposals(options.bounds().entries(), options.bounds().bytes(), System::nanoTime);
     disk = new DiskSpaceCheck(directory.storage(), options.diskReserve(), System::nanoTime);
     repairs = found.repairs();
     term = MetaFile.term(directory.meta());

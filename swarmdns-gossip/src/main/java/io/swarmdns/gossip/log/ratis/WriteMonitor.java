@@ -68,7 +68,7 @@ final class WriteMonitor {
         || detector.hasSteppedDownWithin(WARNING_PERIOD)) {
       delays.add(WriteDelay.SLOW_DISK);
     }
-    if (proposals.stalledFor().compareTo(DELAY_MAX) > 0) {
+    if (proposals.commitDelay().compareTo(DELAY_MAX) > 0) {
       delays.add(WriteDelay.NO_COMMITS);
     }
     return delays;
