@@ -1,5 +1,6 @@
 package io.swarmdns.authority.state;
 
+import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.WireFormat;
 import io.swarmdns.proto.SnapshotPart;
@@ -42,7 +43,19 @@ public final class SnapshotFrames {
 
     @Override
     public void write(SnapshotPart part) throws IOException {
-      byte[] bytes = part.toByteArray();
+      writeFrame(part.toByteArray());
+    }
+
+    /// Embeds the record without parsing it.
+    @Override
+    public void writeHistory(byte[] record) throws IOException {
+      int field = SnapshotPart.HISTORY_FIELD_NUMBER;
+      byte[] part = new byte[CodedOutputStream.computeByteArraySize(field, record)];
+      CodedOutputStream.newInstance(part).writeByteArray(field, record);
+      writeFrame(part);
+    }
+
+    private void writeFrame(byte[] bytes) throws IOException {
       if (bytes.length > PART_BYTES_MAX) {
         throw new IOException(
             "cannot write a snapshot part of "

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.state;
 
+import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.SnapshotPart;
 import java.io.IOException;
 
@@ -7,4 +8,9 @@ import java.io.IOException;
 @FunctionalInterface
 public interface SnapshotPartSink {
   void write(SnapshotPart part) throws IOException;
+
+  /// Writes the part for a serialized [HistoryRecord].
+  default void writeHistory(byte[] record) throws IOException {
+    write(SnapshotPart.newBuilder().setHistory(HistoryRecord.parseFrom(record)).build());
+  }
 }

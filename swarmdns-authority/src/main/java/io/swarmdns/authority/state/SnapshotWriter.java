@@ -132,8 +132,8 @@ public record SnapshotWriter(
   }
 
   private static void write(ZoneHistory history, SnapshotPartSink frames) throws IOException {
-    for (var record : history.forwards()) {
-      frames.write(SnapshotPart.newBuilder().setHistory(record).build());
+    for (byte[] record : history.packed()) {
+      frames.writeHistory(record);
     }
   }
 

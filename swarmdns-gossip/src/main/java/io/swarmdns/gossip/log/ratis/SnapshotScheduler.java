@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /// - The number or total size of the entries since the last snapshot reaches a threshold.
 /// - The time since the last snapshot is much longer than the time it took to write.
 /// - A bulk change has ended, and the log has grown by a large part of the last snapshot's size.
-/// - The log is closed.
+/// - The log is closed, unless a replay is much faster than writing the snapshot.
 ///
 /// The apply thread captures the state between two entries, and another thread writes the captured
 /// state. Only one snapshot is written at a time.
@@ -42,6 +42,13 @@ final class SnapshotScheduler {
 
   /// Replaying entries takes about four times as long as restoring as many bytes of a snapshot.
   private static final int REPLAY_COST_FACTOR = 4;
+
+  /// A new process needs 1 ms to replay a small entry. In that time, it could write this many bytes
+  /// of a snapshot.
+  private static final int ENTRY_COST_BYTES = 16 << 10;
+
+  /// Smaller snapshots are written too quickly to delay a restart.
+  static final int LARGE_SNAPSHOT_BYTES = 16 << 20;
 
   /// The time limit for the final snapshot when the log closes. Service managers allow 30 seconds
   /// for the whole shutdown.
@@ -102,8 +109,7 @@ final class SnapshotScheduler {
 
   private boolean hasBulkChangeEnded() {
     return bulkBytes >= BULK_BYTES_MIN
-        && REPLAY_COST_FACTOR * bulkBytes
-            >= store.newest().map(SnapshotFile::payloadBytes).orElse(0L)
+        && REPLAY_COST_FACTOR * bulkBytes >= newestBytes()
         && clock.getAsLong() - largeEntryNanos >= BULK_PAUSE.toNanos();
   }
 
@@ -174,7 +180,7 @@ final class SnapshotScheduler {
   /// since the last snapshot.
   void finish(TermIndex at) {
     long end = clock.getAsLong() + FINAL_TIMEOUT.toNanos();
-    if (bytesSince == 0 || !awaitWritten(end)) {
+    if (bytesSince == 0 || !awaitWritten(end) || isReplayMuchFaster()) {
       return;
     }
     begin(at, Thread.ofPlatform().daemon().name("last-snapshot-" + at.getIndex())::start);
@@ -185,6 +191,15 @@ final class SnapshotScheduler {
           at.getIndex(),
           FINAL_TIMEOUT.toSeconds());
     }
+  }
+
+  private boolean isReplayMuchFaster() {
+    long replayCostBytes = REPLAY_COST_FACTOR * bytesSince + ENTRY_COST_BYTES * entriesSince;
+    return !requested && newestBytes() >= Math.max(LARGE_SNAPSHOT_BYTES, 2 * replayCostBytes);
+  }
+
+  private long newestBytes() {
+    return store.newest().map(SnapshotFile::payloadBytes).orElse(0L);
   }
 
   private boolean awaitWritten(long endNanos) {

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.UUID;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.BeforeEach;
@@ -79,6 +80,29 @@ final class SnapshotSchedulerTest {
     assertEquals(1, store.newest().orElseThrow().index());
     scheduler.finish(at());
     assertEquals(1, machine.snapshots());
+  }
+
+  @Test
+  void closingKeepsALargeSnapshotWhileTheReplayIsShort() {
+    scheduler =
+        new SnapshotScheduler(machine, store, RatisLogOptions.Snapshots.DEFAULT, () -> nanos);
+    byte[] large = new byte[1 << 10];
+    Arrays.fill(large, (byte) 'x');
+    for (int bytes = 0; bytes < SnapshotScheduler.LARGE_SNAPSHOT_BYTES; bytes += large.length) {
+      machine.apply(1, ++index, large);
+    }
+    edit();
+    scheduler.finish(at());
+
+    edit();
+    scheduler.finish(at());
+    assertEquals(1, machine.snapshots());
+
+    for (int i = 0; i < 1_000; i++) {
+      edit();
+    }
+    scheduler.finish(at());
+    assertEquals(index, store.newest().orElseThrow().index());
   }
 
   @Test
