@@ -240,6 +240,9 @@ public record PlanHandler(
   /// restored zone is not checked, because its own pools return only with the zone.
   private Optional<Refused> unknownSteering(
       ImportHeader header, ImportBase base, ZoneVersion version) {
+    if (!SourceRecord.anyIn(version)) {
+      return Optional.empty();
+    }
     boolean isRestore = base.isNew() && header.getRestoreKeys();
     return new SourcePlans(cluster.get(), version)
         .unknownNames(version).entrySet().stream()

@@ -114,8 +114,8 @@ final class CatalogProducer {
     Predicate<ZoneId> byName =
         zone ->
             scope.coversPublic(zone)
-                && cluster.get(Kind.OFFERED_CATALOG, zone.toString()).isEmpty()
-                && cluster.get(Kind.FOLLOWED_CATALOG, zone.toString()).isEmpty();
+                && cluster.get(Kind.OFFERED_CATALOG, zone).isEmpty()
+                && cluster.get(Kind.FOLLOWED_CATALOG, zone).isEmpty();
     Predicate<ZoneId> byMetadata =
         zone ->
             MetadataEntries.of(cluster, zone.toString())

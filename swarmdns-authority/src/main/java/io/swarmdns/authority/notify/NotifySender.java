@@ -198,9 +198,9 @@ final class NotifySender {
   private boolean isAnnounced(SecondaryServer server, ZoneId zone) {
     var served = locator.served(zone);
     boolean isForeignCatalog =
-        cluster.get().get(Kind.FOLLOWED_CATALOG, served.toString()).isPresent()
+        cluster.get().get(Kind.FOLLOWED_CATALOG, served).isPresent()
             || (!served.equals(zone)
-                && cluster.get().get(Kind.OFFERED_CATALOG, served.toString()).isPresent());
+                && cluster.get().get(Kind.OFFERED_CATALOG, served).isPresent());
     return !isForeignCatalog || server.options().names(zone);
   }
 

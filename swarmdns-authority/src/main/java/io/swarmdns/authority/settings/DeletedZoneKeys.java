@@ -13,7 +13,7 @@ import java.util.Optional;
 public record DeletedZoneKeys(Settings cluster, ZoneId zone) {
   /// Returns the `DELETED_ZONE_KEYS` setting.
   public Optional<Setting> retained() {
-    return cluster.get(Kind.DELETED_ZONE_KEYS, zone.toString());
+    return cluster.get(Kind.DELETED_ZONE_KEYS, zone);
   }
 
   /// Whether a zone that is created now would be signed with the keys.

@@ -29,7 +29,7 @@ public record Protection(Settings settings, ZoneId zone, ZoneProtection own) {
         settings,
         zone,
         settings
-            .get(Kind.ZONE_PROTECTION, zone.toString())
+            .get(Kind.ZONE_PROTECTION, zone)
             .orElse(Setting.getDefaultInstance())
             .getZoneProtection());
   }

@@ -51,6 +51,7 @@ public final class SettingKinds {
   public static Stream<Setting> dependingOn(Settings settings, ZoneId zone) {
     var id = zone.toString();
     return DEPENDENT.stream()
+        .filter(settings::mayHave)
         .flatMap(kind ->
             Stream.concat(settings.get(kind, id).stream(), settings.startingWith(kind, id + " ")));
   }

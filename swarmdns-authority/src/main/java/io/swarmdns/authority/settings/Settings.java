@@ -24,10 +24,12 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -49,6 +51,7 @@ public final class Settings {
       new Settings(
           TreePMap.empty(keyOrder()),
           HashTreePMap.empty(),
+          EnumSet.noneOf(Kind.class),
           new SettingsLookup.Cache(),
           SettingsOrder.startingAt(0, 0));
 
@@ -68,16 +71,22 @@ public final class Settings {
   /// The zone placements, indexed by zone name because every edit looks up its zones here.
   private final PMap<ZoneId, PlacedZone> placedZones;
 
+  /// The kinds that have ever been set. Every zone change searches for dozens of kinds, of which
+  /// most clusters use few.
+  private final Set<Kind> usedKinds;
+
   private final SettingsLookup.Cache lookups;
   private final SettingsOrder order;
 
   private Settings(
       TreePMap<SettingKey, Setting> byKey,
       PMap<ZoneId, PlacedZone> placedZones,
+      Set<Kind> usedKinds,
       SettingsLookup.Cache lookups,
       SettingsOrder order) {
     this.byKey = byKey;
     this.placedZones = placedZones;
+    this.usedKinds = usedKinds;
     this.lookups = lookups;
     this.order = order;
   }
@@ -87,7 +96,7 @@ public final class Settings {
   }
 
   public Settings withOrder(SettingsOrder next) {
-    return new Settings(byKey, placedZones, lookups, next);
+    return new Settings(byKey, placedZones, usedKinds, lookups, next);
   }
 
   private static Comparator<SettingKey> keyOrder() {
@@ -105,7 +114,17 @@ public final class Settings {
 
   /// Returns the setting with the given kind and name, if any.
   public Optional<Setting> get(Kind kind, String name) {
-    return Optional.ofNullable(byKey.get(key(kind, name)));
+    return mayHave(kind) ? Optional.ofNullable(byKey.get(key(kind, name))) : Optional.empty();
+  }
+
+  /// Returns the setting that is named after a zone.
+  public Optional<Setting> get(Kind kind, ZoneId zone) {
+    return mayHave(kind) ? get(kind, zone.toString()) : Optional.empty();
+  }
+
+  /// Returns false only if no setting of the kind exists.
+  boolean mayHave(Kind kind) {
+    return usedKinds.contains(kind);
   }
 
   public Map<SettingKey, Setting> byKey() {
@@ -119,6 +138,9 @@ public final class Settings {
 
   /// Returns all settings of one kind, sorted by name.
   public List<Setting> all(Kind kind) {
+    if (!mayHave(kind)) {
+      return List.of();
+    }
     return byKey.tailMap(key(kind, ""), true).values().stream()
         .takeWhile(setting -> setting.getKey().getKind() == kind)
         .toList();
@@ -126,6 +148,9 @@ public final class Settings {
 
   /// Returns the settings of one kind whose names have the given prefix.
   Stream<Setting> startingWith(Kind kind, String prefix) {
+    if (!mayHave(kind)) {
+      return Stream.empty();
+    }
     return byKey
         .subMap(key(kind, prefix), key(kind, prefix + Character.MAX_VALUE))
         .values()
@@ -188,12 +213,12 @@ public final class Settings {
   /// Returns the primary servers of a secondary zone. Empty for a zone that is edited in this
   /// cluster or follows a zone file.
   public Optional<PrimarySource> primarySource(ZoneId zone) {
-    return get(Kind.PRIMARY_SOURCE, zone.toString()).map(Setting::getPrimarySource);
+    return get(Kind.PRIMARY_SOURCE, zone).map(Setting::getPrimarySource);
   }
 
   /// Returns whether a zone is private, is about to be, or was private when it was deleted.
   public boolean isPrivate(ZoneId zone) {
-    return get(Kind.PRIVATE_ZONE, zone.toString()).isPresent();
+    return get(Kind.PRIVATE_ZONE, zone).isPresent();
   }
 
   /// Returns the views in the order in which they are matched.
@@ -211,7 +236,7 @@ public final class Settings {
 
   /// Like [#signedZone], but includes a zone that is unsigned because none of its keys is in use.
   public Optional<SignedZone> zoneKeys(ZoneId zone) {
-    return get(Kind.SIGNED_ZONE, zone.toString()).map(Setting::getSignedZone);
+    return get(Kind.SIGNED_ZONE, zone).map(Setting::getSignedZone);
   }
 
   /// Returns the effective signing policy of a zone.
@@ -234,7 +259,7 @@ public final class Settings {
   /// Returns the result of the latest attempt to contact a secondary zone's primary servers, or
   /// empty if there has been no attempt.
   public Optional<PrimaryContact> primaryContact(ZoneId zone) {
-    return get(Kind.PRIMARY_CONTACT, zone.toString()).map(Setting::getPrimaryContact);
+    return get(Kind.PRIMARY_CONTACT, zone).map(Setting::getPrimaryContact);
   }
 
   /// Returns the cluster's [FeatureLevel], which determines the features that nodes are allowed to
@@ -364,7 +389,9 @@ public final class Settings {
       }
     }
     var kinds = keys(change).map(SettingKey::getKind).collect(Collectors.toSet());
-    return new Settings(next, placed, lookups.without(kinds), order);
+    var used = EnumSet.copyOf(usedKinds);
+    used.addAll(kinds);
+    return new Settings(next, placed, used, lookups.without(kinds), order);
   }
 
   /// Returns the keys of all settings that the change sets or removes.

@@ -35,9 +35,7 @@ public record DeletedZoneSerials(Settings cluster) {
   }
 
   Optional<DeletedZoneSerial> stored(ZoneId zone) {
-    return cluster
-        .get(Kind.DELETED_ZONE_SERIAL, zone.toString())
-        .map(Setting::getDeletedZoneSerial);
+    return cluster.get(Kind.DELETED_ZONE_SERIAL, zone).map(Setting::getDeletedZoneSerial);
   }
 
   /// Returns the setting that stores a zone's last serial; empty if older nodes do not support it.

@@ -184,7 +184,7 @@ public abstract sealed class GroupContents permits GroupState {
 
   /// Whether the zone is a catalog that the cluster maintains itself.
   public boolean isOfferedCatalog(ZoneId zone) {
-    return cluster.get().get(SettingKey.Kind.OFFERED_CATALOG, zone.toString()).isPresent();
+    return cluster.get().get(SettingKey.Kind.OFFERED_CATALOG, zone).isPresent();
   }
 
   /// Whether the zone is a catalog whose SOA and NS records belong to the API client that created
@@ -192,7 +192,7 @@ public abstract sealed class GroupContents permits GroupState {
   public boolean isCatalogByMetadata(ZoneId zone) {
     return cluster
         .get()
-        .get(SettingKey.Kind.OFFERED_CATALOG, zone.toString())
+        .get(SettingKey.Kind.OFFERED_CATALOG, zone)
         .filter(setting -> setting.getOfferedCatalog().getByMetadata())
         .isPresent();
   }
@@ -320,9 +320,12 @@ public abstract sealed class GroupContents permits GroupState {
             && clusterSettings().all(SettingKey.Kind.SECONDARY).stream()
                 .flatMap(server -> server.getSecondary().getZonesList().stream())
                 .anyMatch(listed -> ZoneId.viewOf(listed).equals(zone.view()));
+    if (!hasSecondaries) {
+      return deletedSerial(zone);
+    }
     var inherited =
         ViewSettings.views(clusterSettings())
-            .resolve(zone.view(), zone.origin(), id -> hasSecondaries && id.isInDefaultView());
+            .resolve(zone.view(), zone.origin(), ZoneId::isInDefaultView);
     try (var base = inherited.flatMap(this::leaseInAnyGroup).orElse(null)) {
       return Stream.concat(
               deletedSerial(zone).stream(), Stream.ofNullable(base).map(it -> it.get().serial()))

@@ -85,7 +85,7 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
 
   /// Returns the signing state that is still assigned to the name of a deleted zone.
   Optional<Setting> leftoverKeys(Settings now, ZoneId zone) {
-    return now.get(Kind.SIGNED_ZONE, zone.toString())
+    return now.get(Kind.SIGNED_ZONE, zone)
         .filter(_ -> !exists(now, zone))
         .filter(_ -> !new DeletedZoneKeys(now, zone).belongToSecondaryZone());
   }

@@ -232,7 +232,7 @@ public record ZoneNameRegistry(
       Settings now, Collection<ZoneId> zones, Predicate<PlacedZone> taken) {
     var next = SettingsChange.newBuilder();
     for (var zone : zones) {
-      now.get(Kind.PLACED_ZONE, zone.toString())
+      now.get(Kind.PLACED_ZONE, zone)
           .filter(setting -> taken.test(setting.getPlacedZone()))
           .ifPresent(setting ->
               next.addExpected(setting)
@@ -345,7 +345,7 @@ public record ZoneNameRegistry(
       Settings now, Collection<ZoneId> zones, BiPredicate<ZoneId, PlacedZone> ours) {
     var next = SettingsChange.newBuilder();
     for (var id : zones) {
-      now.get(Kind.PLACED_ZONE, id.toString())
+      now.get(Kind.PLACED_ZONE, id)
           .filter(setting -> setting.getPlacedZone().getMove().isEmpty())
           .filter(setting -> ours.test(id, setting.getPlacedZone()))
           .ifPresent(setting -> {

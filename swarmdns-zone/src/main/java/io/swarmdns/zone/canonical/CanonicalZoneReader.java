@@ -27,7 +27,7 @@ import java.util.Arrays;
 /// order, the record count, the digest and the checksum. It does not run the zone checks, because
 /// the node that wrote the stream has already done so.
 public final class CanonicalZoneReader {
-  private static final int RDATA_BEGIN_BYTES = 1024;
+  private static final int RDATA_BEGIN_BYTES = 128;
   private static final long SIGNATURES_MAX = (long) RRsetData.TYPES_MAX * RRsetData.BYTES_MAX;
 
   private final StreamSource source;
@@ -61,7 +61,10 @@ public final class CanonicalZoneReader {
   /// @throws IOException if reading fails
   public static ZoneVersion read(InputStream from, NameHash hasher, long bytesMax)
       throws IOException {
-    return readWith(from, new Workbench(hasher), bytesMax);
+    var buffers = Workbench.obtain(hasher);
+    var version = readWith(from, buffers, bytesMax);
+    buffers.recycle();
+    return version;
   }
 
   /// Like [#read(InputStream, NameHash, long)], with buffers that are reused for many zones.

@@ -41,9 +41,9 @@ final class CheckedLoad {
   private final Workbench workbench;
   private final InstantSource clock;
 
-  CheckedLoad(NameHash hasher, InstantSource clock) {
+  CheckedLoad(NameHash hasher, Workbench workbench, InstantSource clock) {
     this.hasher = hasher;
-    workbench = new Workbench(hasher);
+    this.workbench = workbench;
     this.clock = clock;
   }
 

@@ -3,6 +3,7 @@ package io.swarmdns.zone.check;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.Workbench;
 import io.swarmdns.zone.text.ZoneFileReader;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -21,7 +22,7 @@ public final class ZoneFileLoader {
   /// @param clock the clock against which signature validity is checked
   public ZoneFileLoader(ZoneFileReader reader, NameHash hasher, InstantSource clock) {
     this.reader = reader;
-    loads = new CheckedLoad(hasher, clock);
+    loads = new CheckedLoad(hasher, new Workbench(hasher), clock);
   }
 
   /// Loads a zone. Invalid content is reported in the result and never causes an exception. See

@@ -3,6 +3,7 @@ package io.swarmdns.zone.check;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.Workbench;
 import io.swarmdns.zone.text.TextSource;
 import io.swarmdns.zone.text.ZoneTextReader;
 import java.time.InstantSource;
@@ -45,14 +46,18 @@ public record ZoneTextLoader(NameHash hasher, InstantSource clock) {
   /// Like [#load(TextSource, DomainName, LongConsumer, IntUnaryOperator)].
   public LoadedZone load(
       TextSource text, ZoneId zone, LongConsumer progress, IntUnaryOperator serial) {
-    return new CheckedLoad(hasher, clock)
-        .load(
-            zone,
-            (sink, problems, told) -> {
-              ZoneTextReader.read(
-                  text, zone.origin(), new SerialSink(sink, serial), problems, told);
-              return new CheckedLoad.Reading(text.name(), List.of());
-            },
-            progress);
+    var buffers = Workbench.obtain(hasher);
+    var loaded =
+        new CheckedLoad(hasher, buffers, clock)
+            .load(
+                zone,
+                (sink, problems, told) -> {
+                  ZoneTextReader.read(
+                      text, zone.origin(), new SerialSink(sink, serial), problems, told);
+                  return new CheckedLoad.Reading(text.name(), List.of());
+                },
+                progress);
+    buffers.recycle();
+    return loaded;
   }
 }

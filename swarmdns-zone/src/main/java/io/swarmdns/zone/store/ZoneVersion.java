@@ -11,7 +11,6 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.select.VariantIndex;
 import io.swarmdns.zone.usage.UsageKeys;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The content of a zone at one SOA serial. Immutable; any number of threads can read it without
@@ -309,7 +308,10 @@ public final class ZoneVersion extends Counted {
   /// overlay.
   @Internal
   public List<String> steeringScopes() {
-    return Stream.of(id(), keyOwner()).distinct().map(ZoneId::toString).toList();
+    var owner = keyOwner();
+    return owner.equals(id())
+        ? List.of(owner.toString())
+        : List.of(id().toString(), owner.toString());
   }
 
   void rememberSteered(@Nullable VariantIndex known) {
