@@ -167,7 +167,7 @@ final class Model {
     boolean isNeeded =
         zone.isOverlay
             ? rrset.exists()
-                || !rrset.equals(zone(BASE).get(key))
+                || !restoresBase(key, zone.get(key), rrset)
                 || (key.type().equals("A") && zone(BASE).source(key.owner()).isPresent())
             : !rrset.equals(ModelRRset.NONE);
     if (isNeeded) {
@@ -175,6 +175,14 @@ final class Model {
     } else {
       zone.rrsets.remove(key);
     }
+  }
+
+  /// An override ends before its comments are realigned, so the former comments count too.
+  private boolean restoresBase(RRsetKey key, ModelRRset before, ModelRRset after) {
+    var inherited = zone(BASE).get(key);
+    return after.equals(inherited)
+        || (after.equals(before.withRecords(Set.of()))
+            && after.withComments(before.comments()).equals(inherited));
   }
 
   Optional<RRsetKey> source(String id, String owner) {
