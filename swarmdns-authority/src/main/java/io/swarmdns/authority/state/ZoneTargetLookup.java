@@ -130,7 +130,15 @@ public final class ZoneTargetLookup {
     return (node != 0 && !OwnerNode.has(node, OwnerNode.NSEC3_ONLY))
         || zone.notes().byOwner().tailMap(name, true).keySet().stream()
             .takeWhile(owner -> owner.isAtOrBelow(name))
-            .anyMatch(owner -> SourceRecord.at(zone, owner).isPresent());
+            .anyMatch(this::awaitsDerivedRecords);
+  }
+
+  /// An overlay can delete the fixed addresses beside an inherited ALIAS record. If the other
+  /// family has no addresses either, the name has no records to wait for.
+  private boolean awaitsDerivedRecords(DomainName owner) {
+    return SourceRecord.at(zone, owner).isPresent()
+        && !(zone.notes().at(owner).containsKey(AliasFamilies.FIXED)
+            && AliasFamilies.unresolved(zone, owner, nodes).isEmpty());
   }
 
   /// Replaces the suffix of a name (RFC 6672 §2.2). Returns empty if the result is too long.
