@@ -83,6 +83,7 @@ final class ModelCluster implements AutoCloseable {
     for (var name : NODES) {
       restart(name);
     }
+    runJobs(); // After a restore, jobs can run before the first change of the settings.
     var first = node("n1").node;
     first.set(
         parse(Setting.class, "key {kind: FEATURE_LEVEL} feature_level: " + FeatureLevel.CURRENT));

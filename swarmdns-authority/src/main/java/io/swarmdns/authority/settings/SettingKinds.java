@@ -106,8 +106,9 @@ public final class SettingKinds {
           new SettingKind(Restore.NEVER, FeatureLevel.ISSUER_REPLACED)
               .audit("certificates are issued by another key", "")
               .notExported(OF_CA);
+      // Without the saved level, jobs would rewrite restored data in an older format.
       case FEATURE_LEVEL ->
-          new SettingKind(Restore.NEVER, FeatureLevel.FIRST)
+          new SettingKind(Restore.AS_SAVED, FeatureLevel.FIRST)
               .audit((_, now) -> "feature level " + now.getFeatureLevel(), "")
               .notExported(STATUS);
       case COOKIE_SECRETS ->
