@@ -16,7 +16,7 @@ public sealed interface AttemptResult {
     /// Returns whether the reason for the rejection is temporary, so that a retry can succeed.
     boolean isTransient() {
       return switch (refused.getKind()) {
-        case NO_LEADER, OVERLOADED, STALE, DISK_FULL -> true;
+        case NO_LEADER, OVERLOADED, STALE, MOVING, DISK_FULL -> true;
         default -> false;
       };
     }
