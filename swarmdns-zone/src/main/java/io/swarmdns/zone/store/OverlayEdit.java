@@ -78,6 +78,15 @@ final class OverlayEdit {
     rules = new OverlayRules(base, overlay.notes().after(draft.changes()), draft::after, lookup);
     List.copyOf(affected).forEach(this::addRelatives);
     affected.forEach(owner -> retain(owner, rules.at(owner).rrsets().keySet()));
+    sources.forEach(key -> inheritFixedFamily(key.owner()));
+  }
+
+  /// A rollback restores an inherited ALIAS record without its mark. The overlay's own addresses
+  /// would then count as derived, and be discarded.
+  private void inheritFixedFamily(DomainName owner) {
+    if (draft.get(owner, RrType.ALIAS) != null && !hasOwn(draft.after(owner), RrType.ALIAS)) {
+      draft.put(owner, AliasFamilies.FIXED, rules.inBase(owner).get(AliasFamilies.FIXED));
+    }
   }
 
   /// Selects the operations of a rollback that concern an override, now or in the restored version.
