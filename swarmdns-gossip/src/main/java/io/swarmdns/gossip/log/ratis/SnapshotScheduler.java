@@ -78,6 +78,9 @@ final class SnapshotScheduler {
   private volatile CountDownLatch written = new CountDownLatch(0);
   private volatile long writeNanos;
 
+  /// Whether the last write failed. The counters then understate the length of a replay.
+  private volatile boolean hasFailed;
+
   SnapshotScheduler(
       LogStateMachine machine, SnapshotStore store, RatisLogOptions.Snapshots thresholds) {
     this(machine, store, thresholds, System::nanoTime);
@@ -180,7 +183,7 @@ final class SnapshotScheduler {
   /// since the last snapshot.
   void finish(TermIndex at) {
     long end = clock.getAsLong() + FINAL_TIMEOUT.toNanos();
-    if (bytesSince == 0 || !awaitWritten(end) || isReplayMuchFaster()) {
+    if (!awaitWritten(end) || !needsFinalSnapshot()) {
       return;
     }
     begin(at, Thread.ofPlatform().daemon().name("last-snapshot-" + at.getIndex())::start);
@@ -191,6 +194,10 @@ final class SnapshotScheduler {
           at.getIndex(),
           FINAL_TIMEOUT.toSeconds());
     }
+  }
+
+  private boolean needsFinalSnapshot() {
+    return hasFailed || (bytesSince > 0 && !isReplayMuchFaster());
   }
 
   private boolean isReplayMuchFaster() {
@@ -252,10 +259,13 @@ final class SnapshotScheduler {
     long begun = clock.getAsLong();
     try (content) {
       var file = store.write(at.getTerm(), at.getIndex(), content);
+      hasFailed = false;
       LOG.info("wrote a log snapshot at index {}: {} bytes", at.getIndex(), file.payloadBytes());
     } catch (IOException e) {
+      hasFailed = true;
       LOG.error("cannot write a log snapshot: {}", ExceptionText.of(e));
     } catch (RuntimeException e) {
+      hasFailed = true;
       LOG.error("cannot write the log snapshot at index {}", at.getIndex(), e);
     } finally {
       writeNanos = clock.getAsLong() - begun;

@@ -83,6 +83,19 @@ final class SnapshotSchedulerTest {
   }
 
   @Test
+  void closingRepeatsAFailedSnapshot() throws Exception {
+    var obstacle = Files.createFile(log.temporary());
+    scheduler.request();
+    edit();
+    Poll.until("the write has ended", () -> !scheduler.isWriting());
+    assertTrue(store.newest().isEmpty());
+
+    Files.delete(obstacle);
+    scheduler.finish(at());
+    assertEquals(1, store.newest().orElseThrow().index());
+  }
+
+  @Test
   void closingKeepsALargeSnapshotWhileTheReplayIsShort() {
     scheduler =
         new SnapshotScheduler(machine, store, RatisLogOptions.Snapshots.DEFAULT, () -> nanos);
