@@ -24,7 +24,11 @@ await() {
 # prints PATTERN COMMAND...: succeeds if the command's output matches the pattern.
 prints() { grep -E -- "$1" <<< "$("${@:2}" 2>&1)" > /dev/null; }
 
-lacks() { ! prints "$@"; }
+# lacks PATTERN COMMAND...: succeeds if the command succeeds, and its output does not match the pattern.
+lacks() {
+  local output
+  output=$("${@:2}" 2>&1) && ! grep -E -- "$1" <<< "$output"
+}
 
 swarmctl() { kubectl exec swarmdns-1 -- swarmctl "$@"; }
 
