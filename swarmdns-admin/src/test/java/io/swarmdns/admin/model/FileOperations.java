@@ -99,7 +99,7 @@ final class FileOperations {
     if (isDerived) {
       return !model.drains.isEmpty()
           || model.hasUnresolvedAlias(id)
-          || (model.zone(id).isOverlay && model.hasUnresolvedAlias(Model.BASE))
+          || model.inheritsUnresolvedAlias(id)
           || model.zones.values().stream()
               .anyMatch(zone ->
                   zone.isSecondary

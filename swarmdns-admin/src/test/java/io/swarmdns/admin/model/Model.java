@@ -264,6 +264,11 @@ final class Model {
                 key.type().equals("ALIAS") && get(id, key).exists() && resolve(id, key).isEmpty());
   }
 
+  /// Returns whether the zone is an overlay whose base zone has an unresolved ALIAS record.
+  boolean inheritsUnresolvedAlias(String id) {
+    return zone(id).isOverlay && hasUnresolvedAlias(BASE);
+  }
+
   Set<String> automaticPtrs(String owner) {
     return zone(REVERSE).ptrSources.stream()
         .filter(id -> zones.containsKey(id) && (zone(REVERSE).isPrivate || !zone(id).isPrivate))

@@ -128,7 +128,7 @@ final class RecordOperations {
   static void steer(Step step) {
     var id = step.zoneToEdit(_ -> true);
     var key = key(step, id, RRsetKey::isSource);
-    step.skipIf(step.model.zone(id).isOverlay && step.model.hasUnresolvedAlias(Model.BASE));
+    step.skipIf(step.model.inheritsUnresolvedAlias(id));
     var operations = List.of(deleteName(step, id, key.owner()), set(step, id, key));
     if (step.oneIn(3)) {
       step.note("scoped");
@@ -151,7 +151,7 @@ final class RecordOperations {
     var to = step.pick(Model.owners(id), hasRecords.negate());
     step.skipIf(
         (to.equals(Model.TARGET) && step.model.source(id, from).isPresent())
-            || (step.model.zone(id).isOverlay && step.model.hasUnresolvedAlias(Model.BASE)));
+            || step.model.inheritsUnresolvedAlias(id));
     var operations =
         new ArrayList<>(List.of("remove_name: '%s' move_notes_to: '%s'".formatted(from, to)));
     for (var key : keysAt(id, from)) {
