@@ -31,10 +31,19 @@ public final class PointInTime {
 
   /// Returns the last millisecond that a user-specified time includes. A time in whole seconds
   /// includes that entire second, because zone histories display only whole seconds. A time with a
-  /// fraction of a second is used as given.
+  /// fraction of a second is used as given, even if the fraction is zero.
+  ///
+  /// @throws IllegalArgumentException if [#parse] rejects the text
+  public static long lastMillis(String text, Instant now) {
+    var time = parse(text, now);
+    return text.contains(".") ? time.toEpochMilli() : lastMillis(time);
+  }
+
+  /// Returns the time in milliseconds. For a whole second, returns the last millisecond of that
+  /// second.
   public static long lastMillis(Instant time) {
     long millis = time.toEpochMilli();
-    return millis % SECOND_MILLIS == 0 ? millis + SECOND_MILLIS - 1 : millis;
+    return time.getNano() == 0 ? millis + SECOND_MILLIS - 1 : millis;
   }
 
   private static Instant incomplete(String plain, String text, Instant now) {

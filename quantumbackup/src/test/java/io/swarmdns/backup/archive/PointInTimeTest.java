@@ -41,4 +41,13 @@ class PointInTimeTest {
     assertEquals(second + 999, PointInTime.lastMillis(Instant.ofEpochMilli(second)));
     assertEquals(second + 250, PointInTime.lastMillis(Instant.ofEpochMilli(second + 250)));
   }
+
+  @Test
+  void aFractionOfZeroMillisecondsDoesNotIncludeTheRestOfItsSecond() {
+    long second = Instant.parse("2026-01-31T12:00:00Z").toEpochMilli();
+    assertEquals(second, PointInTime.lastMillis("2026-01-31T12:00:00.000Z", NOW));
+    assertEquals(second, PointInTime.lastMillis("2026-01-31 12:00:00.000431", NOW));
+    assertEquals(second, PointInTime.lastMillis(Instant.ofEpochMilli(second).plusNanos(431_000)));
+    assertEquals(second + 999, PointInTime.lastMillis("2026-01-31T12:00:00Z", NOW));
+  }
 }

@@ -73,7 +73,7 @@ final class BackupRestoreCommands {
     @Option(
         names = "--until",
         paramLabel = "TIME",
-        converter = InstantConverter.class,
+        converter = InstantConverter.Inclusive.class,
         description = {
           "Use the newest backups created at or before this time.",
           "Example: 2026-01-31T12:00:00Z"
@@ -162,7 +162,7 @@ final class BackupRestoreCommands {
     @Option(
         names = "--until",
         paramLabel = "TIME",
-        converter = InstantConverter.class,
+        converter = InstantConverter.Inclusive.class,
         description =
             "Restore the state at this time, such as"
                 + " 2026-01-31T12:00:00Z. Default: the latest saved state.")

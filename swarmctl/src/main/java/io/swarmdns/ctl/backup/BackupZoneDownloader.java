@@ -1,7 +1,6 @@
 package io.swarmdns.ctl.backup;
 
 import io.swarmdns.backup.archive.EpochKeys;
-import io.swarmdns.backup.archive.PointInTime;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.steer.SteeringFiles;
@@ -31,7 +30,7 @@ public final class BackupZoneDownloader {
   /// The zones of one placement group have the same warnings about its backups.
   private final Set<String> shownWarnings = new HashSet<>();
 
-  /// @param until the point in time to restore; null for the latest state
+  /// @param until the last millisecond to restore; null for the latest state
   BackupZoneDownloader(
       CommandSession session,
       BackupKeyOption key,
@@ -44,7 +43,7 @@ public final class BackupZoneDownloader {
     var keys = EpochKeys.of(vault, vault.identity(key, session.context()));
     var opened = SavedZoneRequest.newBuilder().setOrigin(zone);
     if (until != null) {
-      opened.setUntilMillis(PointInTime.lastMillis(until));
+      opened.setUntilMillis(until.toEpochMilli());
     }
     var asked = opened.addAllBranches(branches.ids()).build();
     var epochs = session.cluster().call(admin -> admin.getSavedZoneEpochs(asked));

@@ -16,4 +16,16 @@ public final class InstantConverter implements ITypeConverter<Instant> {
       throw new TypeConversionException(e.getMessage());
     }
   }
+
+  /// Parses an inclusive time limit into the last millisecond that the limit includes.
+  public static final class Inclusive implements ITypeConverter<Instant> {
+    @Override
+    public Instant convert(@Nullable String text) {
+      try {
+        return Instant.ofEpochMilli(PointInTime.lastMillis(String.valueOf(text), Instant.now()));
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(e.getMessage());
+      }
+    }
+  }
 }

@@ -373,7 +373,7 @@ public final class RestoreCommand implements Callable<Integer> {
       return Long.MAX_VALUE;
     }
     try {
-      return PointInTime.lastMillis(PointInTime.parse(until, Instant.now()));
+      return PointInTime.lastMillis(until, Instant.now());
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), "--until: " + e.getMessage(), e);
     }
