@@ -266,7 +266,9 @@ public final class ProgressExchange implements AutoCloseable {
     try {
       send();
     } catch (RuntimeException e) {
-      LOG.error("cannot send replication progress; retrying", e); // at the next poll
+      if (!thread.isShutdown()) {
+        LOG.error("cannot send replication progress; retrying", e); // at the next poll
+      }
     }
   }
 

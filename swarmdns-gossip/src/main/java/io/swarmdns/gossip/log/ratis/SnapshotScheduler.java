@@ -183,15 +183,12 @@ final class SnapshotScheduler {
   /// since the last snapshot.
   void finish(TermIndex at) {
     long end = clock.getAsLong() + FINAL_TIMEOUT.toNanos();
-    if (!awaitWritten(end) || !needsFinalSnapshot()) {
-      return;
+    if (awaitWritten(end) && needsFinalSnapshot()) {
+      begin(at, Thread.ofPlatform().daemon().name("last-snapshot-" + at.getIndex())::start);
     }
-    begin(at, Thread.ofPlatform().daemon().name("last-snapshot-" + at.getIndex())::start);
     if (!awaitWritten(end)) {
       LOG.warn(
-          "the log snapshot at index {} did not finish within"
-              + " {} s: the next start will take longer",
-          at.getIndex(),
+          "the log snapshot did not finish within {} s: the next start will take longer",
           FINAL_TIMEOUT.toSeconds());
     }
   }
