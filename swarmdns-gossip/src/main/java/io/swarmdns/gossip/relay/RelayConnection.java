@@ -83,9 +83,7 @@ final class RelayConnection {
     awaitsReply = false;
   }
 
-  /// Returns whether the peer has sent nothing for `nanos` after a request. The caller then
-  /// replaces the connection. After a network partition, reconnecting is faster than waiting,
-  /// because TCP backoff can delay retransmission for as long as the partition lasted.
+  /// Returns whether the peer has sent nothing for `nanos` after a request.
   boolean isSilentFor(long nanos, long nowNanos) {
     return awaitsReply && nowNanos - silentSinceNanos >= nanos;
   }
@@ -142,6 +140,11 @@ final class RelayConnection {
 
   boolean awaitsAnswers() {
     return !sent.isEmpty();
+  }
+
+  /// Returns whether any message other than an overdue scout is unanswered.
+  boolean needsPolling() {
+    return sent.values().stream().anyMatch(message -> !message.isScout() || !message.isOverdue());
   }
 
   void close() {

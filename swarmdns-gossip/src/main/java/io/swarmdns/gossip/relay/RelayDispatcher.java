@@ -265,12 +265,20 @@ final class RelayDispatcher {
     peerTable.openLinks(now);
     relayUnlinked(now);
     seen.prune(peerTable::mayHave);
-    // One scout per poll is enough: under heavy traffic, the answers also report the load.
-    int scouted = router.nextScout(now);
-    if (scouted != PheromoneRouter.NO_PEER) {
-      send(scouted, now);
-    }
+    sendScout(now);
     flush();
+  }
+
+  /// One scout per poll is enough: under heavy traffic, the answers also report the load.
+  ///
+  /// A silent peer gets no further scouts, because they would only queue behind the unanswered
+  /// message. If the peer is overloaded, the scouts of all other nodes would keep it overloaded.
+  private void sendScout(long now) {
+    int slot = router.nextScout(now);
+    if (slot != PheromoneRouter.NO_PEER
+        && !peerTable.connectionTo(slot).isSilentFor(OVERDUE_MIN_NANOS, now)) {
+      send(slot, now);
+    }
   }
 
   private void findOverdue(int slot, RelayConnection connection, long now) {
@@ -296,13 +304,13 @@ final class RelayDispatcher {
     }
   }
 
-  /// Returns whether any query is waiting for a link, or any sent message is waiting for a reply.
+  /// Returns whether any query is waiting for a link or an answer, or any scout can become overdue.
   /// While this is true, [#poll] must be called frequently.
   boolean awaitsAnswers() {
     return !unlinked.isEmpty()
         || peerTable.all().stream()
             .map(RelayPeerState::connection)
-            .anyMatch(connection -> connection != null && connection.awaitsAnswers());
+            .anyMatch(connection -> connection != null && connection.needsPolling());
   }
 
   /// Returns whether every peer has an open link and has replied on it.

@@ -126,7 +126,9 @@ final class RelayPeerState {
     unexpected = 0;
   }
 
-  /// Returns whether the link has timed out waiting for the peer's first reply or a later one.
+  /// Returns whether the link has timed out waiting for the peer's first reply or a later one. The
+  /// caller then replaces the connection. After a network partition, reconnecting is faster than
+  /// waiting, because TCP backoff can delay retransmission for as long as the partition lasted.
   boolean isUnresponsive(long nowNanos) {
     return connection != null
         && (slot == PheromoneRouter.NO_PEER

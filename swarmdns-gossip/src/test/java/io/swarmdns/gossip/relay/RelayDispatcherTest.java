@@ -93,6 +93,36 @@ class RelayDispatcherTest {
   }
 
   @Test
+  void anEjectedPeerGetsNoScoutsWhileItIsSilent() {
+    var silent = links.to("a");
+    links.to("b").reportDraining(true);
+    for (int i = 0; i < 3; i++) {
+      fixture.relay();
+    }
+    fixture.advance(100);
+    assertTrue(fixture.dispatcher.pheromones().getFirst().ejected());
+    silent.scouts.clear();
+    fixture.advance(1_600);
+    assertEquals(0, silent.scouts.size());
+
+    // The answer has expired, so only a new scout can end the ejection.
+    silent.answer(Outcome.ANSWERED);
+    fixture.advance(200);
+    assertEquals(1, silent.scouts.size());
+  }
+
+  @Test
+  void anOverdueScoutNeedsNoFrequentPolls() {
+    fixture.peers(List.of("a"));
+    while (links.to("a").scouts.isEmpty()) {
+      fixture.advance(10);
+    }
+    assertTrue(fixture.dispatcher.awaitsAnswers());
+    fixture.advance(100);
+    assertFalse(fixture.dispatcher.awaitsAnswers());
+  }
+
+  @Test
   void aQueryFailsAfterAtMostOneAndAHalfSeconds() {
     var outcomes = fixture.relay();
     fixture.advance(1_490);
