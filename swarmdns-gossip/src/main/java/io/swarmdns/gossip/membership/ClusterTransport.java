@@ -37,6 +37,7 @@ final class ClusterTransport implements Transport {
   private final FrameFilter filter;
   private final GossipCounters counters;
   private final LongSupplier nanoClock;
+  private final OutdatedMembers outdated;
   private final PendingRequests pending = new PendingRequests();
   private final Map<MemberAddress, PeerOutbox> outboxes = new HashMap<>();
 
@@ -64,6 +65,7 @@ final class ClusterTransport implements Transport {
     this.filter = filter;
     this.counters = counters;
     this.nanoClock = nanoClock;
+    this.outdated = new OutdatedMembers(self);
   }
 
   /// Handles a frame from another node. Never throws.
@@ -73,7 +75,12 @@ final class ClusterTransport implements Transport {
     }
     switch (filter.evaluate(sender, frame)) {
       case FrameFilter.Dropped(DropReason reason) -> counters.drop(reason);
-      case FrameFilter.Accepted(GossipFrame accepted) -> deliver(sender, accepted);
+      case FrameFilter.Accepted(GossipFrame accepted) -> {
+        if (frame.hasMembership()) {
+          outdated.recordTable(sender.name(), frame.getMembership());
+        }
+        deliver(sender, accepted);
+      }
     }
   }
 
@@ -142,7 +149,7 @@ final class ClusterTransport implements Transport {
     return Mono.defer(() -> {
       GossipFrame frame = FrameCodec.encode(message);
       return frame.getQualifier().equals(Qualifiers.SYNC)
-          ? syncWithLostMember(frame).then(send(to, frame))
+          ? syncWithLostMember(frame).then(syncWithOutdatedMembers(frame, to)).then(send(to, frame))
           : send(to, frame);
     });
   }
@@ -156,6 +163,14 @@ final class ClusterTransport implements Transport {
         ? Mono.empty()
         : send(peers.get(ThreadLocalRandom.current().nextInt(peers.size())).at().toString(), sync)
             .onErrorComplete();
+  }
+
+  /// Copies a periodic SYNC to all [OutdatedMembers] except its original recipient.
+  private Mono<Void> syncWithOutdatedMembers(GossipFrame sync, String recipient) {
+    return Flux.fromIterable(outdated.addresses(sync.getMembership()))
+        .filter(to -> !to.equals(recipient))
+        .flatMap(to -> send(to, sync).onErrorComplete())
+        .then();
   }
 
   /// Repeats the last SYNC to an address.
@@ -222,6 +237,9 @@ final class ClusterTransport implements Transport {
         counters.pings().increment();
       } else if (frame.getQualifier().equals(Qualifiers.SYNC)) {
         lastSync = frame;
+      }
+      if (!stopped && outbox(peer).isRepetition(frame)) {
+        return;
       }
       if (stopped || !outbox(peer).send(frame)) {
         counters.unsent().increment();

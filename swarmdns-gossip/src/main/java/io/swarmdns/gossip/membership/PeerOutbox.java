@@ -5,7 +5,10 @@ import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.swarmdns.proto.GossipFrame;
 import io.swarmdns.proto.GossipGrpc;
+import io.swarmdns.proto.Rumor;
 import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -15,11 +18,16 @@ import org.jspecify.annotations.Nullable;
 /// gossip is redundant and a stale ping is worse than a lost one. Thread-safe.
 final class PeerOutbox {
   private static final int QUEUE_MAX = 256;
+  private static final int REMEMBERED_RUMOURS_MAX = 256;
   private static final long REOPEN_NANOS = 200_000_000;
 
   private final Supplier<ManagedChannel> channel;
   private final LongSupplier nanoClock;
   private final ArrayDeque<GossipFrame> queue = new ArrayDeque<>();
+
+  /// The sequence IDs of the latest rumours that were queued for the current stream.
+  private final SequencedSet<Long> rumours = new LinkedHashSet<>();
+
   private @Nullable Stream stream;
   private boolean failed;
   private long failedNanos;
@@ -45,8 +53,25 @@ final class PeerOutbox {
       return false;
     }
     queue.add(frame);
+    frame.getGossip().getRumorsList().forEach(this::remember);
     drain();
     return true;
+  }
+
+  private void remember(Rumor rumour) {
+    if (rumours.add(rumour.getSequenceId()) && rumours.size() > REMEMBERED_RUMOURS_MAX) {
+      rumours.removeFirst();
+    }
+  }
+
+  /// Returns whether a frame only repeats rumours that the current stream already carries.
+  /// Scalecube sends each rumour to a peer about six times, but a stream loses nothing unless it
+  /// fails.
+  synchronized boolean isRepetition(GossipFrame frame) {
+    return frame.hasGossip()
+        && frame.getGossip().getRumorsList().stream()
+            .map(Rumor::getSequenceId)
+            .allMatch(rumours::contains);
   }
 
   private boolean open(long now) {
@@ -87,6 +112,7 @@ final class PeerOutbox {
       failed = true;
       failedNanos = nanoClock.getAsLong();
       queue.clear();
+      rumours.clear();
     }
   }
 
