@@ -28,8 +28,16 @@ public final class ThreadNice {
     }
   }
 
-  /// Binds the C function lazily, so that it is never looked up on systems other than Linux.
+  /// Returns the nice value of the process's first thread, or 0 if the system is not Linux.
+  public static int ofProcess() {
+    return IS_LINUX
+        ? (int) Calls.GETPRIORITY.call(PRIO_PROCESS, ProcessHandle.current().pid(), 0)
+        : 0;
+  }
+
+  /// Binds the C functions lazily, so that they are never looked up on systems other than Linux.
   private static final class Calls {
     private static final SystemCall SETPRIORITY = SystemCall.of("setpriority");
+    private static final SystemCall GETPRIORITY = SystemCall.of("getpriority");
   }
 }

@@ -18,6 +18,8 @@ import org.slf4j.LoggerFactory;
 /// code, the event loop would get only 50 %, and queries would be lost. Therefore, once the node
 /// answers queries, the priority of the other threads is lowered. A thread that is started later
 /// inherits the priority of its parent thread.
+///
+/// All nice values are added to the one with which the operator started the process.
 final class ThreadPriorities {
   private static final Logger LOG = LoggerFactory.getLogger(ThreadPriorities.class);
 
@@ -58,6 +60,9 @@ final class ThreadPriorities {
   /// The length to which Linux truncates thread names.
   private static final int NAME_MAX = 15;
 
+  /// Read only once, because the first thread is among those whose priority is lowered.
+  private static final int INITIAL_NICE = ThreadNice.ofProcess();
+
   private ThreadPriorities() {}
 
   /// Lowers the priority of all existing threads, except the event loops and the threads that they
@@ -69,7 +74,7 @@ final class ThreadPriorities {
       return;
     }
     try (var tasks = Files.newDirectoryStream(ThreadNice.TASKS)) {
-      tasks.forEach(task -> lower(task, node));
+      tasks.forEach(task -> lower(task, node, INITIAL_NICE));
     } catch (IOException | DirectoryIteratorException e) {
       LOG.debug("cannot lower thread priorities: {}", FailureText.of(e));
     }
@@ -78,10 +83,10 @@ final class ThreadPriorities {
   /// Sets the priority of one thread according to its name.
   ///
   /// @param task the thread's directory in /proc/self/task
-  static void lower(Path task, String node) {
+  static void lower(Path task, String node, int initialNice) {
     try {
       int nice = niceOf(Files.readString(task.resolve("comm")).stripTrailing(), node);
-      ThreadNice.set(Integer.parseInt(task.getFileName().toString()), nice);
+      ThreadNice.set(Integer.parseInt(task.getFileName().toString()), initialNice + nice);
     } catch (IOException _) {
       // The thread has already exited.
     }

@@ -47,6 +47,16 @@ class ThreadPrioritiesTest {
     }
   }
 
+  @Test
+  void prioritiesAreRelativeToThatOfTheProcess() throws Exception {
+    try (ExecutorService loop = thread(Frontends.LOOP_NAME + "-1");
+        ExecutorService other = thread("zone-load-1")) {
+      assertEquals(5, on(loop, () -> lowerCurrentThread(5)));
+      assertEquals(15, on(other, () -> lowerCurrentThread(5)));
+      assertEquals(19, on(other, () -> lowerCurrentThread(19)));
+    }
+  }
+
   private static ExecutorService thread(String name) throws Exception {
     var thread =
         Executors.newSingleThreadExecutor(Thread.ofPlatform().name(name).daemon().factory());
@@ -61,9 +71,13 @@ class ThreadPrioritiesTest {
 
   /// Lowers the priority of the current thread only, because a priority cannot be raised again and
   /// other tests run in this process.
+  private static int lowerCurrentThread(int initialNice) throws IOException {
+    ThreadPriorities.lower(Path.of("/proc/thread-self").toRealPath(), "n1", initialNice);
+    return CurrentThread.nice();
+  }
+
   private static int lowerCurrentThread() throws IOException {
-    ThreadPriorities.lower(Path.of("/proc/thread-self").toRealPath(), "n1");
-    return 0;
+    return lowerCurrentThread(0);
   }
 
   private static int niceOfAChild() throws Exception {
