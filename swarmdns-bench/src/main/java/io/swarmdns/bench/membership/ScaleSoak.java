@@ -46,6 +46,8 @@ public final class ScaleSoak extends ClusterBenchCommand {
   private static final int QUERIES_PER_NODE = 2;
   private static final int EDITS_PER_SECOND = 2;
 
+  private static final int WARM_UP_QUERIES_PER_SECOND = 500;
+
   /// A zone in group 0, which every node holds.
   private static final String EVERYWHERE = "everywhere.test.";
 
@@ -79,6 +81,7 @@ public final class ScaleSoak extends ClusterBenchCommand {
         System.out.printf(
             "RESULT scale case=%d %s %s%n", size, measureIdle(cluster), measureCalls(cluster));
       }
+      warmUp(cluster, zones);
       return restartAll(cluster, zones) ? 0 : 1;
     }
   }
@@ -145,6 +148,18 @@ public final class ScaleSoak extends ClusterBenchCommand {
       millis.add((System.nanoTime() - begun) / 1e6);
     }
     return millis.median();
+  }
+
+  /// Lets one node at a time compile its relay code. If all nodes did so during the first restart,
+  /// they would saturate two cores.
+  private static void warmUp(BenchCluster cluster, PlacedZones zones)
+      throws IOException, InterruptedException {
+    for (var node : cluster.nodes()) {
+      try (var _ =
+          PacedQueries.start(node.home().dns(), zones.origins(), WARM_UP_QUERIES_PER_SECOND)) {
+        TimeUnit.SECONDS.sleep(2);
+      }
+    }
   }
 
   /// Restarts one node after another, while the others receive queries for all zones and changes.
