@@ -43,7 +43,8 @@ public final class PointInTime {
   /// second.
   public static long lastMillis(Instant time) {
     long millis = time.toEpochMilli();
-    return time.getNano() == 0 ? millis + SECOND_MILLIS - 1 : millis;
+    boolean isWholeSecond = time.equals(Instant.ofEpochSecond(time.getEpochSecond()));
+    return isWholeSecond ? millis + SECOND_MILLIS - 1 : millis;
   }
 
   private static Instant incomplete(String plain, String text, Instant now) {
