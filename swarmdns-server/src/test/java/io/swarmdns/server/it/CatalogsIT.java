@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -67,6 +68,17 @@ final class CatalogsIT {
     return true;
   }
 
+  /// Waits for a condition. After a timeout, fails with the logs of the consumers and the nodes.
+  private void awaitConsumers(TestCluster cluster, String expectation, Callable<Boolean> condition)
+      throws Exception {
+    try {
+      cluster.await(expectation, condition);
+    } catch (AssertionError e) {
+      var logs = consumers.stream().map(each -> each.name() + ":\n" + each.logTail()).toList();
+      throw new AssertionError("expected that " + expectation + "\n" + String.join("\n", logs), e);
+    }
+  }
+
   @AfterEach
   void stopConsumers() {
     consumers.forEach(RunningServer::close);
@@ -104,14 +116,14 @@ final class CatalogsIT {
       kind.program().assumeInstalled();
       consumers.add(GeneratedConfigPeer.start(kind, node, KEY, directory, CATALOG));
     }
-    cluster.await("all consumers serve the first zone", () -> allHave("one.org"));
+    awaitConsumers(cluster, "all consumers serve the first zone", () -> allHave("one.org"));
   }
 
   private void assertConsumersFollowChanges(TestCluster cluster, TestNode node) throws Exception {
     create(node, "two.org");
     node.ctl("zone", "delete", "one.org", "--yes").mustSucceed();
-    cluster.await("all consumers serve the second zone", () -> allHave("two.org"));
-    cluster.await("all consumers have removed the first zone", () -> noneHas("one.org"));
+    awaitConsumers(cluster, "all consumers serve the second zone", () -> allHave("two.org"));
+    awaitConsumers(cluster, "all consumers have removed the first zone", () -> noneHas("one.org"));
     assertTrue(noneHas("one.net"));
   }
 
