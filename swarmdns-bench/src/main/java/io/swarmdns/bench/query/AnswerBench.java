@@ -52,6 +52,11 @@ public final class AnswerBench extends BenchCommand {
   @Nullable Path paired;
 
   @Option(
+      names = "--precise",
+      description = "also compare with each other server in short alternating rounds")
+  boolean precise;
+
+  @Option(
       names = "--zone",
       split = ",",
       description = "test zones, from 135k, 2100k, 10000k, 200000-zones; default: 135k,2100k")
@@ -109,6 +114,12 @@ public final class AnswerBench extends BenchCommand {
     }
     if (!servers.contains(BenchServer.OURS)) {
       System.err.println("--server must include ours");
+      return 2;
+    }
+    if (precise
+        && (views || paired != null || servers.stream().allMatch(BenchServer.OURS::equals))) {
+      System.err.println(
+          "--precise requires another server, and cannot be combined with --views or --paired");
       return 2;
     }
     servers = views ? List.of(BenchServer.OURS, BenchServer.BIND) : servers;
@@ -268,9 +279,24 @@ public final class AnswerBench extends BenchCommand {
     String name = mix.label() + "/" + zone.name();
     printResult(name + "/udp-single", single, peers, echoQps.median());
     printResult(name + "/udp", segmented, peers, echoQps.median());
+    if (precise) {
+      compareWithPeers(name, queries, running);
+    }
     var nsd = peers.get(BenchServer.NSD);
     if (latency && nsd != null) {
       measureLatency(zone, mix, others, nsd.qps() / 2);
+    }
+  }
+
+  private void compareWithPeers(String name, Path queries, List<BenchServerProcess> running)
+      throws IOException, InterruptedException {
+    for (var peer : running) {
+      if (peer.kind() != BenchServer.OURS) {
+        PairedRounds.compare(
+            "answer case=%s/paired-%s".formatted(name, peer.kind().label()),
+            seconds -> saturate(running.getFirst(), queries, seconds),
+            seconds -> saturate(peer, queries, seconds));
+      }
     }
   }
 
@@ -278,12 +304,17 @@ public final class AnswerBench extends BenchCommand {
       BenchServerProcess server, QueryMix mix, Path queries, Throughput throughput)
       throws IOException, InterruptedException {
     var before = server.cpuTime();
+    Outcome outcome = saturate(server, queries, seconds());
+    throughput.add(outcome, server.cpuTime().minus(before));
+    report(server, mix, outcome);
+  }
+
+  private Outcome saturate(BenchServerProcess server, Path queries, double seconds)
+      throws IOException, InterruptedException {
     var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port());
     int window =
         server.kind() == BenchServer.KNOT ? LoadGenerator.SMALL_WINDOW : LoadGenerator.WINDOW;
-    Outcome outcome = generator.saturate(address, queries, seconds(), window);
-    throughput.add(outcome, server.cpuTime().minus(before));
-    report(server, mix, outcome);
+    return generator.saturate(address, queries, seconds, window);
   }
 
   /// @param running SwarmDNS without views, BIND with views, and SwarmDNS with views
