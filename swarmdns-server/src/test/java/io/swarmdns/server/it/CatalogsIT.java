@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.testkit.peer.RunningServer;
+import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,11 +73,31 @@ final class CatalogsIT {
   /// Waits for a condition. After a timeout, fails with the logs of the consumers and the nodes.
   private void awaitConsumers(TestCluster cluster, String expectation, Callable<Boolean> condition)
       throws Exception {
-    try {
-      cluster.await(expectation, condition);
-    } catch (AssertionError e) {
-      var logs = consumers.stream().map(each -> each.name() + ":\n" + each.logTail()).toList();
-      throw new AssertionError("expected that " + expectation + "\n" + String.join("\n", logs), e);
+    Poll.until(
+        () -> expectation + "\n" + consumerLogs() + cluster.logs(),
+        Poll.TIMEOUT,
+        () -> {
+          retryFailedCatalogUpdate();
+          return condition.call();
+        });
+  }
+
+  private String consumerLogs() {
+    return consumers.stream()
+        .map(each -> each.name() + ":\n" + each.logTail())
+        .collect(Collectors.joining("\n"));
+  }
+
+  /// If another thread of PowerDNS has locked the SQLite database, PowerDNS stores the catalog's
+  /// new serial without updating the members. It never repeats that update by itself.
+  private void retryFailedCatalogUpdate() throws IOException {
+    var log = consumerLogs();
+    boolean hasFailed =
+        log.lastIndexOf("Catalog-Zone update failed")
+            > log.lastIndexOf("Catalog-Zone backend transaction committed");
+    if (hasFailed && log.contains("database is locked")) {
+      var home = directory.resolve(GeneratedConfigPeer.Kind.pdns.name());
+      GeneratedConfigPeer.run(home, "pdns_control", "--config-dir=" + home, "retrieve", CATALOG);
     }
   }
 

@@ -122,7 +122,7 @@ record GeneratedConfigPeer(Kind kind, String generated) implements ServerKind {
     return command;
   }
 
-  private static void run(Path directory, String... command) throws IOException {
+  static void run(Path directory, String... command) throws IOException {
     var process =
         new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
     var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
