@@ -30,8 +30,13 @@ final class OutdatedMembers {
         .ifPresentOrElse(number -> confirmed.put(member, number), () -> confirmed.remove(member));
   }
 
-  /// Returns the addresses of the outdated live members in this node's own table.
+  /// Returns the addresses of the outdated live members in this node's own table, and forgets
+  /// former members.
   List<String> addresses(MembershipTable table) {
+    confirmed
+        .keySet()
+        .retainAll(
+            table.getRecordsList().stream().map(record -> record.getMember().getName()).toList());
     var current = ownIncarnation(table);
     if (current.isEmpty()) {
       return List.of(); // This node is leaving.

@@ -186,7 +186,7 @@ final class SnapshotScheduler {
     if (awaitWritten(end) && needsFinalSnapshot()) {
       begin(at, Thread.ofPlatform().daemon().name("last-snapshot-" + at.getIndex())::start);
     }
-    if (!awaitWritten(end)) {
+    if (!awaitWritten(end) && !Thread.currentThread().isInterrupted()) {
       LOG.warn(
           "the log snapshot did not finish within {} s: the next start will take longer",
           FINAL_TIMEOUT.toSeconds());
