@@ -12,6 +12,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.ElectionTimer;
 import org.apache.ratis.server.impl.ListenerTimer;
 import org.apache.ratis.server.impl.UnpromotedVotes;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -91,6 +92,14 @@ final class ElectionGuard {
     var current = division.get();
     if (current != null) {
       ListenerTimer.end(current);
+    }
+  }
+
+  /// Called when a leader's stream of AppendEntries requests breaks.
+  void leaderDisconnected() {
+    var current = division.get();
+    if (current != null) {
+      ElectionTimer.startExactTimeout(current);
     }
   }
 

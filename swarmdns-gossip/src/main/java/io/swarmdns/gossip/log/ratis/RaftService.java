@@ -248,6 +248,15 @@ final class RaftService {
       }
     }
 
+    @Override
+    public void onCancel() {
+      if (call.getMethodDescriptor()
+          .getFullMethodName()
+          .equals(RaftMethods.APPEND.getFullMethodName())) {
+        votes.leaderDisconnected();
+      }
+    }
+
     private boolean isUnary() {
       return call.getMethodDescriptor().getType() == MethodType.UNARY;
     }
