@@ -19,10 +19,7 @@ import io.swarmdns.transport.core.UdpLatencyProbe;
 import io.swarmdns.transport.core.UdpOptions;
 import io.swarmdns.zone.answer.Batch;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,8 +39,6 @@ public final class NativeUdpListener extends NativeListener {
   /// dropped. The event loop must not block, and a client retries if a response is lost.
   private static final int SEND_ATTEMPTS_MAX = 4;
 
-  private static final long POLL_RETRY_MILLIS = 100;
-
   private final DnsEventLoop loop;
   private final FrontendCounters counters;
   private final DatagramRing ring;
@@ -51,7 +46,6 @@ public final class NativeUdpListener extends NativeListener {
   private final UdpLatencyProbe probe;
   private final TrustedProxies proxies;
   private final ClientPrefix bound;
-  private @Nullable EpollSet epoll;
 
   private NativeUdpListener(
       DnsEventLoop loop,
@@ -121,50 +115,13 @@ public final class NativeUdpListener extends NativeListener {
   }
 
   @Override
-  public void handle(IoRegistration registration, IoEvent event) {
-    if (answerFullBatch()) {
-      if (epoll == null) {
-        epoll = EpollSet.of(registration);
+  public void handle(IoRegistration ignored, IoEvent event) {
+    for (int i = 0; i < BATCHES_PER_WAKEUP_MAX; i++) {
+      // A partial batch usually means that the socket is empty. If not, epoll reports it again.
+      if (answerBatch() < DatagramRing.SLOTS) {
+        return;
       }
-      answerBacklog(epoll);
     }
-  }
-
-  /// Answers further batches while the socket is outside the epoll set. Otherwise the kernel would
-  /// lock the socket's wait queue and notify epoll for every datagram, in both directions.
-  private void answerBacklog(EpollSet set) {
-    try {
-      set.remove(fd());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    try {
-      for (int i = 1; i < BATCHES_PER_WAKEUP_MAX && answerFullBatch(); i++) {}
-    } finally {
-      resumePolling(set);
-    }
-  }
-
-  /// Retries until it succeeds, because the kernel must allocate memory for the socket's entry.
-  private void resumePolling(EpollSet set) {
-    try {
-      if (fd().isOpen()) {
-        set.add(fd());
-      }
-    } catch (IOException e) {
-      LOG.warn(
-          "cannot poll the UDP socket on {}, and will try again: {}", address(), e.getMessage());
-      var _ =
-          loop.eventLoop()
-              .schedule(() -> resumePolling(set), POLL_RETRY_MILLIS, TimeUnit.MILLISECONDS);
-    }
-  }
-
-  /// Answers one batch, and returns whether it was full. Otherwise the socket is usually empty; if
-  /// not, epoll reports it again.
-  private boolean answerFullBatch() {
-    int full = probe.batchMax();
-    return answerBatch() == full;
   }
 
   /// Answers one batch of queued queries while the event loop is busy with other sockets.

@@ -261,10 +261,6 @@ class NativeUdpListenerTest extends UdpContract {
       long unmeasured =
           counters.value(Counter.UDP_RECEIVED) - counters.waitedLongerThan(Duration.ofMillis(50));
       assertTrue(unmeasured <= FrontendCounters.SAMPLE_INTERVAL, "" + unmeasured);
-      try (var later = new DatagramSocket()) { // The socket must be polled again after the backlog.
-        later.setSoTimeout(5000);
-        exchange(later, frontends.udpAddresses().getFirst().getPort(), IN_FLIGHT);
-      }
     }
   }
 }
