@@ -193,7 +193,7 @@ public final class StreamConnection implements ReturnPath {
   /// Flushes the responses to the queries passed to [#received].
   void receivedAll() {
     socket.flush();
-    releaseSendPermits();
+    resume();
     service.connections().updateHeldBytes(this, bytesHeld());
   }
 
@@ -323,12 +323,19 @@ public final class StreamConnection implements ReturnPath {
     }
   }
 
-  /// Resumes sending and reading after the client has read some of its responses.
+  /// Resumes sending and reading after the client has read some of its responses. Must also follow
+  /// each flush of a paused connection, because the socket reports no further event once its buffer
+  /// is empty.
   void resume() {
     releaseSendPermits();
-    if (!paused || isBackpressured() || !listed) {
-      return;
+    while (paused && !isBackpressured() && listed) {
+      resumeReading();
+      releaseSendPermits();
     }
+  }
+
+  /// Answers the queries that arrived before the pause, which can cause another pause.
+  private void resumeReading() {
     paused = false;
     service.connections().touch(this);
     if (unparsed != null) {
