@@ -3,9 +3,6 @@ package io.swarmdns.zone.name;
 import io.swarmdns.zone.memory.Memory;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /// A domain name prepared for lookups: converted to lower case, with the offset of each label and
@@ -15,8 +12,6 @@ import java.util.Arrays;
 /// and does not allocate after construction; [#set] overwrites all its state. Not thread-safe.
 public final class ParsedName {
   private static final int LABELS_MAX = 128;
-  private static final VarHandle WORDS =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
   private final NameHash hasher;
   private final MemorySegment buffer; // keeps the memory at `lower` allocated
@@ -122,20 +117,12 @@ public final class ParsedName {
     if (length - start != wire.length) {
       return false;
     }
-    if (wire.length < Long.BYTES) {
-      for (int i = 0; i < wire.length; i++) {
-        if (wire[i] != (byte) Memory.getByte(lower + start + i)) {
-          return false;
-        }
+    for (int i = 0; i < wire.length; i++) {
+      if (wire[i] != (byte) Memory.getByte(lower + start + i)) {
+        return false;
       }
-      return true;
     }
-    int last = wire.length - Long.BYTES; // The last word may overlap the previous one.
-    long difference = (long) WORDS.get(wire, last) ^ Memory.getLong(lower + start + last);
-    for (int i = 0; i < last; i += Long.BYTES) {
-      difference |= (long) WORDS.get(wire, i) ^ Memory.getLong(lower + start + i);
-    }
-    return difference == 0;
+    return true;
   }
 
   @Override
