@@ -66,7 +66,9 @@ public final class LocalGroups implements LocalCopies, AutoCloseable {
   /// The number of pending tasks that open the groups on disk.
   private final AtomicInteger opening = new AtomicInteger();
 
-  private volatile @Nullable JoinContext joinContext;
+  /// The groups on disk are opened concurrently with [#start].
+  private final DeferredStarter<LocalGroup> starter = new DeferredStarter<>();
+
   private volatile boolean closed;
   private volatile Runnable listener = () -> {};
   private volatile boolean lagsWithoutLeader;
@@ -82,19 +84,6 @@ public final class LocalGroups implements LocalCopies, AutoCloseable {
 
   /// The time at which a failed operation on a group is retried, or 0 if no retry is pending.
   private volatile long retryNanos;
-
-  /// The dependencies that are needed to join and start a group.
-  private record JoinContext(
-      Peers peers,
-      Function<String, Optional<PeerGrpc.PeerStub>> nodes,
-      Supplier<Optional<ClusterCa>> authority,
-      SettingsWriter settingsWriter,
-      Runnable onNewIncarnation) {
-    void join(LocalGroup group) {
-      group.join(nodes, authority);
-      group.start(peers, settingsWriter, onNewIncarnation);
-    }
-  }
 
   /// @param rootGroup group 0, which contains the settings that list the other groups
   /// @param stores creates an empty store for a group's zones
@@ -166,10 +155,7 @@ public final class LocalGroups implements LocalCopies, AutoCloseable {
         return;
       }
       LOG.info("opened placement group {} on this node", number);
-      var now = joinContext;
-      if (now != null) {
-        now.join(group);
-      }
+      starter.add(group);
       listener.run();
     } catch (IOException | RuntimeException e) {
       LOG.error(
@@ -192,10 +178,12 @@ public final class LocalGroups implements LocalCopies, AutoCloseable {
       Supplier<Optional<ClusterCa>> authority,
       SettingsWriter settingsWriter,
       Runnable onNewIncarnation) {
-    var now = new JoinContext(peers, nodes, authority, settingsWriter, onNewIncarnation);
+
     rootGroup.start(peers, settingsWriter, onNewIncarnation);
-    joinContext = now;
-    nonRootGroups().forEach(now::join);
+    starter.startAll(group -> {
+      group.join(nodes, authority);
+      group.start(peers, settingsWriter, onNewIncarnation);
+    });
   }
 
   private Stream<LocalGroup> nonRootGroups() {
@@ -365,6 +353,7 @@ public final class LocalGroups implements LocalCopies, AutoCloseable {
   /// Closes a group and frees its zones. Its files remain.
   private void drop(LocalGroup group) {
     LOG.info("removing placement group {} from this node", group.number());
+    starter.remove(group);
     groups.remove(group.number());
     listener.run();
     group.close();
