@@ -30,7 +30,6 @@ record AuthenticatedServer(Server server, AuthInterceptor interceptor, ExecutorS
         .callExecutor(new CallExecutors(threads))
         .maxInboundMessageSize(ServerLimits.MESSAGE_MAX_BYTES)
         .maxInboundMetadataSize(ServerLimits.HEADERS_MAX_BYTES)
-        .maxConcurrentCallsPerConnection(ServerLimits.STREAMS_PER_CONNECTION_MAX)
         .handshakeTimeout(ServerLimits.HANDSHAKE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
         .maxConnectionIdle(ServerLimits.IDLE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
         .permitKeepAliveTime(ServerLimits.KEEPALIVE.toMillis() / 2, TimeUnit.MILLISECONDS)

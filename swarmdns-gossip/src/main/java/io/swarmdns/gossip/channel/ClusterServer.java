@@ -32,7 +32,12 @@ public final class ClusterServer implements AutoCloseable {
       InetSocketAddress bind, ClusterTrust trust, List<ServerServiceDefinition> services)
       throws IOException {
     return start(
-        bind, trust, ChannelTls.controlServer(trust), Set.of(EnrolmentGrpc.SERVICE_NAME), services);
+        bind,
+        trust,
+        ChannelTls.controlServer(trust),
+        ServerLimits.STREAMS_PER_CONNECTION_MAX,
+        Set.of(EnrolmentGrpc.SERVICE_NAME),
+        services);
   }
 
   /// Starts the server on the peer port, which accepts only nodes of this cluster. The client
@@ -47,6 +52,7 @@ public final class ClusterServer implements AutoCloseable {
         bind,
         trust,
         ChannelTls.peerServer(trust.keyManager(), trust.trustNodes()),
+        ServerLimits.STREAMS_PER_PEER_CONNECTION_MAX,
         Set.of(),
         services);
   }
@@ -55,6 +61,7 @@ public final class ClusterServer implements AutoCloseable {
       InetSocketAddress bind,
       ClusterTrust trust,
       SslContext tls,
+      int streamsMax,
       Set<String> openServices,
       List<ServerServiceDefinition> services)
       throws IOException {
@@ -63,6 +70,7 @@ public final class ClusterServer implements AutoCloseable {
     var builder =
         NettyServerBuilder.forAddress(bind)
             .sslContext(tls)
+            .maxConcurrentCallsPerConnection(streamsMax)
             .intercept(openServices.isEmpty() ? recovery : recovery.optional())
             .keepAliveTime(ServerLimits.KEEPALIVE.toMillis(), TimeUnit.MILLISECONDS)
             .keepAliveTimeout(ServerLimits.KEEPALIVE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);

@@ -49,7 +49,9 @@ public final class LocalControlServer implements AutoCloseable {
                           NettyServerBuilder.forAddress(UnixDomainSocketAddress.of(path))
                               .channelType(NioServerDomainSocketChannel.class)
                               .bossEventLoopGroup(loops)
-                              .workerEventLoopGroup(loops),
+                              .workerEventLoopGroup(loops)
+                              .maxConcurrentCallsPerConnection(
+                                  ServerLimits.STREAMS_PER_CONNECTION_MAX),
                           trust,
                           new Caller.LocalOwner(),
                           Set.of(),

@@ -10,6 +10,10 @@ final class ServerLimits {
   static final int HEADERS_MAX_BYTES = 8 * 1024;
   static final int STREAMS_PER_CONNECTION_MAX = 64;
 
+  /// The limit on the peer port. A node keeps two streams open to the leader of each placement
+  /// group, and one peer can lead all 64 groups. gRPC silently queues calls beyond the limit.
+  static final int STREAMS_PER_PEER_CONNECTION_MAX = 256;
+
   /// The maximum number of concurrent connections per certificate subject. A subject normally needs
   /// one connection, and a second one while reconnecting.
   static final int CONNECTIONS_PER_SUBJECT_MAX = 8;
