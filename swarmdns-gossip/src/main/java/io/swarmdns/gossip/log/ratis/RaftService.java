@@ -190,7 +190,7 @@ final class RaftService {
     private final ServerCall<Q, R> call;
     private final RequestHandler<Q, R> handler;
     private PeerAccess.@Nullable PeerPrincipal caller;
-    private boolean hasSentHeaders;
+    private volatile boolean hasSentHeaders;
     private volatile boolean isClosed;
 
     CallListener(ServerCall<Q, R> call, RequestHandler<Q, R> handler) {
@@ -250,9 +250,11 @@ final class RaftService {
 
     @Override
     public void onCancel() {
-      if (call.getMethodDescriptor()
-          .getFullMethodName()
-          .equals(RaftMethods.APPEND.getFullMethodName())) {
+      // Only an authorized request gets a response, and thus headers.
+      if (hasSentHeaders
+          && call.getMethodDescriptor()
+              .getFullMethodName()
+              .equals(RaftMethods.APPEND.getFullMethodName())) {
         votes.leaderDisconnected();
       }
     }
