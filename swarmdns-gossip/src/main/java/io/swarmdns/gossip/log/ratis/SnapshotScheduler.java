@@ -186,7 +186,14 @@ final class SnapshotScheduler {
     if (awaitWritten(end) && needsFinalSnapshot()) {
       begin(at, Thread.ofPlatform().daemon().name("last-snapshot-" + at.getIndex())::start);
     }
-    if (!awaitWritten(end) && !Thread.currentThread().isInterrupted()) {
+    if (awaitWritten(end)) {
+      return;
+    }
+    if (Thread.currentThread().isInterrupted()) {
+      if (isWriting() || needsFinalSnapshot()) {
+        LOG.warn("the final log snapshot was interrupted: the next start may take longer");
+      }
+    } else {
       LOG.warn(
           "the log snapshot did not finish within {} s: the next start will take longer",
           FINAL_TIMEOUT.toSeconds());
