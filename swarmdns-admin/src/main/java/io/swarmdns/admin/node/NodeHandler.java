@@ -148,7 +148,7 @@ public record NodeHandler(
       throw Arguments.failedPrecondition(
           "cannot remove "
               + name
-              + ", because it is still running. "
+              + ", because it is still running, or stopped only seconds ago. "
               + removalAdvice(now, name, needed));
     }
     if (isLastPrimary(now, name)) {
