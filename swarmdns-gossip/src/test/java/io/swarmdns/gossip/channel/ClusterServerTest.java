@@ -8,6 +8,7 @@ import io.swarmdns.gossip.identity.TestCluster;
 import io.swarmdns.proto.NewestRequest;
 import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.SubmitReply;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -21,6 +22,7 @@ class ClusterServerTest {
   @Test
   void aPeerCanKeepCallsOpenForAllPlacementGroups() throws Exception {
     var cluster = new TestCluster();
+    var loopback = InetAddress.getLoopbackAddress();
     var pending = new CountDownLatch(CALLS);
     var neverResponds =
         new PeerGrpc.PeerImplBase() {
@@ -31,11 +33,12 @@ class ClusterServerTest {
         };
     try (var server =
             ClusterServer.peer(
-                new InetSocketAddress("127.0.0.1", 0),
+                new InetSocketAddress(loopback, 0),
                 cluster.trust(cluster.node("leader")),
                 List.of(neverResponds.bindService()));
         var channels = new PeerChannels(cluster.trust(cluster.node("follower")))) {
-      var channel = channels.toNode("leader", new HostPort("127.0.0.1", server.port()));
+      var channel =
+          channels.toNode("leader", new HostPort(loopback.getHostAddress(), server.port()));
 
       for (int i = 0; i < CALLS; i++) {
         var _ = PeerGrpc.newFutureStub(channel).newest(NewestRequest.getDefaultInstance());
