@@ -178,7 +178,6 @@ public final class LocalGroups implements LocalCopies, AutoCloseable {
       Supplier<Optional<ClusterCa>> authority,
       SettingsWriter settingsWriter,
       Runnable onNewIncarnation) {
-
     rootGroup.start(peers, settingsWriter, onNewIncarnation);
     starter.startAll(group -> {
       group.join(nodes, authority);
