@@ -10,6 +10,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,6 +66,17 @@ final class JournalReplicator {
     }
   }
 
+  /// Queues a merged segment instead of the trailing segments that it covers.
+  synchronized void replace(JournalSegment merged) {
+    pending.removeIf(merged::covers);
+    add(Set.of(merged));
+  }
+
+  /// Synchronized, because a partly replaced queue has a gap.
+  private synchronized @Nullable JournalSegment next() {
+    return pending.peek();
+  }
+
   /// Stops copying segments.
   void stop() {
     stopped = true;
@@ -72,9 +84,9 @@ final class JournalReplicator {
 
   private void sendPending() {
     try {
-      for (var next = pending.peek(); next != null && !stopped; next = pending.peek()) {
+      for (var next = next(); next != null && !stopped; next = next()) {
         if (send(next)) {
-          pending.remove();
+          pending.remove(next); // unless it was replaced in the meantime
           replicatedIndex = Math.max(replicatedIndex, next.last());
           context.onReplicated().run();
         } else {

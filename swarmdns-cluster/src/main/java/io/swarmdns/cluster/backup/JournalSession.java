@@ -200,7 +200,15 @@ final class JournalSession {
   /// Returns the index range of the small segments that should be merged, or empty if there are too
   /// few.
   synchronized Optional<ObjectName.Span> compactableSpan() {
-    return JournalSegment.compactableSpan(segments);
+    long slowest =
+        replicators.values().stream()
+            .map(JournalReplicator::progress)
+            .filter(copy -> !copy.failing())
+            .mapToLong(JournalProgress::index)
+            .min()
+            .orElse(savedIndex);
+    return JournalSegment.compactableSpan(segments)
+        .or(() -> JournalSegment.backlogSpan(segments, slowest));
   }
 
   /// Replaces the trailing segments with their merged segment. The replaced segments remain in the
@@ -208,7 +216,7 @@ final class JournalSession {
   synchronized void replaceCompacted(JournalSegment joined) {
     segments.removeIf(segment -> segment.span().after() >= joined.span().after());
     segments.add(joined);
-    replicators.values().forEach(copy -> copy.add(List.of(joined)));
+    replicators.values().forEach(copy -> copy.replace(joined));
   }
 
   /// Stops copying segments to the other vaults.

@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -52,10 +53,11 @@ class JournalSessionTest {
   @SuppressWarnings("NullAway.Init")
   private Map<String, PeerVault> others;
 
-  /// Another node's vault. The test can make uploads to this vault fail.
+  /// Another node's vault. The test can make uploads to this vault fail or wait.
   private static final class PeerVault implements Vault {
     private final DirectoryVault vault;
     private volatile boolean unreachable;
+    private final ReentrantLock uploads = new ReentrantLock();
 
     PeerVault(Path directory) {
       vault = new DirectoryVault(directory);
@@ -81,7 +83,12 @@ class JournalSessionTest {
       if (unreachable) {
         throw new IOException("the peer is unreachable");
       }
-      return vault.put(name, bytes);
+      uploads.lock();
+      try {
+        return vault.put(name, bytes);
+      } finally {
+        uploads.unlock();
+      }
     }
   }
 
@@ -133,6 +140,12 @@ class JournalSessionTest {
     session.add(new JournalSegment(name, KEY, span, last * 1000, last * 1000, 100, 1));
   }
 
+  private void merge(JournalSession session, Span span) throws IOException {
+    var name = ObjectName.ofJournal(0, 7, span.after(), span.last());
+    local.put(name, new byte[] {0});
+    session.replaceCompacted(new JournalSegment(name, KEY, span, 0, 0, 100, 1));
+  }
+
   private static long durable(JournalSession session) {
     return session.durable().map(SavedJournal::getIndex).orElse(-1L);
   }
@@ -175,6 +188,58 @@ class JournalSessionTest {
     assertEquals(Set.of("n1", "n3"), Set.copyOf(session.durable().orElseThrow().getNodesList()));
     other("n2").unreachable = false;
     Poll.until(() -> segments("n2") == 2);
+  }
+
+  @Test
+  void aSlowHolderReceivesItsBacklogAsOneSegment() throws Exception {
+    var session = newSession(backup(1, 10, "n1", "n2", "n3"), Optional.empty());
+    other("n2").uploads.lock();
+    try {
+      for (long index = 11; index <= 30; index++) {
+        save(session, index);
+      }
+      Poll.until(() -> segments("n3") == 20);
+      assertEquals(Optional.of(new Span(11, 30)), session.compactableSpan());
+      merge(session, new Span(11, 30));
+      assertEquals(Optional.empty(), session.compactableSpan());
+      assertEquals(Optional.empty(), session.durable());
+    } finally {
+      other("n2").uploads.unlock();
+    }
+
+    Poll.until(() -> durable(session) == 30);
+    assertEquals(
+        Set.of(ObjectName.ofJournal(0, 7, 10, 11), ObjectName.ofJournal(0, 7, 11, 30)),
+        Set.copyOf(other("n2").list(ObjectName.journal(0))));
+  }
+
+  @Test
+  void aMergedSegmentIsCopiedEvenIfItCoversTheRunningUpload() throws Exception {
+    var session = newSession(backup(1, 10, "n1", "n2"), Optional.empty());
+    other("n2").uploads.lock();
+    try {
+      save(session, 11);
+      save(session, 12);
+      Poll.until(other("n2").uploads::hasQueuedThreads);
+      merge(session, new Span(10, 12));
+    } finally {
+      other("n2").uploads.unlock();
+    }
+
+    Poll.until(() -> durable(session) == 12);
+    assertTrue(other("n2").has(ObjectName.ofJournal(0, 7, 10, 12)));
+  }
+
+  @Test
+  void anUnreachableHolderCausesNoEarlyMerge() throws Exception {
+    other("n2").unreachable = true;
+    var session = newSession(backup(1, 10, "n1", "n2"), Optional.empty());
+    for (long index = 11; index <= 30; index++) {
+      save(session, index);
+    }
+
+    Poll.until(() -> failures.sum() > 0);
+    assertEquals(Optional.empty(), session.compactableSpan());
   }
 
   @Test
