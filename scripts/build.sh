@@ -102,6 +102,8 @@ is_outdated() {
 build_distribution() {
   rm -rf $DISTRIBUTION # Maven would leave the jars of former dependencies there
   build -pl swarmdns-dist -am package "$@" || { rm -rf $DISTRIBUTION && return 1; }
+  # For reproducible builds, Maven sets a fixed modification time, which is_outdated would always consider too old.
+  touch -r $BUILD_STAMP $DISTRIBUTION
 }
 
 # install_distribution DIRECTORY PROGRAM: copies the distribution to DIRECTORY, links the current JDK as its
