@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Compares what `swarmctl status` says about changes through a node with the result of actual
@@ -23,6 +24,11 @@ import java.util.regex.Pattern;
 record StatusCheck(Path swarmctl, Map<Integer, String> zones) {
   private static final Pattern EXCEPTED =
       Pattern.compile("except for zones in placement groups[^:]*: ([0-9, ]+)");
+
+  private static final Pattern TERM = Pattern.compile("TERM: +([0-9]+)");
+
+  /// Two voters that cannot reach each other's peer port each give up the leadership twice.
+  private static final int ELECTIONS_MAX = 4;
 
   /// With slow disks, a change can take between these two times. Either statement is then right.
   private static final long PROMPT_MILLIS = 2_500;
@@ -47,10 +53,22 @@ record StatusCheck(Path swarmctl, Map<Integer, String> zones) {
     }
   }
 
-  /// A difference counts only if it repeats, because an election may fall between the status and
-  /// the change.
+  /// A difference counts only if it repeats in the same term, because an election may fall between
+  /// the status and the change.
   private Optional<String> check(BenchNode node) throws IOException, InterruptedException {
-    return compare(node).isEmpty() ? Optional.empty() : compare(node);
+    var difference = compare(node);
+    for (int i = 0; i < ELECTIONS_MAX && difference.isPresent(); i++) {
+      var term = term(difference);
+      difference = compare(node);
+      if (term.equals(term(difference))) {
+        break;
+      }
+    }
+    return difference;
+  }
+
+  private static Optional<String> term(Optional<String> status) {
+    return status.map(TERM::matcher).filter(Matcher::find).map(match -> match.group(1));
   }
 
   private Optional<String> compare(BenchNode node) throws IOException, InterruptedException {
