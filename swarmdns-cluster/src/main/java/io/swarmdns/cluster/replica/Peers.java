@@ -215,7 +215,9 @@ public final class Peers {
   /// Returns the likely reason why a node is no longer the leader, based on its last gossip
   /// metadata.
   String stepDownReason(String node) {
-    if (!settings.get().nodes().containsKey(node)) {
+    var nodes =
+        settings.get().nodes(); // empty until a node without a log has received the settings
+    if (!nodes.isEmpty() && !nodes.containsKey(node)) {
       return "was removed";
     }
     var advertised =
