@@ -204,14 +204,18 @@ public final class ApplyCommand extends PreviewCommand {
   private ExitCode commitWithSettings(
       CommandSession session, SettingsPlan plan, Map<String, Result> results)
       throws InterruptedException {
+    // For a new zone, the node may withhold an unchanged grant until the second commit.
+    boolean affectsSettings =
+        plan.hasChanges()
+            || changedZones().stream().anyMatch(file -> file.plan().summary().getZoneIsNew());
     var code = plan.commit();
     if (code.isCommitted()) {
       code = code.worst(commitZones(session, results));
     }
-    if (code.isCommitted() && !results.isEmpty() && plan.hasChanges()) {
+    if (code.isCommitted() && !results.isEmpty() && affectsSettings) {
       code = code.worst(plan.commit());
     }
-    if (plan.hasChanges()) {
+    if (code.isCommitted() ? plan.hasChanges() : affectsSettings) {
       session.print(
           code.isCommitted()
               ? "settings: committed"

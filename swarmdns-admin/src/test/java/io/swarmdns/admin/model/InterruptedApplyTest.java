@@ -1,6 +1,7 @@
 package io.swarmdns.admin.model;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.admin.TestNode;
 import io.swarmdns.authority.acl.Acl;
@@ -23,7 +24,9 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -34,6 +37,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -52,6 +56,11 @@ class InterruptedApplyTest {
   private final Set<String> zones = new TreeSet<>();
   private final Set<String> views = new TreeSet<>();
 
+  /// The views and each grant of the previous round.
+  private final Map<String, String> parts = new HashMap<>();
+
+  private boolean keepsParts;
+
   static LongStream seeds() {
     long first = Long.getLong("model.first", 0);
     return LongStream.range(first, first + Integer.getInteger("model.seeds", 2));
@@ -62,33 +71,112 @@ class InterruptedApplyTest {
   void noStepGrantsMoreThanTheOldOrTheNewState(long seed, @TempDir Path directory)
       throws Exception {
     random.setSeed(new SplittableRandom(seed).nextLong());
+    keepsParts = seed % 3 == 2;
     // With the lowered threshold, each setting takes its own log entry.
     var thresholds = seed % 2 == 0 ? SizeThresholds.DEFAULT : new SizeThresholds(0, 1, 0, 0);
     try (var cluster =
             new ModelCluster(
                 directory, ClusterCa.found(InstantSource.system()).authority(), thresholds);
         var command = new ModelCommandLine(cluster)) {
-      var node = cluster.node("n1").node;
-      Set<String> seen = ConcurrentHashMap.newKeySet();
-      node.state.subscribeSettings((_, _) -> seen.addAll(access(node)));
+      var run = new ObservedRun(cluster.node("n1").node, command);
       for (int round = 0; round < ROUNDS; round++) {
         var files = draw(Files.createDirectory(directory.resolve("round" + round)));
-        var before = access(node);
-        seen.clear();
-        var calls = new AtomicInteger(4 + random.nextInt(6));
-        command.gate =
-            _ -> {
-              seen.addAll(access(node));
-              return calls.decrementAndGet() >= 0;
-            };
-        command.run("apply", files, "--prune", "--yes");
-        calls.set(Integer.MAX_VALUE);
-        command.expect(0, "apply", files, "--prune", "--yes");
-        command.expect(0, "diff", files);
-        seen.removeAll(before);
-        seen.removeAll(access(node));
-        assertEquals(Set.of(), seen, "seed " + seed + ", round " + round);
+        assertEquals(
+            Set.of(),
+            run.excessAccess(files, 4 + random.nextInt(6)),
+            "seed " + seed + ", round " + round);
       }
+    }
+  }
+
+  @Test
+  void anUnchangedGrantDoesNotLeadToTheZoneOfAnotherView(@TempDir Path directory) throws Exception {
+    try (var cluster =
+            new ModelCluster(
+                directory,
+                ClusterCa.found(InstantSource.system()).authority(),
+                SizeThresholds.DEFAULT);
+        var command = new ModelCommandLine(cluster)) {
+      var run = new ObservedRun(cluster.node("n1").node, command);
+      var files = Files.createDirectory(directory.resolve("files"));
+      var outer = "{allow: transfer, zones: b.test., from: any}";
+      var inner = "{allow: transfer, zones: [b.test..office, a.test.], from: any}";
+      for (var zone : List.of("a.test", "b.test", "b.test..office")) {
+        Files.writeString(files.resolve(zone + ".zone"), ZoneOperations.apex(1));
+      }
+      declareOffice(files, false, outer);
+      command.expect(0, "apply", files, "--yes");
+
+      // The inner grant is withheld until this new zone exists.
+      Files.writeString(files.resolve("a.test..office.zone"), ZoneOperations.apex(1));
+      declareOffice(files, true, inner);
+      var refusal = command.expect(3, "apply", files, "--yes");
+      assertTrue(refusal.contains("grant 1 could let transfer requests"), refusal);
+      declareOffice(files, true, outer, inner);
+      assertEquals(Set.of(), run.excessAccess(files, 4), "the zone becomes private");
+
+      // The inner grant is revoked before the zone is published.
+      declareOffice(files, false, outer);
+      assertEquals(Set.of(), run.excessAccess(files, 4), "the zone becomes public");
+
+      var updates = "{allow: update, zones: all, from: 10.0.0.0/8}";
+      declareOffice(files, false, updates);
+      command.expect(0, "apply", files, "--prune", "--yes");
+      Files.writeString(files.resolve("in.a.test.zone"), ZoneOperations.apex(1));
+      Files.writeString(files.resolve("in.a.test..office.zone"), ZoneOperations.apex(1));
+      declareOffice(files, false);
+      refusal = command.expect(3, "apply", files, "--yes");
+      assertTrue(refusal.contains("reach a new public zone"), refusal);
+      declareOffice(files, false, updates);
+      assertEquals(Set.of(), run.excessAccess(files, Integer.MAX_VALUE), "both zones are new");
+    }
+  }
+
+  private static void declareOffice(Path files, boolean isPrivate, String... grants)
+      throws IOException {
+    Files.writeString(
+        files.resolve("settings.yaml"),
+        """
+        version: swarmdns/1
+        views: [{name: office, from: 10.0.0.0/8}]
+        zones: [{name: b.test..office, private: %s}]
+        grants: [%s]
+        """
+            .formatted(isPrivate, String.join(", ", grants)));
+  }
+
+  /// Records the clients' access during `apply`.
+  private static final class ObservedRun {
+    private final TestNode node;
+    private final ModelCommandLine command;
+    private final Set<String> seen = ConcurrentHashMap.newKeySet();
+
+    ObservedRun(TestNode node, ModelCommandLine command) {
+      this.node = node;
+      this.command = command;
+      node.state.subscribeSettings((_, _) -> seen.addAll(access(node)));
+    }
+
+    /// Interrupts a run after this number of calls, and repeats it. Returns the access that existed
+    /// only in between.
+    Set<String> excessAccess(Path files, int callsMax) throws Exception {
+      var before = access(node);
+      seen.clear();
+      var calls = new AtomicInteger(callsMax);
+      command.gate =
+          _ -> {
+            seen.addAll(access(node));
+            return calls.decrementAndGet() >= 0;
+          };
+      command.run("apply", files, "--prune", "--yes");
+      boolean wasInterrupted = calls.getAndSet(Integer.MAX_VALUE) < 0;
+      if (wasInterrupted) {
+        command.expect(0, "apply", files, "--prune", "--yes");
+      }
+      command.expect(0, "diff", files);
+      seen.removeAll(before);
+      seen.removeAll(access(node));
+      return Set.copyOf(seen);
     }
   }
 
@@ -96,29 +184,38 @@ class InterruptedApplyTest {
     return List.copyOf(all).get(random.nextInt(all.size()));
   }
 
+  private String oldOrNew(String part, String text) {
+    return parts.merge(
+        part, text, (old, drawn) -> keepsParts && random.nextInt(3) > 0 ? old : drawn);
+  }
+
   private Path draw(Path directory) throws IOException {
     views.add(pick(List.of("office", "lab")));
     zones.add(pick(ORIGINS));
     zones.add(pick(ORIGINS) + "." + pick(views));
-    var key = pick(List.of("one", "two"));
+    var key = keepsParts ? "one" : pick(List.of("one", "two"));
     var text = new StringBuilder("version: swarmdns/1\nkeys: [{name: " + key + "}]\nviews:\n");
     var order = new ArrayList<>(views);
     Collections.shuffle(order, random);
+    var matches = new StringBuilder();
     order.forEach(view ->
-        text.append(
+        matches.append(
             "- {name: %s, from: ['%skey %s', %s]}\n"
                 .formatted(view, pick(List.of("", "!")), key, pick(NETWORKS))));
+    text.append(oldOrNew(views.toString(), matches.toString()));
     text.append("grants:\n- {allow: update, zones: all, from: 10.0.0.0/8}\n");
     for (int i = 0; i < 8; i++) {
       text.append(
-          "- {%s: %s, zones: [%s, %s], from: %s%s}\n"
-              .formatted(
-                  pick(List.of("allow", "allow", "deny")),
-                  pick(List.of("query", "transfer", "update")),
-                  pick(zones),
-                  pick(zones),
-                  pick(NETWORKS),
-                  pick(List.of("", "", ", keys: " + key))));
+          oldOrNew(
+              "grant " + i,
+              "- {%s: %s, zones: [%s, %s], from: %s%s}\n"
+                  .formatted(
+                      pick(List.of("allow", "allow", "deny")),
+                      pick(List.of("query", "transfer", "update")),
+                      pick(zones),
+                      pick(zones),
+                      pick(NETWORKS),
+                      pick(List.of("", "", ", keys: " + key)))));
     }
     text.append("zones:\n");
     for (var zone : zones) {
