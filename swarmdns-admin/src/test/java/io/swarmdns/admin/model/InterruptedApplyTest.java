@@ -63,7 +63,7 @@ class InterruptedApplyTest {
 
   static LongStream seeds() {
     long first = Long.getLong("model.first", 0);
-    return LongStream.range(first, first + Integer.getInteger("model.seeds", 2));
+    return LongStream.range(first, first + Integer.getInteger("model.seeds", 3));
   }
 
   @ParameterizedTest
@@ -170,9 +170,10 @@ class InterruptedApplyTest {
           };
       command.run("apply", files, "--prune", "--yes");
       boolean wasInterrupted = calls.getAndSet(Integer.MAX_VALUE) < 0;
-      if (wasInterrupted) {
-        command.expect(0, "apply", files, "--prune", "--yes");
+      if (!wasInterrupted) {
+        command.expect(0, "diff", files);
       }
+      command.expect(0, "apply", files, "--prune", "--yes");
       command.expect(0, "diff", files);
       seen.removeAll(before);
       seen.removeAll(access(node));
