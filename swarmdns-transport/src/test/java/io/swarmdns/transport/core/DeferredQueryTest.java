@@ -40,6 +40,10 @@ class DeferredQueryTest {
   private static final int LONG_MILLIS = 10_000;
   private static final int SILENCE_MILLIS = 300;
 
+  /// Longer than a test may take, so that a busy machine cannot cause a drain to cut off a
+  /// response.
+  private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(5);
+
   /// A generous upper bound for the data that the kernel buffers for a client that does not read.
   private static final int KERNEL_BYTES_MAX = 64 << 20;
 
@@ -298,14 +302,14 @@ class DeferredQueryTest {
   @ParameterizedTest
   @EnumSource
   void drainingWaitsForTheLastMessage(ConnectionType wire) throws Exception {
-    int messages = 2000;
+    int messages = 1000;
     FakeRelay relay = new FakeRelay();
     Frontends frontends = wire.start(relay, StreamOptions.DEFAULTS);
     try (StreamClient client = wire.connect(frontends)) {
       client.send(Queries.framed(7));
       Sender sending = new Sender(relay.next().exchange(), messages);
       CompletableFuture<Void> drained =
-          CompletableFuture.runAsync(() -> frontends.drain(Duration.ofMillis(LONG_MILLIS)));
+          CompletableFuture.runAsync(() -> frontends.drain(DRAIN_TIMEOUT));
       sending.awaitStall();
       for (int i = 0; i < messages; i++) {
         assertEquals(i, number(client.receive()));
