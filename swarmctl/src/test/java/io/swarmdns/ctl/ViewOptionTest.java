@@ -8,6 +8,7 @@ import io.swarmdns.proto.ImportHeader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,6 +66,28 @@ class ViewOptionTest {
                 !argument.equals(command.findOption("--reference"))
                     && !argument.equals(command.findOption("--remove-reference")))
             .anyMatch(argument -> argument.paramLabel().contains("ZONE"));
+  }
+
+  @Test
+  void applyOmitsTheNewZonesThatAFailedZoneWouldShadow() throws Exception {
+    for (var zone : List.of("a.test", "b.a.test..lab", "c.test")) {
+      Files.writeString(directory.resolve(zone + ".zone"), "@ 60 SOA ns. h. 1 1 1 1 1\n");
+    }
+    var previews = new AtomicInteger();
+    cluster.afterPlan =
+        _ -> {
+          if (previews.incrementAndGet() == 3) {
+            cluster.zone("b.a.test..lab", 7, "@ SOA");
+          }
+        };
+
+    var result = run("apply DIR --yes");
+
+    assertEquals(3, result.code(), result::toString);
+    assertTrue(result.err().contains("a.test. was not created"), result::toString);
+    assertEquals(
+        List.of("c.test."),
+        Stream.of("a.test.", "c.test.").filter(cluster.zones::containsKey).toList());
   }
 
   @Test

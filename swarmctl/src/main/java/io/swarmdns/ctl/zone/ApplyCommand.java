@@ -25,12 +25,11 @@ import io.swarmdns.proto.BatchItem;
 import io.swarmdns.proto.ImportHeader;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -169,6 +168,9 @@ public final class ApplyCommand extends PreviewCommand {
   @Override
   ExitCode finish(CommandSession session) throws InterruptedException {
     edit.enforceStrict(session);
+    if (settings.isEmpty()) {
+      new ImportOrder(changedZones()).requireNoUpdatesBeforeOverlays(session);
+    }
     boolean differs = summarize(session);
     if (differs && planId != null && !settings.orElseThrow().id().equals(planId)) {
       throw CommandFailure.refused(
@@ -234,12 +236,10 @@ public final class ApplyCommand extends PreviewCommand {
       throws InterruptedException {
     steering.commit(session);
     var wanted = changedZones();
-    for (var phase :
-        wanted.stream()
-            .collect(Collectors.groupingBy(Phase::of, TreeMap::new, Collectors.toList()))
-            .values()) {
+    var order = new ImportOrder(wanted);
+    for (var phase : order.phases()) {
       if (results.values().stream().allMatch(Result::allowsMore)) {
-        commitPhase(session, phase, wanted.size(), results);
+        commitPhase(session, order, readyImports(session, order, phase), wanted.size(), results);
       }
     }
 
@@ -248,23 +248,29 @@ public final class ApplyCommand extends PreviewCommand {
     return results.values().stream().map(Result::code).reduce(ExitCode.DONE, ExitCode::worst);
   }
 
-  /// The order of the imports. A change of a base zone raises the serials of its overlays, which
-  /// would invalidate their previews. A new overlay needs its base zone.
-  private enum Phase {
-    BEFORE_BASE,
-    OTHER,
-    AFTER_BASE;
-
-    static Phase of(ZoneFilePlan file) {
-      if (!file.header().getPlannedBase()) {
-        return OTHER;
-      }
-      return file.plan().summary().getZoneIsNew() ? AFTER_BASE : BEFORE_BASE;
+  /// Omits and reports the imports that depend on a failed one.
+  private static List<ZoneFilePlan> readyImports(
+      CommandSession session, ImportOrder order, List<ZoneFilePlan> phase) {
+    var ready = new ArrayList<ZoneFilePlan>();
+    for (var file : phase) {
+      order
+          .missingBefore(file)
+          .ifPresentOrElse(
+              zone ->
+                  session.warn(
+                      "%s was not created, because it could receive the updates for the missing zone %s"
+                          .formatted(file.header().getOrigin(), zone)),
+              () -> ready.add(file));
     }
+    return ready;
   }
 
   private void commitPhase(
-      CommandSession session, List<ZoneFilePlan> phase, int total, Map<String, Result> results)
+      CommandSession session,
+      ImportOrder order,
+      List<ZoneFilePlan> phase,
+      int total,
+      Map<String, Result> results)
       throws InterruptedException {
     var plans = phase.iterator();
     BatchRunner.run(
@@ -274,7 +280,8 @@ public final class ApplyCommand extends PreviewCommand {
         phase.stream().map(ZoneFilePlan::toImport).iterator(),
         call -> item(session, call, BatchItem.Builder::setImport),
         (call, ofBatch) -> {
-          var summary = plans.next().plan().summary();
+          var file = plans.next();
+          var summary = file.plan().summary();
           var report = new EditRunner(session, edit, call.text().name()).afterPreview(summary);
           var outcome =
               total == 1
@@ -284,6 +291,9 @@ public final class ApplyCommand extends PreviewCommand {
           var code = report.report(outcome, call.requestId());
           var result = new Result(call.requestId(), outcome, code);
           results.put(call.header().getOrigin(), result);
+          if (!code.isCommitted()) {
+            order.recordFailure(file);
+          }
           if (code == ExitCode.DONE && !summary.getZoneIsNew()) {
             session.terminal().out().flush();
             session

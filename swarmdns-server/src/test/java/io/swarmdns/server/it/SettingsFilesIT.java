@@ -235,6 +235,46 @@ final class SettingsFilesIT {
   }
 
   @Test
+  void withoutSettingsInternalZonesAreCreatedFirst() throws Exception {
+    ctl(0, "view create ordered --from 10.7.0.0/16");
+    write("a.test.zone", APEX);
+    write("b.a.test.zone", "$PRIVATE\n" + APEX);
+    write("c.b.a.test..ordered.zone", APEX);
+    write("d.c.b.a.test..ordered.zone", "$PRIVATE\n" + APEX);
+    var output = ctl(0, "apply ~ --yes");
+    assertEquals(
+        List.of("d.c.b.a.test..ordered", "c.b.a.test..ordered", "b.a.test.", "a.test."),
+        output
+            .lines()
+            .filter(line -> line.contains("committed") && line.contains("a.test"))
+            .map(line -> line.split(" ", 2)[0])
+            .toList(),
+        output);
+    for (var zone : List.of("d.c.b.a.test..ordered", "c.b.a.test..ordered", "b.a.test", "a.test")) {
+      ctl(0, "zone delete --yes " + zone);
+    }
+  }
+
+  @Test
+  void aNewBaseZoneAcceptsNoUpdatesBeforeItsOverlayExists() throws Exception {
+    var settings =
+        VERSION
+            + "views: [{name: over, from: 10.6.0.0/16}]\ngrants: [{allow: update, zones: granted.test, from: 10.6.0.0/16}]";
+    write("a.yaml", settings);
+    ctl(0, "apply ~ --yes");
+    for (var zone : List.of("granted/a.granted.test", "other/other.test")) {
+      write(zone + ".zone", APEX);
+      write(zone + "..over.zone", "; swarmdns: view over differences\nwww 300 A 10.6.0.1\n");
+    }
+    assertHas(ctl(3, "apply ~/granted --yes"), "reach its new base zone a.granted.test.");
+    assertEquals(Rcode.REFUSED, node.rcode("a.granted.test."));
+    ctl(0, "apply ~/other --yes");
+    ctl(0, "apply ~/granted ~/a.yaml --yes");
+    ctl(0, "zone delete other.test..over --yes");
+    ctl(0, "zone delete a.granted.test..over --yes");
+  }
+
+  @Test
   void clientsAreNotMovedPastAnUndeclaredGrant() throws Exception {
     write(
         "a.yaml",

@@ -1,0 +1,127 @@
+package io.swarmdns.ctl.zone;
+
+import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.edit.ZoneFilePlan;
+import io.swarmdns.ctl.outcome.CommandFailure;
+import io.swarmdns.ctl.typed.ZoneOrigins;
+import io.swarmdns.proto.Grant;
+import io.swarmdns.proto.ListGrantsRequest;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.ZoneId;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// Orders the imports of `swarmctl apply`. A new internal zone precedes the new zones that it
+/// shadows, which would otherwise receive its dynamic updates in between. Not thread-safe.
+final class ImportOrder {
+  private enum Phase {
+    /// A change of the base zone would raise an overlay's serial, and so invalidate its preview.
+    BEFORE_BASE,
+    NEW_PRIVATE_IN_VIEW,
+    NEW_IN_VIEW,
+    NEW_PRIVATE,
+    OTHER,
+    /// A new overlay needs its base zone.
+    AFTER_BASE;
+
+    static Phase of(ZoneFilePlan file) {
+      var summary = file.plan().summary();
+      if (!summary.getZoneIsNew()) {
+        return file.header().getPlannedBase() ? BEFORE_BASE : OTHER;
+      }
+      if (summary.getOverlay() && file.header().getPlannedBase()) {
+        return AFTER_BASE;
+      }
+      boolean isPrivate = summary.getPrivate() || file.header().getPrivate();
+      if (ZoneOrigins.view(summary.getOrigin()).isEmpty()) {
+        return isPrivate ? NEW_PRIVATE : OTHER;
+      }
+      return isPrivate ? NEW_PRIVATE_IN_VIEW : NEW_IN_VIEW;
+    }
+  }
+
+  private final Map<Phase, List<ZoneFilePlan>> phases;
+
+  /// The internal zones that could not be created, by their own names and those of their ancestors.
+  private final Map<DomainName, ZoneId> missingZones = new HashMap<>();
+
+  ImportOrder(List<ZoneFilePlan> files) {
+    phases =
+        files.stream().collect(Collectors.groupingBy(Phase::of, TreeMap::new, Collectors.toList()));
+  }
+
+  /// The imports of one phase may run concurrently.
+  Collection<List<ZoneFilePlan>> phases() {
+    return phases.values();
+  }
+
+  void recordFailure(ZoneFilePlan file) {
+    if (isNew(file) && Phase.of(file) != Phase.OTHER) {
+      var zone = id(file);
+      zone.origin().upwards().forEach(name -> missingZones.put(name, zone));
+    }
+  }
+
+  /// Returns an internal zone that should exist before this import, but could not be created.
+  Optional<ZoneId> missingBefore(ZoneFilePlan file) {
+    return missingZones.isEmpty() || !isNew(file)
+        ? Optional.empty()
+        : Optional.ofNullable(missingZones.get(id(file).origin()));
+  }
+
+  /// No order is safe for a new overlay of a new base zone that accepts updates from its start.
+  ///
+  /// @throws CommandFailure if an update grant applies to such a base zone
+  void requireNoUpdatesBeforeOverlays(CommandSession session) throws InterruptedException {
+    var bases = newBases();
+    if (bases.isEmpty()) {
+      return;
+    }
+    var request = ListGrantsRequest.getDefaultInstance();
+    for (var info : session.cluster().call(admin -> admin.listGrants(request)).getGrantsList()) {
+      for (var base : bases) {
+        if (mayAllowUpdates(info.getGrant(), base)) {
+          throw CommandFailure.refused(
+              "grant %d could let updates for an overlay reach its new base zone %s; declare that grant in a settings file, or revoke it until both zones exist"
+                  .formatted(info.getNumber(), base));
+        }
+      }
+    }
+  }
+
+  private List<ZoneId> newBases() {
+    var origins =
+        phases.getOrDefault(Phase.AFTER_BASE, List.of()).stream()
+            .map(file -> ZoneOrigins.origin(file.header().getOrigin()))
+            .collect(Collectors.toSet());
+    return phases().stream()
+        .flatMap(List::stream)
+        .filter(file -> isNew(file) && origins.contains(file.header().getOrigin()))
+        .map(ImportOrder::id)
+        .toList();
+  }
+
+  private static boolean mayAllowUpdates(Grant grant, ZoneId base) {
+    if (grant.getException() || !grant.getVerbsList().contains(Grant.Verb.UPDATE)) {
+      return false;
+    }
+    return grant.getZonesCount() == 0
+        || grant.getZonesList().stream()
+            .map(ZoneId::parse)
+            .filter(ZoneId::isInDefaultView)
+            .anyMatch(granted -> base.origin().isAtOrBelow(granted.origin()));
+  }
+
+  private static boolean isNew(ZoneFilePlan file) {
+    return file.plan().summary().getZoneIsNew();
+  }
+
+  private static ZoneId id(ZoneFilePlan file) {
+    return ZoneId.parse(file.plan().summary().getOrigin());
+  }
+}
