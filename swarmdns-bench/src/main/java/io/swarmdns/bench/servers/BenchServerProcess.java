@@ -141,7 +141,14 @@ public final class BenchServerProcess implements AutoCloseable {
   public CpuTime cpuTime() throws IOException {
     var all = new CpuTime(0, 0);
     for (ProcessHandle each : processes()) {
-      all = all.plus(CpuTime.of(each.pid())).plus(CpuTime.ofEndedChildren(each.pid()));
+      try {
+        all = all.plus(CpuTime.of(each.pid())).plus(CpuTime.ofEndedChildren(each.pid()));
+      } catch (IOException e) {
+        if (each.isAlive() || each.pid() == process.pid()) {
+          throw e;
+        }
+        return cpuTime(); // A child has just exited, and its time now counts for its parent.
+      }
     }
     return all;
   }
