@@ -302,7 +302,7 @@ class DeferredQueryTest {
   @ParameterizedTest
   @EnumSource
   void drainingWaitsForTheLastMessage(ConnectionType wire) throws Exception {
-    int messages = 1000;
+    int messages = 2000;
     FakeRelay relay = new FakeRelay();
     Frontends frontends = wire.start(relay, StreamOptions.DEFAULTS);
     try (StreamClient client = wire.connect(frontends)) {
