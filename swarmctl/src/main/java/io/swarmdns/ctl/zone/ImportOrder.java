@@ -47,7 +47,7 @@ final class ImportOrder {
 
   private final Map<Phase, List<ZoneFilePlan>> phases;
 
-  /// The internal zones that could not be created, by their own names and those of their ancestors.
+  /// Maps a domain name to an internal zone at or below that name whose creation failed.
   private final Map<DomainName, ZoneId> missingZones = new HashMap<>();
 
   ImportOrder(List<ZoneFilePlan> files) {
