@@ -22,6 +22,17 @@ public record ZoneFilePlan(ImportHeader header, ZoneFileUpload text, ZoneChangeP
     return new ZoneFilePlan(header, text, ZoneChangePlan.show(session, pieces, text.name()));
   }
 
+  /// Whether the import creates a private zone. Older nodes report neither `$PRIVATE` nor the
+  /// effects of a new zone, so the file is searched for the directive if the effects are absent.
+  public boolean createsPrivateZone() {
+    var summary = plan.summary();
+    if (!summary.getZoneIsNew()) {
+      return false;
+    }
+    return header.getPrivate()
+        || (summary.hasEffects() ? summary.getPrivate() : text.hasPrivateDirective());
+  }
+
   public ZoneImportCall toImport() {
     PlanSummary summary = plan.summary();
     var fixed = header.toBuilder().clearPlannedBase().clearPlannedView().clearPlannedPrivate();

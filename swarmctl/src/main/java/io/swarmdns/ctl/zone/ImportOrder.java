@@ -37,7 +37,7 @@ final class ImportOrder {
       if (summary.getOverlay() && file.header().getPlannedBase()) {
         return AFTER_BASE;
       }
-      boolean isPrivate = summary.getPrivate() || file.header().getPrivate();
+      boolean isPrivate = file.createsPrivateZone();
       if (ZoneOrigins.view(summary.getOrigin()).isEmpty()) {
         return isPrivate ? NEW_PRIVATE : OTHER;
       }
