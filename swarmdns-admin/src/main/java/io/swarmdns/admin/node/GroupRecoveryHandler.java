@@ -6,14 +6,12 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.authority.placement.GroupQuorum;
+import io.swarmdns.authority.placement.LostZoneNames;
 import io.swarmdns.authority.settings.FeatureLevel;
-import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.RecoverGroupReply;
 import io.swarmdns.proto.RecoverGroupRequest;
 import io.swarmdns.proto.Role;
-import io.swarmdns.proto.SettingKey;
-import io.swarmdns.proto.SettingsChange;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -25,7 +23,7 @@ import java.util.stream.Gatherers;
 
 public record GroupRecoveryHandler(AdminContext context) {
   /// Keeps each settings change well below the size limit of a log entry.
-  private static final int NAMES_PER_CHANGE_MAX = 1_000;
+  private static final int NAMES_PER_CHANGE_MAX = 500;
 
   /// The maximum time that the nodes of a placement group need to report the loss of their leader.
   private static final Duration REPORT_DELAY = Duration.ofSeconds(10);
@@ -147,7 +145,9 @@ public record GroupRecoveryHandler(AdminContext context) {
             "No running node has a copy of placement group "
                 + quorum.group()
                 + ". Its zones will lose their history and all changes made after the last"
-                + " backup. Copies on nodes that return later will not be used.");
+                + " backup. Copies on nodes that return later will not be used.")
+        .addAllConsequences(
+            new LostZoneNames(context.clusterSettings(), zones).warning().stream().toList());
   }
 
   private String anyPrimary() {
@@ -164,9 +164,8 @@ public record GroupRecoveryHandler(AdminContext context) {
 
   /// Releases the names of the lost zones, so that the zones can be created again.
   private void releaseNames(Actor actor, List<String> zones) throws InterruptedException {
-    var keys = zones.stream().map(zone -> Settings.key(SettingKey.Kind.PLACED_ZONE, zone));
-    for (var batch : keys.gather(Gatherers.windowFixed(NAMES_PER_CHANGE_MAX)).toList()) {
-      context.change(actor, _ -> SettingsChange.newBuilder().addAllRemove(batch));
+    for (var batch : zones.stream().gather(Gatherers.windowFixed(NAMES_PER_CHANGE_MAX)).toList()) {
+      context.change(actor, now -> new LostZoneNames(now, batch).release());
     }
   }
 }

@@ -5,14 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.admin.backup.SavedZoneStreams;
+import io.swarmdns.authority.placement.LostZoneNames;
 import io.swarmdns.authority.restore.RecoverySerials;
 import io.swarmdns.authority.restore.RestoreOptions;
 import io.swarmdns.authority.restore.RestoredDeletions;
 import io.swarmdns.authority.restore.RestoredGroup;
 import io.swarmdns.authority.restore.SnapshotStreams;
-import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -99,13 +98,7 @@ final class RestoreOperations {
     var at = step.cluster.node(step.at.name).node;
     at.context
         .settings()
-        .change(
-            "test",
-            _ ->
-                Optional.of(
-                    SettingsChange.newBuilder()
-                        .addAllRemove(
-                            lost.stream().map(id -> Settings.key(Kind.PLACED_ZONE, id)).toList())));
+        .change("test", now -> Optional.of(new LostZoneNames(now, lost).release()));
     step.model.deleted.values().stream()
         .filter(zone -> zone.group == ModelCluster.LAST_GROUP)
         .forEach(zone -> zone.group = ModelZone.LOST_GROUP);
@@ -115,6 +108,15 @@ final class RestoreOperations {
         step.model.zone(id).rrsets.replaceAll((_, rrset) -> rrset.withUpdateMark(false));
       }
       step.cluster.runJobs();
+      // A job may already have transferred a secondary zone again.
+      boolean isMissing = !step.model.zone(id).isSecondary;
+      if (isMissing) {
+        assertEquals(
+            step.model.zone(id).isPrivate || !ZoneId.parse(id).isInDefaultView(),
+            at.state.settings().get(Kind.LOST_ZONE, id).isPresent(),
+            id + " is marked as lost");
+      }
+
       try (var group = backup.open(ModelCluster.LAST_GROUP, Set.of(ZoneId.parse(id)));
           var version = group.lease(ZoneId.parse(id)).orElseThrow()) {
         var stream =
@@ -125,6 +127,10 @@ final class RestoreOperations {
                 at.header(id).setLost(true).setRestoreKeys(true).setGroup(ModelCluster.LAST_GROUP),
                 stream);
         assertTrue(outcome.hasCommitted(), outcome::toString);
+        if (isMissing) {
+          assertEquals(Optional.empty(), at.state.settings().get(Kind.LOST_ZONE, id));
+        }
+
         if (step.model.zone(id).isSecondary
             && !version.get().isSigned()
             && !RecoverySerials.controlsSerial(step.cluster.settings(), version.get())) {

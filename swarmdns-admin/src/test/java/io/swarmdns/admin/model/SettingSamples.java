@@ -36,6 +36,7 @@ final class SettingSamples {
           FEATURE_LEVEL,
           PLACED_GROUP,
           PLACED_ZONE,
+          LOST_ZONE,
           PRIMARY_SOURCE,
           PRIMARY_CONTACT,
           FOLLOWED_CATALOG,

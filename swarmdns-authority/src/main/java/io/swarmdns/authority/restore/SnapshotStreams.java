@@ -1,5 +1,6 @@
 package io.swarmdns.authority.restore;
 
+import io.swarmdns.authority.placement.LostZoneNames;
 import io.swarmdns.authority.settings.BackupProgress;
 import io.swarmdns.authority.settings.DeletedZoneKeys;
 import io.swarmdns.authority.settings.FeatureLevel;
@@ -136,6 +137,7 @@ public final class SnapshotStreams {
     }
     out.write(SnapshotPart.newBuilder().setHeader(header).build());
     var all = restoredSettings(settings, newest);
+    all.addAll(LostZoneNames.missingFrom(settings, Set.copyOf(zones)).newMarks());
     all.addAll(deleted.raisedSerials(options.serials()));
     for (var setting : all) {
       out.write(SnapshotPart.newBuilder().setSetting(options.settings().apply(setting)).build());

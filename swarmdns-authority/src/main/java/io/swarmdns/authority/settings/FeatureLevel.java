@@ -84,6 +84,9 @@ public final class FeatureLevel {
   /// From this level on, the cluster can obtain its TLS certificate with ACME.
   public static final int CERTIFICATES = 11;
 
+  /// From this level on, the cluster records the internal zones of a lost placement group.
+  public static final int LOST_ZONES = 11;
+
   /// The highest feature level that this build supports.
   public static final int CURRENT = 11;
 

@@ -25,12 +25,14 @@ public final class SettingKind {
     SAVED_OR_NEWEST
   }
 
-  /// The fate of a zone's own setting when the zone is deleted.
+  /// The fate of a zone's own setting when the zone is deleted or created.
   public enum Lifetime {
     INDEPENDENT,
     ENDS_WITH_ZONE,
     /// The setting is retained for an undelete, but hidden from a new zone.
-    RETAINED
+    RETAINED,
+    /// The setting describes a missing zone, and is removed when the zone is created.
+    UNTIL_CREATED
   }
 
   /// The way in which a change affects requests; see [SettingsOrder].

@@ -126,6 +126,12 @@ public final class SettingKinds {
               .ownedBy(SettingKey::getName, Lifetime.INDEPENDENT)
               .audit((_, now) -> SettingTexts.placed(now), "zone %s is in group 0, or gone")
               .notExported(OF_NODES);
+      case LOST_ZONE ->
+          new SettingKind(Restore.AS_SAVED, FeatureLevel.LOST_ZONES)
+              .named(SettingKinds::isZone)
+              .ownedBy(SettingKey::getName, Lifetime.UNTIL_CREATED)
+              .audit("zone %s was lost with its placement group", "")
+              .notExported(STATUS);
       case BACKUP_RECIPIENT ->
           new SettingKind(Restore.REVOCABLE, FeatureLevel.FIRST)
               .audit("recipient %s of backups added", "recipient %s of backups removed")

@@ -96,6 +96,8 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
 
   private static Optional<SettingsChange.Builder> supersede(Settings now, ZoneId zone) {
     var change = advance(now, zone, Lifetime.ZONE_AWAITED, Lifetime.ZONE_EXISTS);
+    remove(now, zone, SettingKind.Lifetime.UNTIL_CREATED, change);
+
     new SteeringSettings(now)
         .ownedBy(zone).stream()
             .filter(setting -> !SteeringSettings.isLive(setting))
@@ -128,6 +130,13 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
     return change;
   }
 
+  private static void remove(
+      Settings now, ZoneId zone, SettingKind.Lifetime lifetime, SettingsChange.Builder change) {
+    SettingKinds.dependingOn(now, zone)
+        .filter(setting -> SettingKinds.of(setting.getKey().getKind()).lifetime() == lifetime)
+        .forEach(setting -> change.addExpected(setting).addRemove(setting.getKey()));
+  }
+
   private static Optional<SettingsChange.Builder> ifNeeded(SettingsChange.Builder change) {
     return Optional.of(change).filter(_ -> change.getSetCount() + change.getRemoveCount() > 0);
   }
@@ -149,11 +158,7 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
         now.primarySource(zone).filter(from -> !from.getMember().getLeaving()).isPresent()
             || rootGroup.state().isFromFile(zone);
     if (!isInUse) {
-      SettingKinds.dependingOn(now, zone)
-          .filter(setting ->
-              SettingKinds.of(setting.getKey().getKind()).lifetime()
-                  == SettingKind.Lifetime.ENDS_WITH_ZONE)
-          .forEach(setting -> change.addExpected(setting).addRemove(setting.getKey()));
+      remove(now, zone, SettingKind.Lifetime.ENDS_WITH_ZONE, change);
       change.mergeFrom(advance(now, zone, Lifetime.ZONE_EXISTS, Lifetime.ZONE_DELETED).build());
     }
     return ifNeeded(change.addAbsent(Settings.key(Kind.PLACED_ZONE, zone.toString())));

@@ -52,6 +52,10 @@ public record UpdateTarget(RequestedZone zone) {
       return Optional.of(
           "the requester's view is unknown, because a stored view is invalid; see swarmctl view list");
     }
+    var intended = zone.hidden().orElse(zone.id());
+    if (zone.resolver().isLost(intended)) {
+      return Optional.of(lostZoneReason(intended));
+    }
     if (zone.hidden().isPresent()) {
       return Optional.of(
           "the requester's view has its own zone with this name; allow the update with: swarmctl grant update "
@@ -93,15 +97,25 @@ public record UpdateTarget(RequestedZone zone) {
     return resolver
         .closest(
             owner,
-            id -> resolver.zones().isPrivate(id) && !zone.id().origin().isAtOrBelow(id.origin()))
+            id ->
+                (resolver.zones().isPrivate(id) || resolver.isLost(id))
+                    && !zone.id().origin().isAtOrBelow(id.origin()))
         .filter(child -> !PrivateChildren.belongsInParent(child, owner, type, newServers))
         .filter(child -> !PrivateChildren.belongsInParent(child, owner, type, nameServers(child)))
         .filter(child ->
             !zone.acl().grantsInParent(zone.id(), child, resolver.requester(), owner, type))
         .map(child ->
-            ("%s is inside the private zone %s, but would become public in %s; let the client find the private zone with"
-                    + " swarmctl grant query %2$s, or allow a public record with swarmctl grant update %3$s --name %1$s")
-                .formatted(owner, child, zone.id()));
+            resolver.isLost(child)
+                ? lostZoneReason(child)
+                : ("%s is inside the private zone %s, but would become public in %s; let the client find the private zone with"
+                        + " swarmctl grant query %2$s, or allow a public record with swarmctl grant update %3$s --name %1$s")
+                    .formatted(owner, child, zone.id()));
+  }
+
+  private static String lostZoneReason(ZoneId lost) {
+    return "the zone "
+        + lost
+        + " was lost with its placement group; restore it, or create it again";
   }
 
   private List<DomainName> nameServers(ZoneId child) {

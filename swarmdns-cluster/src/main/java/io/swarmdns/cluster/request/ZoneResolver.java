@@ -5,6 +5,7 @@ import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.proto.Grant.Verb;
+import io.swarmdns.proto.SettingKey;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ServedZones;
@@ -56,7 +57,18 @@ public record ZoneResolver(
     return ViewSettings.views(settings).closest(view, name, isEligible.and(this::exists));
   }
 
+  /// A lost zone counts as existing, so that its requests do not select another zone.
   boolean exists(ZoneId zone) {
+    return isKnown(zone) || isLost(zone);
+  }
+
+  /// Whether the zone awaits its restore after the loss of its placement group.
+  boolean isLost(ZoneId zone) {
+    return settings.get(SettingKey.Kind.LOST_ZONE, zone).isPresent() && !isKnown(zone);
+  }
+
+  private boolean isKnown(ZoneId zone) {
+
     return zones.current().get(zone) != null
         || settings.placedZones().containsKey(zone)
         || settings.primarySource(zone).isPresent();

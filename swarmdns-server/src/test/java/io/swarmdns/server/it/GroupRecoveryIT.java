@@ -2,6 +2,7 @@ package io.swarmdns.server.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -15,10 +16,14 @@ import org.xbill.DNS.DNSSEC;
 import org.xbill.DNS.ExtendedFlags;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
 import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
+import org.xbill.DNS.Update;
+import org.xbill.DNS.ZoneTransferException;
+import org.xbill.DNS.ZoneTransferIn;
 
 /// Placement groups that permanently lose their voters.
 class GroupRecoveryIT {
@@ -158,6 +163,60 @@ class GroupRecoveryIT {
       assertTrue(serial(voter, 1) > serial + MARGIN);
       assertTrue(Files.isDirectory(voter.data().resolve("fenced/1.1")));
     }
+  }
+
+  @Test
+  void requestsForLostInternalZonesDoNotReachPublicZones() throws Exception {
+    try (var cluster = new TestCluster(name -> name).inProcess()) {
+      var n1 = cluster.found("n1");
+      cluster.awaitReady(List.of(n1, cluster.join(n1, "n2"), cluster.join(n1, "n3")));
+      run(n1, "group spread 1 --copies 1");
+      run(n1, "view create lab --from 127.0.0.0/8");
+      var create = "zone create --ns ns.example.net. --timeout 60s ";
+      run(n1, create + "a.test --group 0");
+      run(n1, create + "a.test..lab --group 1");
+      run(n1, create + "b.test --group 0");
+      run(n1, create + "in.b.test --private --group 1");
+      run(n1, create + "own.b.test..lab --group 1");
+      for (var verb : List.of("update", "transfer")) {
+        run(n1, "grant " + verb + " a.test b.test --from 127.0.0.0/8");
+        run(n1, "grant " + verb + " a.test..lab --from 127.0.0.0/8");
+      }
+      cluster.awaitThreeVoters(n1);
+      cluster.named(VOTER_OF_1).stop();
+      var recover = "group recover 1 --from-backup --without-missing --yes --timeout 60s";
+      cluster.await("the group is recovered", () -> n1.ctl(recover.split(" ", -1)).code() == 0);
+
+      assertEquals(Rcode.REFUSED, update(n1, "host", "a.test."));
+      assertEquals(Rcode.REFUSED, update(n1, "host.in", "b.test."));
+      assertEquals(Rcode.REFUSED, update(n1, "host.own", "b.test."));
+      assertEquals(Rcode.NOERROR, update(n1, "host", "b.test."));
+      var transfer = ZoneTransferIn.newAXFR(Name.fromString("a.test."), n1.dns(), null);
+      assertEquals(
+          "NOTAUTH", assertThrows(ZoneTransferException.class, transfer::run).getMessage());
+      var reason = n1.ctl("may", "127.0.0.1", "update", "a.test").text();
+      assertTrue(reason.contains("a.test..lab was lost with its placement group"), reason);
+
+      run(n1, create + "a.test..lab --group 0");
+      assertEquals(Rcode.NOERROR, update(n1, "host", "a.test."));
+      assertFalse(run(n1, "zone export a.test").contains("10.0.0.1"));
+      run(n1, create + "in.b.test --private --group 1");
+      run(n1, "zone delete in.b.test --yes");
+      assertEquals(Rcode.NOERROR, update(n1, "host.in", "b.test."));
+    }
+  }
+
+  private static String run(TestNode at, String command) {
+    return at.ctl(command.split(" ", -1)).mustSucceed();
+  }
+
+  private static int update(TestNode at, String host, String zone) throws IOException {
+    var update = new Update(Name.fromString(zone));
+    update.add(Name.fromString(host + "." + zone), Type.A, 60, "10.0.0.1");
+    var resolver = new SimpleResolver(at.dns());
+    resolver.setTCP(true);
+    resolver.setTimeout(TestCluster.TIMEOUT);
+    return resolver.send(update).getRcode();
   }
 
   private static String zone(int group) {
