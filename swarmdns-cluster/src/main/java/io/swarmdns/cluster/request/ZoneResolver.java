@@ -68,7 +68,6 @@ public record ZoneResolver(
   }
 
   private boolean isKnown(ZoneId zone) {
-
     return zones.current().get(zone) != null
         || settings.placedZones().containsKey(zone)
         || settings.primarySource(zone).isPresent();
