@@ -95,7 +95,7 @@ final class ZoneCalls {
 
   /// Waits for a zone that a transfer or a catalog is about to create, and returns the stub.
   AdminBlockingStub whenPresent(AdminBlockingStub admin, ZoneId id) {
-    while (context.locator().groupOf(id).isEmpty()) {
+    while (!isPresent(id)) {
       if (wasted.compareTo(WAIT_MAX) > 0 || Context.current().isCancelled()) {
         throw Arguments.failedPrecondition(
             "the zone has not been transferred yet; see swarmctl zone list");
@@ -104,6 +104,18 @@ final class ZoneCalls {
       wasted = wasted.plus(POLL_INTERVAL);
     }
     return admin;
+  }
+
+  /// The name of a zone is reserved before the zone is created, and this node may apply the
+  /// creation later than the leader.
+  private boolean isPresent(ZoneId id) {
+    var placed = context.clusterSettings().placedZone(id);
+    return placed.getMaker().isEmpty()
+        && context
+            .groups()
+            .apply(placed.getGroup())
+            .map(group -> group.store().current().get(id) != null)
+            .orElse(true);
   }
 
   List<String> setPtr(AdminBlockingStub admin, ZoneId id, PtrSources sources) {
