@@ -75,10 +75,6 @@ class LifeCycleModelTest {
                   throw failure;
                 }));
 
-    // This kind exists only within one operation, which checks it.
-    if (seen.contains(ModelOperation.RESTORE_LOST_GROUP)) {
-      seen.add(Kind.LOST_ZONE);
-    }
     var missing =
         Stream.<Enum<?>[]>of(NoteKind.values(), Kind.values(), ModelOperation.values())
             .flatMap(Arrays::stream)

@@ -36,7 +36,6 @@ final class SettingSamples {
           FEATURE_LEVEL,
           PLACED_GROUP,
           PLACED_ZONE,
-          LOST_ZONE,
           PRIMARY_SOURCE,
           PRIMARY_CONTACT,
           FOLLOWED_CATALOG,
@@ -56,6 +55,7 @@ final class SettingSamples {
           PRIVATE_ZONE ->
           Optional.empty();
       case SWARM -> sample(kind, "", "swarm {hmac_md5_allowed: true}", Restored.AS_SAVED);
+      case LOST_ZONE -> sample(kind, "lost.", "lost_group: 1", Restored.AS_SAVED);
       case COOKIE_SECRETS ->
           sample(kind, "", "cookie_secrets {secrets: '0123456789abcdef'}", Restored.AS_SAVED);
       case TSIG_KEY ->
