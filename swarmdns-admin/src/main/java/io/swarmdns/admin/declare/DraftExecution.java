@@ -32,7 +32,12 @@ final class DraftExecution {
         draft.reply.getFailuresList().stream()
             .filter(failure -> !settings.shadowing.contains(failure.getSubject()))
             .count();
-    call(admin, Phase.CONFIGURE);
+    // The metadata of a new public zone must not take effect without the internal zones.
+    boolean hasInternalZones = draft.reply.getFailuresCount() == harmless;
+    var reached = hasInternalZones ? Phase.CONFIGURE : Phase.CREATE;
+    if (hasInternalZones) {
+      call(admin, Phase.CONFIGURE);
+    }
     if (draft.reply.getFailuresCount() == harmless) {
       call(admin, Phase.PUBLISH);
     }
@@ -40,7 +45,7 @@ final class DraftExecution {
       commit(settings.last);
       call(admin, Phase.CLEAN_UP);
     } else if (!settings.last.isEmpty()
-        || draft.calls.stream().anyMatch(call -> call.phase().compareTo(Phase.PUBLISH) >= 0)) {
+        || draft.calls.stream().anyMatch(call -> call.phase().compareTo(reached) > 0)) {
       draft
           .reply
           .addFailuresBuilder()

@@ -3,9 +3,11 @@ package io.swarmdns.admin.declare;
 import io.swarmdns.admin.declare.Draft.Phase;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.acl.ZoneSelection;
+import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.zone.name.DomainName;
@@ -23,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Divides a draft's changes of settings into those before and after the changes of zones. In
-/// between, grants are withheld if they could let a request reach the wrong zone.
+/// between, permissions are withheld if they could let a request reach the wrong zone.
 final class InterimSettings {
   private final Draft draft;
 
@@ -54,6 +56,7 @@ final class InterimSettings {
           .forEach(name -> shadowsBelow.computeIfAbsent(name, _ -> new ArrayList<>()).add(zone));
     }
     var changes = differences();
+    requireSafeMetadata(changes.stream().anyMatch(this::exposesGrants));
     var fallbacks = fallbackGrants(changes);
     fallbacks.forEach(grant -> changes.add(difference(grant)));
     for (var change : changes) {
@@ -194,6 +197,32 @@ final class InterimSettings {
     }
   }
 
+  /// The old update permissions in metadata cannot be withheld, because they are also restrictions.
+  ///
+  /// @param gainsClients whether other clients can now use those permissions
+  private void requireSafeMetadata(boolean gainsClients) {
+    for (var old : draft.before.all(Kind.ZONE_METADATA)) {
+      if (!awaitsInternalZone(old.getKey())) {
+        continue;
+      }
+      var interim = new MetadataEntries(InterimMetadata.of(difference(old)).getZoneMetadata());
+      boolean losesKey =
+          interim.keys(MetadataEntries.UPDATE_KEYS).stream()
+              .anyMatch(key -> draft.now().get(Kind.TSIG_KEY, key).isEmpty());
+      if (losesKey || (gainsClients && interim.allowsUpdates())) {
+        throw Arguments.failedPrecondition(
+            "the metadata of %s could let updates for a new internal zone reach that zone while the views, grants or keys change; create the zones in a separate run"
+                .formatted(old.getKey().getName()));
+      }
+    }
+  }
+
+  private boolean awaitsInternalZone(SettingKey metadata) {
+    var zone = ZoneId.parse(metadata.getName());
+    return shadowsBelow.getOrDefault(zone.origin(), List.of()).stream()
+        .anyMatch(shadow -> draft.newZones.containsKey(shadow) && isMorePublic(zone, shadow));
+  }
+
   /// Whether the clients of a new zone see the granted zone too, and that zone has a wider
   /// audience.
   private boolean isMorePublic(ZoneId granted, ZoneId created) {
@@ -208,6 +237,9 @@ final class InterimSettings {
   private Setting interim(SettingDifference change) {
     if (change.kind() == Kind.SIGNING_POLICY && change.isRemoval()) {
       return change.before();
+    }
+    if (change.kind() == Kind.ZONE_METADATA && awaitsInternalZone(change.key())) {
+      return InterimMetadata.of(change);
     }
     return fallsThrough(change.after().getGrant(), (_, _) -> true)
         ? SettingDifference.ABSENT

@@ -132,6 +132,53 @@ class InterruptedApplyTest {
     }
   }
 
+  @Test
+  void newPermissionsInMetadataWaitForTheInternalZone(@TempDir Path directory) throws Exception {
+    try (var cluster =
+            new ModelCluster(
+                directory,
+                ClusterCa.found(InstantSource.system()).authority(),
+                SizeThresholds.DEFAULT);
+        var command = new ModelCommandLine(cluster)) {
+      var run = new ObservedRun(cluster.node("n1").node, command);
+      var files = Files.createDirectory(directory.resolve("files"));
+      var states =
+          List.of(
+              "{kind: X-OWNER, values: [office]}",
+              "{kind: ALLOW-DNSUPDATE-FROM, values: [10.0.0.0/8]}, {kind: ALLOW-AXFR-FROM, values: [10.0.0.0/8]}",
+              "{kind: ALLOW-DNSUPDATE-FROM, values: [10.0.0.0/8]}, {kind: TSIG-ALLOW-DNSUPDATE, values: [one]}",
+              "{kind: ALLOW-DNSUPDATE-FROM, values: [10.0.0.0/8]}");
+      for (int i = 0; i < ORIGINS.size(); i++) {
+        var origin = ORIGINS.get(i);
+        Files.writeString(files.resolve(origin + "zone"), ZoneOperations.apex(1));
+        declareMetadata(files, "10.0.0.0/8", origin, states.get(i));
+        command.expect(0, "apply", files, "--prune", "--yes");
+
+        Files.writeString(files.resolve(origin + ".office.zone"), ZoneOperations.apex(1));
+        declareMetadata(files, "10.0.0.0/8", origin, states.get(i + 1));
+        assertEquals(Set.of(), run.excessAccess(files, 5 + i), origin);
+      }
+
+      Files.writeString(files.resolve("in.b.test..office.zone"), ZoneOperations.apex(1));
+      declareMetadata(files, "10.1.0.0/16", "b.test.", states.getLast());
+      var refusal = command.expect(3, "apply", files, "--yes");
+      assertTrue(refusal.contains("the metadata of b.test. could let updates"), refusal);
+    }
+  }
+
+  private static void declareMetadata(Path files, String office, String zone, String entries)
+      throws IOException {
+    Files.writeString(
+        files.resolve("settings.yaml"),
+        """
+        version: swarmdns/1
+        keys: [{name: one}]
+        views: [{name: office, from: %s}]
+        zones: [{name: %s, metadata: [%s]}]
+        """
+            .formatted(office, zone, entries));
+  }
+
   private static void declareOffice(Path files, boolean isPrivate, String... grants)
       throws IOException {
     Files.writeString(

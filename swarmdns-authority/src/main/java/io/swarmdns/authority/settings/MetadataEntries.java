@@ -94,6 +94,10 @@ public record MetadataEntries(ZoneMetadata message) {
     return values(kind).stream().map(name -> DomainName.parse(name).toString()).toList();
   }
 
+  public boolean allowsUpdates() {
+    return !values(UPDATE_KEYS).isEmpty() || !values(UPDATE_NETWORKS).isEmpty();
+  }
+
   public String value(String kind, String otherwise) {
     var values = values(kind);
     return values.isEmpty() ? otherwise : values.getFirst();
