@@ -168,8 +168,9 @@ public final class ApplyCommand extends PreviewCommand {
   @Override
   ExitCode finish(CommandSession session) throws InterruptedException {
     edit.enforceStrict(session);
+    var order = new ImportOrder(changedZones());
     if (settings.isEmpty()) {
-      new ImportOrder(changedZones()).requireNoUpdatesBeforeOverlays(session);
+      order.requireNoUpdatesBeforeOverlays(session);
     }
     boolean differs = summarize(session);
     if (differs && planId != null && !settings.orElseThrow().id().equals(planId)) {
@@ -193,8 +194,8 @@ public final class ApplyCommand extends PreviewCommand {
     var results = new LinkedHashMap<String, Result>();
     var code =
         settings.isPresent()
-            ? commitWithSettings(session, settings.get(), results)
-            : commitZones(session, results);
+            ? commitWithSettings(session, settings.get(), order, results)
+            : commitZones(session, order, results);
     writeJson(
         session,
         (zone, json) ->
@@ -204,7 +205,7 @@ public final class ApplyCommand extends PreviewCommand {
 
   /// Some settings must precede the zones, and others are safe only after them.
   private ExitCode commitWithSettings(
-      CommandSession session, SettingsPlan plan, Map<String, Result> results)
+      CommandSession session, SettingsPlan plan, ImportOrder order, Map<String, Result> results)
       throws InterruptedException {
     // For a new zone, the node may withhold an unchanged grant until the second commit.
     boolean affectsSettings =
@@ -212,7 +213,7 @@ public final class ApplyCommand extends PreviewCommand {
             || changedZones().stream().anyMatch(file -> file.plan().summary().getZoneIsNew());
     var code = plan.commit();
     if (code.isCommitted()) {
-      code = code.worst(commitZones(session, results));
+      code = code.worst(commitZones(session, order, results));
     }
     if (code.isCommitted() && !results.isEmpty() && affectsSettings) {
       code = code.worst(plan.commit());
@@ -232,11 +233,11 @@ public final class ApplyCommand extends PreviewCommand {
 
   /// Commits the planned imports and returns the most severe exit code. Stops early if the cluster
   /// is unreachable or out of memory or disk space.
-  private ExitCode commitZones(CommandSession session, Map<String, Result> results)
+  private ExitCode commitZones(
+      CommandSession session, ImportOrder order, Map<String, Result> results)
       throws InterruptedException {
     steering.commit(session);
     var wanted = changedZones();
-    var order = new ImportOrder(wanted);
     for (var phase : order.phases()) {
       if (results.values().stream().allMatch(Result::allowsMore)) {
         commitPhase(session, order, readyImports(session, order, phase), wanted.size(), results);
