@@ -139,15 +139,19 @@ public record GroupRecoveryHandler(AdminContext context) {
             .map(zone -> zone.getKey().toString())
             .sorted()
             .toList();
+    var obstacle =
+        new LostZoneNames(context.clusterSettings(), zones)
+            .obstacle(zone -> context.locator().groupOf(zone).isPresent());
+    if (obstacle.isPresent()) {
+      throw Arguments.failedPrecondition(obstacle.get());
+    }
     return RecoverGroupReply.newBuilder()
         .addAllZones(zones)
         .addConsequences(
             "No running node has a copy of placement group "
                 + quorum.group()
                 + ". Its zones will lose their history and all changes made after the last"
-                + " backup. Copies on nodes that return later will not be used.")
-        .addAllConsequences(
-            new LostZoneNames(context.clusterSettings(), zones).warning().stream().toList());
+                + " backup. Copies on nodes that return later will not be used.");
   }
 
   private String anyPrimary() {

@@ -137,7 +137,7 @@ public final class SnapshotStreams {
     }
     out.write(SnapshotPart.newBuilder().setHeader(header).build());
     var all = restoredSettings(settings, newest);
-    all.addAll(LostZoneNames.missingFrom(settings, Set.copyOf(zones)).newMarks());
+    all.addAll(LostZoneNames.marksForRestore(settings, newest, Set.copyOf(zones)));
     all.addAll(deleted.raisedSerials(options.serials()));
     for (var setting : all) {
       out.write(SnapshotPart.newBuilder().setSetting(options.settings().apply(setting)).build());

@@ -96,7 +96,10 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
 
   private static Optional<SettingsChange.Builder> supersede(Settings now, ZoneId zone) {
     var change = advance(now, zone, Lifetime.ZONE_AWAITED, Lifetime.ZONE_EXISTS);
-    remove(now, zone, SettingKind.Lifetime.UNTIL_CREATED, change);
+    // The creation can still fail while the name is only reserved.
+    if (now.placedZone(zone).getMaker().isEmpty()) {
+      remove(now, zone, SettingKind.Lifetime.UNTIL_CREATED, change);
+    }
 
     new SteeringSettings(now)
         .ownedBy(zone).stream()

@@ -3,50 +3,86 @@ package io.swarmdns.authority.placement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
 import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.ZonePrivacy;
+import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.PlacedZone;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class LostZoneNamesTest {
+  private static final ZoneId PARENT = ZoneId.parse("test.");
+  private static final List<String> LOST =
+      List.of("public.test.", "private.test.", "own.test..lab");
+
   @Test
-  void onlyMissingInternalZonesAreMarked() {
-    var lost = lostAtLevel(FeatureLevel.LOST_ZONES);
+  void aRestoreMarksTheMissingInternalZonesOfAnOlderBackup() {
+    var saved =
+        olderCluster(
+            placed("restored..lab", ""), placed("reserved..lab", "n1"), placed("later.", ""));
+    var newest = Settings.of(List.of(ZonePrivacy.setting(ZoneId.parse("later."))));
+
+    var marks = LostZoneNames.marksForRestore(saved, newest, Set.of(ZoneId.parse("restored..lab")));
 
     assertEquals(
-        List.of("own..lab", "private."),
-        lost.newMarks().stream().map(mark -> mark.getKey().getName()).toList());
-    assertEquals(Optional.empty(), lost.warning());
+        List.of("later.", "own.test..lab", "private.test."),
+        marks.stream().map(mark -> mark.getKey().getName()).sorted().toList());
   }
 
   @Test
-  void aClusterWithOlderNodesGetsAWarningInstead() {
-    var lost = lostAtLevel(FeatureLevel.LOST_ZONES - 1);
+  void olderNodesReceiveNoMarks() {
+    var lost = new LostZoneNames(olderCluster(updateGrant("own.test..lab")), LOST);
 
+    assertEquals(Optional.empty(), lost.obstacle(_ -> true));
     assertEquals(List.of(), lost.release().getSetList());
     assertEquals(3, lost.release().getRemoveCount());
-    assertTrue(lost.warning().orElseThrow().contains("own..lab"));
   }
 
-  private static LostZoneNames lostAtLevel(int level) {
-    var settings = new ArrayList<Setting>();
-    settings.add(setting(Kind.FEATURE_LEVEL, Settings.SINGLETON).setFeatureLevel(level).build());
-    settings.add(ZonePrivacy.setting(ZoneId.parse("private.")));
-    for (var zone : List.of("public.", "private.", "own..lab", "restored..lab")) {
-      settings.add(
-          setting(Kind.PLACED_ZONE, zone)
-              .setPlacedZone(PlacedZone.newBuilder().setGroup(1))
-              .build());
+  @Test
+  void withOlderNodesNoParentZoneMayAcceptUpdates() {
+    var metadata =
+        MetadataEntries.setting(PARENT, Map.of(MetadataEntries.UPDATE_KEYS, List.of("dhcp")));
+    for (var permission : List.of(updateGrant("."), updateGrant("test."), metadata)) {
+      var lost = new LostZoneNames(olderCluster(permission), LOST);
+
+      var reason = lost.obstacle(PARENT::equals).orElseThrow();
+      assertTrue(reason.contains("private.test. could reach test."), reason);
+      assertEquals(Optional.empty(), lost.obstacle(_ -> false));
     }
-    return LostZoneNames.missingFrom(Settings.of(settings), Set.of(ZoneId.parse("restored..lab")));
+  }
+
+  private static Settings olderCluster(Setting... others) {
+    var settings = new ArrayList<>(List.of(others));
+    settings.add(
+        setting(Kind.FEATURE_LEVEL, Settings.SINGLETON)
+            .setFeatureLevel(FeatureLevel.LOST_ZONES - 1)
+            .build());
+    settings.add(ZonePrivacy.setting(ZoneId.parse("private.test.")));
+    LOST.forEach(zone -> settings.add(placed(zone, "")));
+    return Settings.of(settings);
+  }
+
+  private static Setting placed(String zone, String reservedBy) {
+    return setting(Kind.PLACED_ZONE, zone)
+        .setPlacedZone(
+            PlacedZone.newBuilder().setGroup(1).setMaker(ByteString.copyFromUtf8(reservedBy)))
+        .build();
+  }
+
+  private static Setting updateGrant(String zone) {
+    return setting(Kind.GRANT, "1")
+        .setGrant(Grant.newBuilder().addVerbs(Grant.Verb.UPDATE).addZones(zone))
+        .build();
   }
 
   private static Setting.Builder setting(Kind kind, String name) {

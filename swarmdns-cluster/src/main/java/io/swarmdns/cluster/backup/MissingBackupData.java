@@ -1,5 +1,6 @@
 package io.swarmdns.cluster.backup;
 
+import io.swarmdns.authority.placement.LostZoneNames;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.backup.archive.GroupHistory;
 import io.swarmdns.backup.vault.Lineages;
@@ -104,12 +105,8 @@ public record MissingBackupData(
   /// Returns the zones of a group that were not restored, except zones that were still being
   /// created.
   private static List<ZoneId> missingZones(Settings cluster, int group, Set<ZoneId> restored) {
-    return cluster.placedZones().entrySet().stream()
-        .filter(placed -> placed.getValue().getGroup() == group)
-        .filter(placed -> placed.getValue().getMaker().isEmpty())
-        .map(Map.Entry::getKey)
-        .filter(zone -> !restored.contains(zone))
-        .sorted()
+    return LostZoneNames.missingFrom(cluster, restored)
+        .filter(zone -> cluster.placedZone(zone).getGroup() == group)
         .toList();
   }
 

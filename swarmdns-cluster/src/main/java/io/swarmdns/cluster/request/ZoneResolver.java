@@ -59,18 +59,25 @@ public record ZoneResolver(
 
   /// A lost zone counts as existing, so that its requests do not select another zone.
   boolean exists(ZoneId zone) {
-    return isKnown(zone) || isLost(zone);
+    return zones.current().get(zone) != null
+        || settings.placedZones().containsKey(zone)
+        || settings.primarySource(zone).isPresent()
+        || isLost(zone);
   }
 
   /// Whether the zone awaits its restore after the loss of its placement group.
   boolean isLost(ZoneId zone) {
-    return settings.get(SettingKey.Kind.LOST_ZONE, zone).isPresent() && !isKnown(zone);
+    return settings.get(SettingKey.Kind.LOST_ZONE, zone).isPresent() && !isCreated(zone);
   }
 
-  private boolean isKnown(ZoneId zone) {
-    return zones.current().get(zone) != null
-        || settings.placedZones().containsKey(zone)
-        || settings.primarySource(zone).isPresent();
+  /// Neither a reserved name nor a secondary zone before its first transfer counts.
+  private boolean isCreated(ZoneId id) {
+    var placed = settings.placedZones().get(id);
+    if (placed != null) {
+      return placed.getMaker().isEmpty();
+    }
+    var zone = zones.current().get(id);
+    return zone != null && zone.held() != null;
   }
 
   private boolean isVisible(Verb verb, ZoneId zone) {

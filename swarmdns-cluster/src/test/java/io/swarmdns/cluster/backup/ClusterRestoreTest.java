@@ -396,6 +396,28 @@ class ClusterRestoreTest {
   }
 
   @Test
+  void anIncompleteRestoreMarksTheMissingZoneOfAView() throws IOException {
+    rootGroup.create("here.", 5);
+    rootGroup.set(placed("here..lab", 1));
+    savePoint(rootGroup);
+    var snapshot = new ByteArrayOutputStream();
+    try (var backup = ClusterRestore.open(vault, alice, END, LATER_MILLIS, refused);
+        var restored = new JournalledGroup(0)) {
+      backup.writeTo(snapshot);
+      restored.state().restore(new ByteArrayInputStream(snapshot.toByteArray()), 1, 1);
+
+      assertEquals(
+          1,
+          restored
+              .state()
+              .settings()
+              .get(Kind.LOST_ZONE, "here..lab")
+              .orElseThrow()
+              .getLostGroup());
+    }
+  }
+
+  @Test
   void aDamagedGroupDoesNotBlockOtherGroups() throws IOException {
     other.create("apart.", 5);
     rootGroup.create("here.", 5);

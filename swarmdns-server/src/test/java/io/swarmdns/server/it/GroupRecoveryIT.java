@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -196,6 +199,16 @@ class GroupRecoveryIT {
           "NOTAUTH", assertThrows(ZoneTransferException.class, transfer::run).getMessage());
       var reason = n1.ctl("may", "127.0.0.1", "update", "a.test").text();
       assertTrue(reason.contains("a.test..lab was lost with its placement group"), reason);
+
+      // This primary server never responds, so the secondary zone stays empty.
+      try (var tcp = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.77"));
+          var udp = new DatagramSocket(tcp.getLocalSocketAddress())) {
+        var secondary =
+            "zone create own.b.test..lab --timeout 2s --from 127.0.0.77:" + udp.getLocalPort();
+        var output = n1.ctl(secondary.split(" ", -1)).text();
+        assertTrue(n1.ctl("zone", "list").text().contains("own.b.test"), output);
+        assertEquals(Rcode.REFUSED, update(n1, "host.own", "b.test."));
+      }
 
       run(n1, create + "a.test..lab --group 0");
       assertEquals(Rcode.NOERROR, update(n1, "host", "a.test."));
