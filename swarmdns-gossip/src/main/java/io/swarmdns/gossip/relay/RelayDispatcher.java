@@ -45,6 +45,9 @@ final class RelayDispatcher {
   /// The minimum queue length assumed for a peer that reports overload.
   private static final int OVERLOADED_QUEUE = 1_000;
 
+  /// The minimum interval between two scouts if no query is relayed in between.
+  private static final long IDLE_SCOUT_INTERVAL_NANOS = 250_000_000;
+
   private final PheromoneRouter router;
   private final RelayPeerTable peerTable;
   private final UnverifiedLimiter limiter;
@@ -55,6 +58,8 @@ final class RelayDispatcher {
   /// The queries that are waiting for a link to a suitable peer, for example after startup or a
   /// network partition.
   private final Queue<PendingQuery> unlinked = new ArrayDeque<>();
+
+  private long scoutAllowedNanos;
 
   /// @param clock a monotonic clock in nanoseconds
   RelayDispatcher(
@@ -70,6 +75,7 @@ final class RelayDispatcher {
     this.counters = counters;
     this.seen = seen;
     this.clock = clock;
+    scoutAllowedNanos = clock.getAsLong();
     peerTable = new RelayPeerTable(router, opener, clock, random, this::received, this::linkLost);
   }
 
@@ -155,6 +161,7 @@ final class RelayDispatcher {
   private void dispatch(PendingQuery query, int slot, long now) {
     query.sentTo(slot);
     router.sent(slot, now);
+    scoutAllowedNanos = now;
     var connection = peerTable.connectionTo(slot);
     if (!connection.hasCapacity()) {
       peerTable.countFailure(slot, RelayFailure.OVERLOAD, now);
@@ -273,10 +280,15 @@ final class RelayDispatcher {
   ///
   /// A silent peer gets no further scouts, because they would only queue behind the unanswered
   /// message. If the peer is overloaded, the scouts of all other nodes would keep it overloaded.
+  /// For the same reason, slow peers are scouted frequently only while there are queries to route.
   private void sendScout(long now) {
+    if (now - scoutAllowedNanos < 0) {
+      return;
+    }
     int slot = router.nextScout(now);
     if (slot != PheromoneRouter.NO_PEER
         && !peerTable.connectionTo(slot).isSilentFor(OVERDUE_MIN_NANOS, now)) {
+      scoutAllowedNanos = now + IDLE_SCOUT_INTERVAL_NANOS;
       send(slot, now);
     }
   }

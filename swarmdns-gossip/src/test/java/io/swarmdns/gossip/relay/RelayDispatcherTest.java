@@ -112,6 +112,24 @@ class RelayDispatcherTest {
   }
 
   @Test
+  void aSlowPeerGetsFewScoutsWithoutQueries() {
+    var slow = links.to("a");
+    links.to("b").reportDraining(true);
+    for (int i = 0; i < 20; i++) {
+      fixture.relay();
+    }
+    fixture.advance(1_600);
+    slow.scouts.clear();
+
+    // The peer is not silent, but its replies are too late to end the ejection.
+    for (int i = 0; i < 20; i++) {
+      slow.answer(Outcome.ANSWERED);
+      fixture.advance(50);
+    }
+    assertEquals(4, slow.scouts.size(), 1);
+  }
+
+  @Test
   void anOverdueScoutNeedsNoFrequentPolls() {
     fixture.peers(List.of("a"));
     while (links.to("a").scouts.isEmpty()) {
