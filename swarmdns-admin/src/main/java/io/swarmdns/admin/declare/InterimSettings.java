@@ -78,7 +78,9 @@ final class InterimSettings {
     boolean hasViews = !draft.before.views().isEmpty();
     if (all.stream()
         .anyMatch(each ->
-            (each.kind() == Kind.VIEW && hasViews) || each.before().getGrant().getException())) {
+            (each.kind() == Kind.VIEW && hasViews)
+                || each.before().getGrant().getException()
+                || exposesGrants(each))) {
       draft.before.all(Kind.GRANT).stream()
           .filter(grant -> draft.isDeclared(grant.getKey()))
           .forEach(grant -> all.add(new SettingDifference(grant.getKey(), grant, grant)));
@@ -88,7 +90,7 @@ final class InterimSettings {
           draft.now().all(Kind.GRANT).stream()
               .filter(grant -> fallsThrough(grant.getGrant(), this::isMorePublic))
               .toList(),
-          "requests for a new internal zone reach a public zone while the views or grants change",
+          "requests for a new internal zone reach a public zone while the views, grants or keys change",
           "create the zones in a separate run");
     }
     all.addAll(grantsOfEarlyZones());
@@ -169,6 +171,9 @@ final class InterimSettings {
   /// Clients gain no public zone through an additional reference, or through a view that is added
   /// at the end.
   private boolean exposesGrants(SettingDifference change) {
+    if (change.kind() == Kind.TSIG_KEY) {
+      return change.replacesSecret(); // The new secret may have other holders.
+    }
     if (change.kind() != Kind.VIEW) {
       return change.isRemoval() && change.before().getGrant().getException();
     }
@@ -206,10 +211,12 @@ final class InterimSettings {
         continue;
       }
       var interim = new MetadataEntries(InterimMetadata.of(difference(old)).getZoneMetadata());
-      boolean losesKey =
+      boolean lacksKey =
           interim.keys(MetadataEntries.UPDATE_KEYS).stream()
-              .anyMatch(key -> draft.now().get(Kind.TSIG_KEY, key).isEmpty());
-      if (losesKey || (gainsClients && interim.allowsUpdates())) {
+              .anyMatch(key ->
+                  draft.before.get(Kind.TSIG_KEY, key).isEmpty()
+                      || draft.now().get(Kind.TSIG_KEY, key).isEmpty());
+      if (lacksKey || (gainsClients && interim.allowsUpdates())) {
         throw Arguments.failedPrecondition(
             "the metadata of %s could let updates for a new internal zone reach that zone while the views, grants or keys change; create the zones in a separate run"
                 .formatted(old.getKey().getName()));

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Changes a cluster from one random set of files to the next, interrupts the run, and repeats it.
 /// After every change of the settings and before every call, no client may have more access than
@@ -74,9 +75,7 @@ class InterruptedApplyTest {
     keepsParts = seed % 3 == 2;
     // With the lowered threshold, each setting takes its own log entry.
     var thresholds = seed % 2 == 0 ? SizeThresholds.DEFAULT : new SizeThresholds(0, 1, 0, 0);
-    try (var cluster =
-            new ModelCluster(
-                directory, ClusterCa.found(InstantSource.system()).authority(), thresholds);
+    try (var cluster = startCluster(directory, thresholds);
         var command = new ModelCommandLine(cluster)) {
       var run = new ObservedRun(cluster.node("n1").node, command);
       for (int round = 0; round < ROUNDS; round++) {
@@ -91,11 +90,7 @@ class InterruptedApplyTest {
 
   @Test
   void anUnchangedGrantDoesNotLeadToTheZoneOfAnotherView(@TempDir Path directory) throws Exception {
-    try (var cluster =
-            new ModelCluster(
-                directory,
-                ClusterCa.found(InstantSource.system()).authority(),
-                SizeThresholds.DEFAULT);
+    try (var cluster = startCluster(directory, SizeThresholds.DEFAULT);
         var command = new ModelCommandLine(cluster)) {
       var run = new ObservedRun(cluster.node("n1").node, command);
       var files = Files.createDirectory(directory.resolve("files"));
@@ -134,11 +129,7 @@ class InterruptedApplyTest {
 
   @Test
   void newPermissionsInMetadataWaitForTheInternalZone(@TempDir Path directory) throws Exception {
-    try (var cluster =
-            new ModelCluster(
-                directory,
-                ClusterCa.found(InstantSource.system()).authority(),
-                SizeThresholds.DEFAULT);
+    try (var cluster = startCluster(directory, SizeThresholds.DEFAULT);
         var command = new ModelCommandLine(cluster)) {
       var run = new ObservedRun(cluster.node("n1").node, command);
       var files = Files.createDirectory(directory.resolve("files"));
@@ -164,6 +155,43 @@ class InterruptedApplyTest {
       var refusal = command.expect(3, "apply", files, "--yes");
       assertTrue(refusal.contains("the metadata of b.test. could let updates"), refusal);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "grants: [{allow: update, zones: a.test., keys: one}]",
+        "zones: [{name: a.test., metadata: [{kind: TSIG-ALLOW-DNSUPDATE, values: [one]}]}]"
+      })
+  void aNewSecretDoesNotOpenThePublicZone(String permission, @TempDir Path directory)
+      throws Exception {
+    try (var cluster = startCluster(directory, SizeThresholds.DEFAULT);
+        var command = new ModelCommandLine(cluster)) {
+      var files = Files.createDirectory(directory.resolve("files"));
+      var secret = directory.resolve("secret");
+      var settings =
+          """
+          version: swarmdns/1
+          keys: [{name: one, secret-file: secret}]
+          views: [{name: office, from: 10.0.0.0/8}]
+          """;
+      Files.writeString(secret, "A".repeat(44));
+      Files.writeString(files.resolve("settings.yaml"), settings + permission);
+      Files.writeString(files.resolve("a.test.zone"), ZoneOperations.apex(1));
+      command.expect(0, "apply", files, "--secrets", directory, "--yes");
+
+      Files.writeString(secret, "B".repeat(44));
+      Files.writeString(files.resolve("settings.yaml"), settings);
+      Files.writeString(files.resolve("a.test..office.zone"), ZoneOperations.apex(1));
+      var refusal = command.expect(3, "apply", files, "--secrets", directory, "--yes");
+      assertTrue(refusal.contains("while the views, grants or keys change"), refusal);
+    }
+  }
+
+  private static ModelCluster startCluster(Path directory, SizeThresholds thresholds)
+      throws Exception {
+    return new ModelCluster(
+        directory, ClusterCa.found(InstantSource.system()).authority(), thresholds);
   }
 
   private static void declareMetadata(Path files, String office, String zone, String entries)
