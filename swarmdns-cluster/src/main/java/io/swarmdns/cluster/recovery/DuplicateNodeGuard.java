@@ -21,7 +21,9 @@ import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +43,8 @@ import org.slf4j.LoggerFactory;
 /// this node's certificate and reports another ID. Peers only supply the addresses to check.
 ///
 /// The check runs before the logs are opened if the node's address has changed or does not belong
-/// to this machine, and again whenever the node has no leader. Until a duplicate process detects
-/// the original and stops, the peers' gossip ignores the duplicate. Thread-safe.
+/// to this machine, and again every few seconds while the node has no leader. Until a duplicate
+/// process detects the original and stops, the peers' gossip ignores the duplicate. Thread-safe.
 public final class DuplicateNodeGuard {
   private static final Logger LOG = LoggerFactory.getLogger(DuplicateNodeGuard.class);
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
@@ -54,6 +56,10 @@ public final class DuplicateNodeGuard {
 
   private static final int PROCESS_ID_BYTES = 16;
   private static final int ADDRESSES_MAX = 16;
+
+  /// The number of peers in a repeated check. Each call needs a TLS handshake, and all nodes lose
+  /// their leader together, so calls to all peers could overload a large cluster.
+  private static final int SAMPLE_SIZE = 3;
 
   private final ClusterFiles files;
   private final ClusterTrust trust;
@@ -121,15 +127,21 @@ public final class DuplicateNodeGuard {
     }
   }
 
-  /// Calls the peers while the logs are being opened, to warm up TLS. The first TLS handshake of a
+  /// Calls some peers while the logs are being opened, to warm up TLS. The first TLS handshake of a
   /// JVM takes seconds on a busy machine, and queries wait only 2 seconds for a relay link before
   /// they get stale answers.
   private void warmUp() {
     try (var channels = new PeerChannels(trust)) {
-      var _ = identifyAll(peerAddresses, channels::toAnyNode);
+      var _ = identifyAll(samplePeers(), channels::toAnyNode);
     } catch (IOException e) {
       LOG.debug("cannot connect to the peers to warm up TLS", e);
     }
+  }
+
+  private List<HostPort> samplePeers() {
+    var shuffled = new ArrayList<>(peerAddresses);
+    Collections.shuffle(shuffled);
+    return shuffled.stream().limit(SAMPLE_SIZE).toList();
   }
 
   private Optional<HostPort> lastAddress() {
@@ -155,16 +167,21 @@ public final class DuplicateNodeGuard {
   /// @param exit runs once if this process must stop
   public void tick(Peers now, LogStatus log, Executor workers, Runnable exit) {
     peers = Optional.of(now);
-    hasLeaderContact = log.hasLeaderContact();
-    if (hasLeaderContact
-        || isDuplicate
-        || System.nanoTime() - nextCheckNanos < 0
-        || !checking.compareAndSet(false, true)) {
+    checkIfDue(log.hasLeaderContact(), System.nanoTime(), workers, exit);
+  }
+
+  void checkIfDue(boolean hasLeader, long nowNanos, Executor workers, Runnable exit) {
+    hasLeaderContact = hasLeader;
+    if (hasLeader) {
+      nextCheckNanos = nowNanos + CHECK_INTERVAL.toNanos(); // A normal election needs no check.
+      return;
+    }
+    if (isDuplicate || nowNanos - nextCheckNanos < 0 || !checking.compareAndSet(false, true)) {
       return;
     }
     workers.execute(() -> {
       try {
-        findOriginal(peerAddresses)
+        findOriginal(samplePeers())
             .ifPresent(original -> {
               LOG.error("{}", errorMessage(original));
               isDuplicate = true;
