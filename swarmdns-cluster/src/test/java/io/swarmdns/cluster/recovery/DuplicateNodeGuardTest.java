@@ -1,0 +1,82 @@
+package io.swarmdns.cluster.recovery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.cluster.node.ClusterFounder;
+import io.swarmdns.cluster.storage.ClusterFiles;
+import io.swarmdns.gossip.identity.ClusterTrust;
+import io.swarmdns.gossip.identity.HostPort;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DuplicateNodeGuardTest {
+  private final List<ServerSocketChannel> peers = new ArrayList<>();
+  private final List<Runnable> checks = new ArrayList<>();
+  private DuplicateNodeGuard guard;
+
+  @BeforeEach
+  void createGuardWithSilentPeers(@TempDir Path directory) throws Exception {
+    var files = new ClusterFiles(Files.createDirectory(directory.resolve("data")));
+    ClusterFounder.found(
+        files, "n1", directory.resolve("root.key"), directory.resolve("admin.pem"));
+    var trust = new ClusterTrust(files.identity().load(), _ -> false, InstantSource.system());
+    var seeds = new ArrayList<HostPort>();
+    for (int i = 0; i < 20; i++) {
+      var peer = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0));
+      peer.configureBlocking(false);
+      peers.add(peer);
+      seeds.add(new HostPort("127.0.0.1", peer.socket().getLocalPort()));
+    }
+    guard = new DuplicateNodeGuard(files, trust, seeds.getFirst(), seeds, new SecureRandom());
+  }
+
+  @AfterEach
+  void closePeers() throws IOException {
+    for (var peer : peers) {
+      peer.close();
+    }
+  }
+
+  @Test
+  void aNormalElectionCausesNoCheck() {
+    tick(60, true);
+    tick(63, false);
+    tick(64, true);
+    tick(68, false);
+    assertEquals(0, checks.size());
+    tick(69, false);
+    assertEquals(1, checks.size());
+  }
+
+  @Test
+  void aCheckConnectsToAtMostThreePeers() throws IOException {
+    tick(60, true);
+    tick(65, false);
+    checks.getFirst().run();
+    int called = 0;
+    for (var peer : peers) {
+      try (var connection = peer.accept()) {
+        called += connection == null ? 0 : 1;
+      }
+    }
+    assertTrue(called <= 3, called + " peers were called");
+  }
+
+  private void tick(int second, boolean hasLeader) {
+    guard.checkIfDue(hasLeader, TimeUnit.SECONDS.toNanos(second), checks::add, Assertions::fail);
+  }
+}
