@@ -8,6 +8,7 @@ import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.identity.HostPort;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
@@ -34,12 +35,13 @@ class DuplicateNodeGuardTest {
     ClusterFounder.found(
         files, "n1", directory.resolve("root.key"), directory.resolve("admin.pem"));
     var trust = new ClusterTrust(files.identity().load(), _ -> false, InstantSource.system());
+    var loopback = InetAddress.getLoopbackAddress();
     var seeds = new ArrayList<HostPort>();
     for (int i = 0; i < 20; i++) {
-      var peer = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0));
+      var peer = ServerSocketChannel.open().bind(new InetSocketAddress(loopback, 0));
       peer.configureBlocking(false);
       peers.add(peer);
-      seeds.add(new HostPort("127.0.0.1", peer.socket().getLocalPort()));
+      seeds.add(new HostPort(loopback.getHostAddress(), peer.socket().getLocalPort()));
     }
     guard = new DuplicateNodeGuard(files, trust, seeds.getFirst(), seeds, new SecureRandom());
   }
