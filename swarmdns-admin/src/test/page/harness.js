@@ -60,7 +60,16 @@ export const click = (name) => page.getByRole("button", { name }).first().click(
 export const confirm = (name) => page.getByRole("dialog").getByRole("button", { name, exact: true }).click();
 export const type = (label, text) => page.getByLabel(label).first().fill(text);
 export const see = (text, at = page) => at.getByText(text).first().waitFor();
-export const visit = (place) => page.goto(`${NODE}/#/${place}`);
+
+/** Opens a view, and waits for it. The page shows the previous view until the next one is loaded. */
+export async function visit(place) {
+  const url = `${NODE}/#/${place}`;
+  if (page.url() !== url) {
+    await page.evaluate(() => document.querySelector("body[data-view] main > *")?.setAttribute("data-previous", ""));
+  }
+  await page.goto(url);
+  await page.locator("[data-previous]").waitFor({ state: "detached" });
+}
 
 export async function commit() {
   await page.keyboard.press("Control+Enter");

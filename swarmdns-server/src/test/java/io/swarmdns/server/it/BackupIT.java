@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.testkit.peer.S3Server;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -180,8 +182,13 @@ class BackupIT {
         String text = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
         assertFalse(text.contains("planted"), file.toString());
       }
-    } catch (IOException e) {
-      throw new AssertionError(e);
+    } catch (IOException | UncheckedIOException e) {
+      boolean vanished =
+          e instanceof NoSuchFileException || e.getCause() instanceof NoSuchFileException;
+      if (!vanished || !Files.isDirectory(vault)) {
+        throw new AssertionError(e);
+      }
+      assertNoPlaintext(vault); // The running node has renamed a draft.
     }
   }
 }
