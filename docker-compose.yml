@@ -10,7 +10,7 @@ x-cluster: &cluster
   ZONE_GROUPS: ${ZONE_GROUPS:-3}
 
 x-node: &node
-  image: swarmdns:0.2.0
+  image: swarmdns:0.3.0
   # The image is in no registry; the service n1 builds it.
   pull_policy: never
   # Creates the shared secret, runs the node, and loads the demo zones into a new cluster.
@@ -39,8 +39,8 @@ services:
     build:
       context: .
       args:
-        BASE_IMAGE: ${BASE_IMAGE:-debian:12-slim}
-        BUILD_IMAGE: ${BUILD_IMAGE:-maven:3-eclipse-temurin-25}
+        BASE_IMAGE: ${BASE_IMAGE:-docker.io/library/debian:12-slim}
+        BUILD_IMAGE: ${BUILD_IMAGE:-docker.io/library/maven:3-eclipse-temurin-25}
         ARCHIVE: ${ARCHIVE:-}
     hostname: n1
     environment:

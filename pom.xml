@@ -36,48 +36,45 @@
 
   <properties>
     <!-- The version of the jars, packages, chart and image. Change it with scripts/version. -->
-    <revision>0.2.0</revision>
+    <revision>0.3.0</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
 
-    <archunit.version>1.5.0</archunit.version>
-    <awssdk.version>2.59.7</awssdk.version>
+    <archunit.version>1.5.1</archunit.version>
+    <awssdk.version>2.61.7</awssdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <dnsjava.version>3.6.4</dnsjava.version>
-    <errorprone.version>2.52.0</errorprone.version>
+    <dnsjava.version>3.7.1</dnsjava.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <fastcsv.version>4.4.0</fastcsv.version>
-    <grpc.version>1.85.1</grpc.version>
-    <!-- The version that gRPC depends on. -->
-    <gson.version>2.14.0</gson.version>
-    <!-- The code generator is not available for gRPC 1.85. -->
-    <grpc-generator.version>1.83.1</grpc-generator.version>
+    <grpc.version>1.86.0</grpc.version>
+    <gson.version>2.15.0</gson.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <httpcore.version>5.3.4</httpcore.version>
+    <httpcore.version>5.5.1</httpcore.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <junit.version>5.13.4</junit.version>
-    <logback.version>1.5.21</logback.version>
+    <junit.version>6.1.3</junit.version>
+    <logback.version>1.6.10</logback.version>
     <maxmind-db.version>4.2.0</maxmind-db.version>
-    <micrometer.version>1.16.0</micrometer.version>
-    <netty.version>4.2.18.Final</netty.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <pitest.version>1.30.2</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <pcollections.version>5.0.0</pcollections.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <acme4j.version>4.0.0</acme4j.version>
-    <nimbus.version>10.10</nimbus.version>
+    <nimbus.version>10.11.1</nimbus.version>
     <ratis.version>3.3.0</ratis.version>
-    <reactor.version>3.8.8</reactor.version>
+    <reactor.version>3.9.1</reactor.version>
     <s3mock.version>5.2.3</s3mock.version>
     <s3proxy.version>4.1.0</s3proxy.version>
     <scalecube.version>2.7.10</scalecube.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <snakeyaml.version>2.10</snakeyaml.version>
-    <zstd.version>1.5.7-28</zstd.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <snakeyaml.version>3.2</snakeyaml.version>
+    <zstd.version>1.6.0-3</zstd.version>
     <!-- Flags for every JVM that runs SwarmDNS code. They apply to tests here; bin/swarmdnsd sets them in
          production. -->
     <jvm.flags>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</jvm.flags>
@@ -384,7 +381,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-toolchains-plugin</artifactId>
-          <version>3.2.0</version>
+          <version>3.3.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -394,32 +391,32 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.6.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.6.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <archive>
               <manifest>
@@ -436,22 +433,22 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-assembly-plugin</artifactId>
-          <version>3.7.1</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.cyclonedx</groupId>
@@ -466,7 +463,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <includes>
@@ -557,7 +554,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
-            <version>1.7.3</version>
+            <version>1.10.1</version>
             <executions>
               <execution>
                 <phase>verify</phase>

@@ -69,6 +69,8 @@
           <forceLegacyJavacApi>true</forceLegacyJavacApi>
           <compilerArgs combine.children="append">
             <arg>-XDignore.symbol.file</arg>
+            <!-- Without the release option, a newer JDK warns that the system modules are not those of JDK 25. -->
+            <arg>-Xlint:-options</arg>
           </compilerArgs>
         </configuration>
       </plugin>

@@ -73,7 +73,7 @@ final class Http2FrameReader {
       }
       case GOAWAY -> connection.goAway(data.getInt() & Integer.MAX_VALUE);
       case WINDOW_UPDATE -> connection.window(id, data.getInt() & Integer.MAX_VALUE);
-      case PRIORITY, PUSH_PROMISE -> {
+      case PRIORITY, PRIORITY_UPDATE, PUSH_PROMISE -> {
         // Priorities matter only to servers, and server push is disabled.
       }
       case null -> {

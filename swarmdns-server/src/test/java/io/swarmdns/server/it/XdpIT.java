@@ -237,7 +237,7 @@ final class XdpIT {
     update.replace(Name.fromString("new.example.test."), Type.TXT, 60, flow.from());
     var response = network.counting("xdp_received", 1, () -> network.exchange(flow, update));
     assertEquals(Rcode.NOERROR, response.getRcode());
-    assertEquals('"' + flow.from() + '"', rdata(network.exchange(flow, query("new", Type.TXT))));
+    assertEquals(flow.from(), rdata(network.exchange(flow, query("new", Type.TXT))));
   }
 
   private static void proxyListenersUseTheKernel(XdpNetwork network) throws Exception {
