@@ -4,6 +4,7 @@
 readonly JDK_MIN=25
 readonly JDK_PACKAGE=openjdk-$JDK_MIN-jdk-headless
 readonly MAVEN_VERSION=3.9.11
+readonly APT_LOCK_SECONDS_MAX=600
 
 # The directory for tools that are not installed as system packages.
 readonly TOOL_CACHE=${SWARM_TOOL_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/swarmdns}
@@ -31,19 +32,34 @@ jdk_home() {
   return 1
 }
 
+# Runs apt-get, and prints its output only if it fails. Waits while another package manager is running, as
+# unattended upgrades do on a new machine. The option DPkg::Lock::Timeout does not cover apt's own locks.
+apt_get() {
+  local output deadline=$((SECONDS + APT_LOCK_SECONDS_MAX)) announced=''
+  until output=$(LC_ALL=C DEBIAN_FRONTEND=noninteractive apt-get "$@" 2>&1); do
+    if [[ $output != *'Could not get lock'* ]] || [ $SECONDS -ge $deadline ]; then
+      printf 'apt-get %s failed:\n%s\n' "$1" "$(tail -n 10 <<< "$output")" >&2
+      return 1
+    fi
+    [ -n "$announced" ] || echo "waiting up to $APT_LOCK_SECONDS_MAX s for another package manager to finish" >&2
+    announced=1
+    sleep 1
+  done
+}
+
 # Succeeds if this user can install Debian packages. The first call updates the package lists.
 can_use_apt() {
   [ "$(id -u)" -eq 0 ] && has_command apt-get || return 1
   if [ -z "${apt_updated:-}" ]; then
     apt_updated=1
-    apt-get update -q > /dev/null 2>&1 || echo "apt-get update failed; using the existing package lists" >&2
+    apt_get update -q || echo "using the existing package lists" >&2
   fi
 }
 
 # Installs the given Debian packages if this user is allowed to, skipping unknown packages. Never fails, so
 # callers must check the result.
 install_packages() {
-  local package available=() output
+  local package available=()
   [ $# -gt 0 ] && can_use_apt || return 0
   for package in "$@"; do
     if apt-cache show "$package" 2> /dev/null | grep '^Version:' > /dev/null; then
@@ -54,13 +70,49 @@ install_packages() {
   done
   [ "${#available[@]}" -gt 0 ] || return 0
   echo "installing system packages with apt-get: ${available[*]}" >&2
-  output=$(DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends "${available[@]}" 2>&1) ||
-    printf 'apt-get install failed:\n%s\n' "$(tail -n 10 <<< "$output")" >&2
+  apt_get install -q -y --no-install-recommends "${available[@]}" || true
 }
 
-require_curl() {
-  has_command curl || install_packages curl ca-certificates
-  has_command curl || { echo "curl is required to download the build tools; install it with: apt-get install curl" >&2 && return 1; }
+# require_command COMMAND: installs the Debian package of the same name if necessary, or fails.
+require_command() {
+  has_command "$1" || install_packages "$1"
+  has_command "$1" || { echo "$1 is required; install it with: apt-get install $1" >&2 && return 1; }
+}
+
+has_downloader() { has_command curl || has_command wget; }
+
+require_downloader() {
+  has_downloader || install_packages curl ca-certificates
+  if ! has_downloader; then
+    echo "curl or wget is required to download the build tools; install one with: apt-get install curl" >&2
+    return 1
+  fi
+}
+
+# download URL FILE
+download() {
+  if has_command curl; then
+    curl -fL --progress-bar -o "$2" "$1"
+  else
+    wget --no-verbose -O "$2" "$1"
+  fi
+}
+
+# Prints the URL to which the given URL redirects.
+redirect_target() {
+  local response target
+  if has_command curl; then
+    curl -fsS -o /dev/null -w '%{redirect_url}' "$1"
+    return
+  fi
+  # wget reports an error for a redirect that it does not follow.
+  response=$(wget --no-verbose --server-response --max-redirect=0 -O /dev/null "$1" 2>&1) || true
+  target=$(sed -n 's/^ *[Ll]ocation: *\([^[:space:]]*\).*/\1/p' <<< "$response" | tail -n 1)
+  case $target in
+    '') printf '%s did not redirect to a download:\n%s\n' "$1" "$response" >&2 && return 1 ;;
+    /*) echo "$(grep -Eo '^[a-z]+://[^/]+' <<< "$1")$target" ;;
+    *) echo "$target" ;;
+  esac
 }
 
 # install_archive URL CHECKSUM-URL CHECKSUM-PROGRAM DIRECTORY
@@ -70,7 +122,7 @@ install_archive() (
   local url=$1 checksum_url=$2 program=$3 directory=$4 work expected actual
   mkdir -p "$TOOL_CACHE" && work=$(mktemp -d "$TOOL_CACHE/download.XXXXXX") || return 1
   trap 'rm -rf "$work"' EXIT
-  if ! curl -fsSL -o "$work/checksum" "$checksum_url" || ! curl -fL --progress-bar -o "$work/archive" "$url"; then
+  if ! download "$checksum_url" "$work/checksum" || ! download "$url" "$work/archive"; then
     echo "could not download $url and its checksum" >&2
     return 1
   fi
@@ -100,8 +152,8 @@ install_temurin() {
   local machine url
   machine=$(uname -m)
   echo "installing Eclipse Temurin $JDK_MIN in $TOOL_CACHE/temurin" >&2
-  require_curl &&
-    url=$(curl -fsS -o /dev/null -w '%{redirect_url}' \
+  require_downloader &&
+    url=$(redirect_target \
       "$ADOPTIUM_API/v3/binary/latest/$JDK_MIN/ga/linux/${machine/x86_64/x64}/jdk/hotspot/normal/eclipse") &&
     install_archive "$url" "$url.sha256.txt" sha256sum "$TOOL_CACHE/temurin"
 }
@@ -126,7 +178,7 @@ require_maven() {
   has_command mvn || install_packages maven
   if ! has_command mvn; then
     echo "installing Apache Maven $MAVEN_VERSION in $TOOL_CACHE/maven" >&2
-    if ! require_curl || ! install_archive "$url" "$url.sha512" sha512sum "$TOOL_CACHE/maven"; then
+    if ! require_downloader || ! install_archive "$url" "$url.sha512" sha512sum "$TOOL_CACHE/maven"; then
       echo "Maven could not be installed. Put Maven 3.8 or newer on PATH: https://maven.apache.org/download.cgi" >&2
       exit 1
     fi

@@ -32,9 +32,7 @@ require_conda_packages() {
 
 # Puts helm, kubectl, etcd, kubelet and kube-* on PATH, after installing them if necessary.
 require_kubernetes() {
-  has_command openssl || install_packages openssl
-  has_command openssl || { echo "openssl is required; install it with: apt-get install openssl" >&2 && return 1; }
-  require_curl && require_conda_packages kubernetes \
+  require_command openssl && require_command curl && require_conda_packages kubernetes \
     "kubernetes-server=$KUBERNETES_VERSION" "kubernetes-client=$KUBERNETES_VERSION" kubernetes-helm etcd
 }
 

@@ -24,12 +24,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs `scripts/toolchain.sh` with a `PATH` that has neither Java nor Maven nor a package manager.
 /// A local server takes the place of the download sites.
 final class ToolchainTest {
   private static final String UTILITIES =
-      "bash cp curl gzip id mkdir mktemp mv readlink rm sed grep sha256sum sha512sum tail tar uname";
+      "bash cp curl gzip id mkdir mktemp mv readlink rm sed grep sha256sum sha512sum sleep tail tar uname";
   private static final String JDK = "/releases/jdk.tar.gz";
   private static final String MAVEN =
       "/maven/maven-3/3.9.11/binaries/apache-maven-3.9.11-bin.tar.gz";
@@ -62,8 +64,10 @@ final class ToolchainTest {
     }
   }
 
-  @Test
-  void temurinAndMavenAreDownloadedOnce() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"curl", "wget"})
+  void temurinAndMavenAreDownloadedOnce(String downloader) throws Exception {
+    installOnly(downloader);
     var first = setUp().mustSucceed();
     assertTrue(first.contains("installing Eclipse Temurin 25 in " + cache("temurin")), first);
     assertTrue(first.contains("installing Apache Maven 3.9.11 in " + cache("maven")), first);
@@ -81,8 +85,10 @@ final class ToolchainTest {
     assertNothingIsInstalled("checksum mismatch");
   }
 
-  @Test
-  void anArchiveWithoutAChecksumIsNotInstalled() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"curl", "wget"})
+  void anArchiveWithoutAChecksumIsNotInstalled(String downloader) throws Exception {
+    installOnly(downloader);
     files.remove(JDK + ".sha256.txt");
     assertNothingIsInstalled("could not download");
   }
@@ -94,10 +100,7 @@ final class ToolchainTest {
     assertUses(cache("conda-openjdk/lib/jvm"));
 
     Files.move(cache(""), home.resolve("former-cache"));
-    Files.delete(home.resolve("bin/id"));
-    script("bin/id", "echo 0");
-    script("bin/apt-cache", "[[ $2 == openjdk-25-* ]] && echo 'Version: 25'");
-    script("bin/apt-get", "[ \"$1\" = update ] || cp -r ~/jdk ~/system/packaged");
+    becomeRootWithAptGet("[ \"$1\" = update ] || cp -r ~/jdk ~/system/packaged");
     assertUses(home.resolve("system/packaged"));
 
     jdk("system/installed", 26);
@@ -109,6 +112,42 @@ final class ToolchainTest {
   void temurinIsDownloadedIfCondaFails() throws Exception {
     script("bin/conda", "echo 'no such channel'; exit 1");
     assertTrue(assertUses(cache("temurin")).contains("conda failed:\nno such channel"));
+  }
+
+  @Test
+  void aptGetIsRepeatedWhileAnotherProcessHoldsALock() throws Exception {
+    becomeRootWithAptGet(
+        """
+        if mkdir ~/"first-$1"; then
+          echo 'E: Could not get lock /var/lib/apt/lists/lock. It is held by process 7 (apt-get)'
+          exit 100
+        fi
+        if [ "$1" = update ]; then mkdir ~/system; else cp -r ~/jdk ~/system/packaged; fi
+        """);
+    var output = assertUses(home.resolve("system/packaged"));
+    assertTrue(output.contains("for another package manager"), output);
+  }
+
+  @Test
+  void anyOtherFailureOfAptGetIsReportedAtOnce() throws Exception {
+    becomeRootWithAptGet("echo 'E: broken packages'; exit 100");
+    var output = assertUses(cache("temurin"));
+    assertTrue(output.contains("apt-get install failed:\nE: broken packages"), output);
+    assertFalse(output.contains("waiting"), output);
+  }
+
+  private void becomeRootWithAptGet(String commands) throws IOException {
+    Files.delete(home.resolve("bin/id"));
+    script("bin/id", "echo 0");
+    script("bin/apt-cache", "[[ $2 == openjdk-25-* ]] && echo 'Version: 25'");
+    script("bin/apt-get", commands);
+  }
+
+  private void installOnly(String downloader) throws IOException {
+    var program = new Program(downloader, downloader);
+    program.assumeInstalled();
+    Files.delete(home.resolve("bin/curl"));
+    Files.createSymbolicLink(home.resolve("bin").resolve(downloader), Path.of(program.path()));
   }
 
   private String assertUses(Path jdk) throws Exception {
