@@ -35,6 +35,13 @@ swarmctl() { kubectl exec swarmdns-1 -- swarmctl "$@"; }
 # pods JSONPATH: prints one line for each pod.
 pods() { kubectl get pods -l $PODS -o "jsonpath={range .items[*]}$1{'\n'}{end}"; }
 
+# every_pod JSONPATH PATTERN: succeeds if kubectl succeeds, pods exist, and the pattern matches each pod's whole
+# value. Unlike "lacks", it fails if the values are missing.
+every_pod() {
+  local values
+  values=$(pods "=$1") && ! grep -Evx -- "=($2)" <<< "$values"
+}
+
 save_logs() {
   local pod
   for pod in $(pods '{.metadata.name}'); do
@@ -109,7 +116,7 @@ verify() {
   settle
   await "changes in all placement groups" accepts_changes
   [ "$(clusters)" = "$cluster" ] || fail "a second cluster exists after $1"
-  lacks '[1-9]' pods '{.status.containerStatuses[*].restartCount}' || fail "a container has restarted in $1"
+  every_pod '{.status.containerStatuses[*].restartCount}' '0( 0)*' || fail "a container has restarted in $1"
   awk '/^update ok/ { print $3 }' "$WORK/traffic.log" | sort > "$WORK/acknowledged"
   for address in $(pods '{.status.podIP}'); do
     await "the acknowledged changes at $address" has_changes "$address"

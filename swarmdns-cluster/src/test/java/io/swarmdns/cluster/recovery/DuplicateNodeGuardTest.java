@@ -1,12 +1,12 @@
 package io.swarmdns.cluster.recovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.cluster.node.ClusterFounder;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.identity.HostPort;
+import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,7 +16,9 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assertions;
@@ -65,17 +67,25 @@ class DuplicateNodeGuardTest {
   }
 
   @Test
-  void aCheckConnectsToAtMostThreePeers() throws IOException {
+  void aCheckConnectsToThreeOfTwentyPeers() throws IOException {
     tick(60, true);
     tick(65, false);
     checks.getFirst().run();
-    int called = 0;
+    var called = new HashSet<ServerSocketChannel>();
+    Poll.until("three peers are called", () -> acceptConnections(called) >= 3);
+    assertEquals(3, acceptConnections(called));
+  }
+
+  /// Adds the peers that have a pending connection, and returns the size of the set.
+  private int acceptConnections(Set<ServerSocketChannel> called) throws IOException {
     for (var peer : peers) {
       try (var connection = peer.accept()) {
-        called += connection == null ? 0 : 1;
+        if (connection != null) {
+          called.add(peer);
+        }
       }
     }
-    assertTrue(called <= 3, called + " peers were called");
+    return called.size();
   }
 
   private void tick(int second, boolean hasLeader) {
