@@ -62,9 +62,13 @@ final class Draft {
   }
 
   /// A change that another admin operation makes, because it involves a zone's placement group.
-  ///
-  /// @param action returns warnings
-  record Call(Phase phase, String subject, Function<AdminBlockingStub, List<String>> action) {}
+  record Call(Phase phase, String subject, Action action) {}
+
+  @FunctionalInterface
+  interface Action {
+    /// Makes the change, and returns warnings.
+    List<String> apply(AdminBlockingStub admin) throws InterruptedException;
+  }
 
   Draft(AdminContext context, Actor actor, ApplySettingsRequest request) {
     this.context = context;

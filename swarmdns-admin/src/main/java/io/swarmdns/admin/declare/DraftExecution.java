@@ -61,7 +61,7 @@ final class DraftExecution {
     }
   }
 
-  private void call(AdminBlockingStub admin, Phase phase) {
+  private void call(AdminBlockingStub admin, Phase phase) throws InterruptedException {
     // Sorting puts a base zone before its overlays.
     var calls = draft.calls.stream().filter(call -> call.phase() == phase);
     for (var call :

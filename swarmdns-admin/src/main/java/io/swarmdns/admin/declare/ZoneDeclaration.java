@@ -36,7 +36,7 @@ import io.swarmdns.zone.input.ReverseNames;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.SerialArithmetic;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Compares one zone with its declaration, and adds the changes to the draft.
@@ -423,10 +423,13 @@ final class ZoneDeclaration {
         draft.context.state().isFromFile(id),
         "the zone is served directly from a file on the node; first run swarmctl zone release "
             + id);
-    rejectIf(
-        next.getLocksCount() > old.getLocksCount()
-            && (wanted.hasPrimaries() || info.getPrimariesCount() > 0),
-        "the records of a secondary zone cannot be locked");
+    // A zone keeps its locks when it becomes a secondary zone, so an export can have them.
+    if (next.getLocksCount() > old.getLocksCount()
+        && (wanted.hasPrimaries() || info.getPrimariesCount() > 0)) {
+      draft.reply.addWarnings(
+          "the locks of the secondary zone %s have no effect until the zone is released"
+              .formatted(id));
+    }
     var setting = new ProtectionValidator(draft.now(), id).setting(next.build());
     var after = setting.getZoneProtection();
     after.getExemptApiKeysList().stream()
@@ -458,6 +461,11 @@ final class ZoneDeclaration {
           admin -> {
             (wanted.hasPrimaries() ? admin : all.calls.whenPresent(admin, id))
                 .changeProtection(request.build());
+            if (after.getLocksCount() > 0) {
+              // That call locks only the existing records of a primary zone.
+              draft.context.changeIfNeeded(
+                  draft.actor, now -> Optional.of(ProtectionHandler.store(now, setting)));
+            }
             return List.of();
           });
     }
@@ -476,7 +484,7 @@ final class ZoneDeclaration {
         .setAfter(Declarations.newBuilder().addZones(after));
   }
 
-  private void call(Phase phase, Function<AdminBlockingStub, List<String>> action) {
+  private void call(Phase phase, Draft.Action action) {
     draft.calls.add(new Draft.Call(phase, id.toString(), action));
   }
 
