@@ -89,6 +89,11 @@ final class ClusterOperations {
     var name =
         step.pick(
             List.of("web", "web", TARGETS.getFirst(), TARGETS.getLast(), Model.STANDBY_ADDRESS));
+    toggleDrain(step, id, name);
+  }
+
+  /// @param id the zone, or empty for the cluster
+  static void toggleDrain(Step step, String id, String name) {
     var drains = new TreeSet<>(id.isEmpty() ? step.model.drains : step.model.zone(id).drains);
     var request = "targets: '%s' zone: '%s'".formatted(name, id);
     if (drains.remove(name)) {

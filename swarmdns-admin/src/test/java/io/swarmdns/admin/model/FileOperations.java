@@ -19,8 +19,8 @@ import org.xbill.DNS.Type;
 final class FileOperations {
   private FileOperations() {}
 
-  /// An empty cluster that applies an export has the same files and answers, and a second run
-  /// changes nothing.
+  /// An empty cluster that applies an export has the same settings, files and answers, and a second
+  /// run changes nothing.
   static void exportAndApply(Step step) throws Exception {
     var home = Files.createTempDirectory(step.cluster.directory, "export");
     var files = home.resolve("first/dns");
@@ -47,6 +47,7 @@ final class FileOperations {
           "--group",
           step.random.nextInt(ModelCluster.LAST_GROUP + 1));
       twin.settle(step.model.downTarget);
+      DeclaredSettings.assertSame(step.cluster.settings(), twin.settings());
       long entries = twin.entryCount();
       copy.expect(0, "apply", files, secrets, "--prune", "--yes");
       assertEquals(entries, twin.entryCount(), "the second run has changed the cluster");

@@ -36,7 +36,7 @@ class LaggingNodeTest {
     cluster =
         new ModelCluster(
             directory, ClusterCa.found(InstantSource.system()).authority(), SizeThresholds.DEFAULT);
-    step = new Step(cluster, new Model(), List.of(), 0, new StringBuilder());
+    step = new Step(cluster, new Model(), List.of(), Model.ZONES, 0, new StringBuilder());
     step.at = cluster.node("n1").node;
     ClusterOperations.setUp(step);
     create(Model.BASE, 1, "");
@@ -48,14 +48,10 @@ class LaggingNodeTest {
   }
 
   private void create(String id, int group, String records) throws Exception {
-    step.judge(
-        id,
-        step.at
-            .importText(step.at.header(id).setGroup(group), ZoneOperations.apex(1) + records)
-            .getLast());
+    step.importText(step.at.header(id).setGroup(group), ZoneOperations.apex(1) + records);
   }
 
-  private void setAddress(String address) {
+  private void setAddress(String address) throws Exception {
     step.edit(
         Model.BASE,
         "operations {operations {set {owner: 'www' type: 'A' records: '" + address + "'}}}");
@@ -68,7 +64,7 @@ class LaggingNodeTest {
   }
 
   @Test
-  void aLeaderWithOldSettingsAcceptsEditsUnlessItLacksTheZonesOwnSettings() {
+  void aLeaderWithOldSettingsAcceptsEditsUnlessItLacksTheZonesOwnSettings() throws Exception {
     cluster.holder().node.log.pause();
     ClusterOperations.changePool(step);
     setAddress("192.0.2.1");

@@ -64,6 +64,9 @@ final class Model {
   /// The target whose health check fails.
   String downTarget = "";
 
+  /// An upper bound for the deletions that the guard mass-deletion has counted in any zone.
+  int guardedDeletions;
+
   /// A kind of client, with its IPv4 address.
   enum Client {
     OUTSIDE(0xc6336401),
@@ -105,6 +108,7 @@ final class Model {
     copy.followsCatalog = followsCatalog;
     copy.hasMember = hasMember;
     copy.downTarget = downTarget;
+    copy.guardedDeletions = guardedDeletions;
     return copy;
   }
 
@@ -267,6 +271,13 @@ final class Model {
   /// Returns whether the zone is an overlay whose base zone has an unresolved ALIAS record.
   boolean inheritsUnresolvedAlias(String id) {
     return zone(id).isOverlay && hasUnresolvedAlias(BASE);
+  }
+
+  /// Jobs write the addresses of ALIAS records, and automatic PTR records, in later changes.
+  boolean isDerivedLater(String id, RRsetKey key) {
+    return id.equals(REVERSE)
+        ? !automaticPtrs(key.owner()).isEmpty()
+        : key.type().equals("A") && get(id, new RRsetKey(key.owner(), "ALIAS")).exists();
   }
 
   Set<String> automaticPtrs(String owner) {

@@ -6,11 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.admin.model.ModelRRset.RRsetKey;
-import io.swarmdns.authority.settings.SteeringSettings;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.RRsetComment;
 import io.swarmdns.proto.ReadZoneRequest;
-import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.DnssecValidator;
@@ -43,6 +41,7 @@ import org.xbill.DNS.Flags;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
+import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Type;
 
 /// Compares an idle cluster with the model.
@@ -64,7 +63,8 @@ final class ModelChecks {
 
   void check(Model model) throws Exception {
     checkReplicas();
-    checkSettings(model);
+    cluster.settings().all().forEach(setting -> seen.add(setting.getKey().getKind()));
+    SettingChecks.check(model, cluster.settings());
     checked.keySet().retainAll(model.zones.keySet());
     consumers
         .keySet()
@@ -104,11 +104,16 @@ final class ModelChecks {
       var answer =
           cluster.holder().query(name, Type.TXT, Model.Client.OUTSIDE).getSection(Section.ANSWER);
       assertTrue(
-          answer.stream()
-              .noneMatch(each ->
-                  each.getType() == Type.TXT && each.rdataToString().equals(ViewOperations.MARKER)),
+          answer.stream().noneMatch(each -> text(each).equals(ViewOperations.MARKER)),
           "an internal record is public at " + name);
     }
+  }
+
+  /// dnsjava quotes the strings of a TXT record only where necessary, but the model always does.
+  private static String text(Record record) {
+    return record instanceof TXTRecord txt
+        ? '"' + String.join("\" \"", txt.getStrings()) + '"'
+        : record.rdataToString();
   }
 
   /// A secondary server in the view keeps one copy while overlays come and go, if the cluster
@@ -160,33 +165,6 @@ final class ModelChecks {
                 "the replicated UPDATE marks of " + zone.id());
           }
         });
-  }
-
-  private void checkSettings(Model model) {
-    var settings = cluster.settings();
-    settings.all().forEach(setting -> seen.add(setting.getKey().getKind()));
-    for (var sample : SettingSamples.ALL) {
-      var key = sample.setting().getKey();
-      assertEquals(
-          model.settings.get(key),
-          settings.get(key.getKind(), key.getName()).orElse(null),
-          key.getKind().name());
-    }
-    for (var id : Model.ZONES) {
-      var zone = model.zones.getOrDefault(id, new ModelZone());
-      assertEquals(
-          zone.hasMetadata,
-          settings.get(Kind.ZONE_METADATA, id).isPresent(),
-          "the metadata of " + id);
-      assertEquals(
-          zone.hasOwnPool,
-          new SteeringSettings(settings).resolve(Kind.POOL, id, "own").isPresent(),
-          "the pool of " + id);
-      assertEquals(
-          zone.isSecondary,
-          settings.get(Kind.PRIMARY_SOURCE, id).isPresent(),
-          "the primary server of " + id);
-    }
   }
 
   /// Runs before this step's queries, so the usage must have survived the operation.
@@ -346,7 +324,7 @@ final class ModelChecks {
       var actual =
           rrsets.stream()
               .flatMap(rrset -> rrset.rrs().stream())
-              .map(Record::rdataToString)
+              .map(ModelChecks::text)
               .collect(Collectors.toSet());
       var addresses = new RRsetKey(key.owner(), "A");
       boolean isUnresolved =

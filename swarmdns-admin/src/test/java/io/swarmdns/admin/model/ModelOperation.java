@@ -38,7 +38,9 @@ enum ModelOperation {
   TOGGLE_PRIVACY(3, ZoneOperations::togglePrivacy),
   TOGGLE_SIGNING(3, ZoneOperations::toggleSigning),
   ADD_OWN_SETTINGS(1, ZoneOperations::addOwnSettings),
-  GUARD(2, GuardOperations::guard),
+  TOGGLE_PROTECTION(3, GuardOperations::toggleProtection),
+  TOGGLE_LOCK(3, GuardOperations::toggleLock),
+  TOGGLE_SUSPENSION(1, GuardOperations::toggleSuspension),
   CHANGE_POOL(1, ClusterOperations::changePool),
   FAIL_TARGET(1, ClusterOperations::failTarget),
   TOGGLE_DRAIN(3, ClusterOperations::toggleDrain),
@@ -70,7 +72,10 @@ enum ModelOperation {
           PATCH_ALL,
           CONVERT_TO_OVERLAY,
           TOGGLE_SIGNING,
-          DRAW_GRANTS);
+          DRAW_GRANTS,
+          ADD_OWN_SETTINGS,
+          TOGGLE_PROTECTION,
+          TOGGLE_LOCK);
 
   private final int weight;
   final Action action;

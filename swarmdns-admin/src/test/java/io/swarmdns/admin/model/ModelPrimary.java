@@ -28,6 +28,8 @@ import org.xbill.DNS.Type;
 
 /// A primary server on a loopback port. It answers every transfer request with the whole zone.
 final class ModelPrimary implements AutoCloseable {
+  private static final int QUERY_BYTES_MAX = 512;
+
   private final ServerSocket tcp = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   private final DatagramSocket udp = new DatagramSocket(0, InetAddress.getLoopbackAddress());
   private final Map<Name, List<Record>> zones = new ConcurrentHashMap<>();
@@ -90,7 +92,11 @@ final class ModelPrimary implements AutoCloseable {
     while (!tcp.isClosed()) {
       try (var client = tcp.accept()) {
         var in = new DataInputStream(client.getInputStream());
-        byte[] response = answer(in.readNBytes(in.readUnsignedShort()));
+        int length = in.readUnsignedShort();
+        if (length > QUERY_BYTES_MAX) {
+          continue; // A TLS handshake must fail at once instead of after a timeout.
+        }
+        byte[] response = answer(in.readNBytes(length));
         client
             .getOutputStream()
             .write(
@@ -107,7 +113,7 @@ final class ModelPrimary implements AutoCloseable {
   private void serveUdp() {
     while (!udp.isClosed()) {
       try {
-        var packet = new DatagramPacket(new byte[512], 512);
+        var packet = new DatagramPacket(new byte[QUERY_BYTES_MAX], QUERY_BYTES_MAX);
         udp.receive(packet);
         packet.setData(answer(Arrays.copyOf(packet.getData(), packet.getLength())));
         udp.send(packet);

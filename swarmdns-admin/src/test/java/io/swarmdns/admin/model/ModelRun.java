@@ -1,11 +1,7 @@
 package io.swarmdns.admin.model;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import io.swarmdns.authority.state.SizeThresholds;
 import io.swarmdns.gossip.identity.ClusterCa;
-import io.swarmdns.system.FileTrees;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,43 +89,18 @@ record ModelRun(long seed, Path directory, ClusterCa authority, Set<Enum<?>> see
   }
 
   private Optional<Failure> run(List<Draw> draws) throws Exception {
-    var files = Files.createTempDirectory(directory, "seed");
     var trace = new StringBuilder();
     var done = new ArrayList<Draw>();
-    try (var cluster = new ModelCluster(files, authority, thresholds())) {
-      var checks = new ModelChecks(cluster);
-      var backups = new ArrayList<ModelBackup>();
-      var first = new Step(cluster, new Model(), backups, seed, new StringBuilder());
-      ClusterOperations.setUp(first);
-      var model = first.model;
+    try (var session = new ModelSession(directory, authority, thresholds(), trace)) {
+      session.prepare(Model.ZONES, seed, ClusterOperations::setUp);
       for (var draw : draws) {
         done.add(draw);
-        trace.append("\n  ").append(draw.operation());
-        var step = new Step(cluster, model, backups, draw.seed(), trace);
-        model = run(draw.operation(), step, checks);
-        checks.check(model);
-        step.prediction.ifPresent(Prediction::check);
+        session.run(draw.operation(), Model.ZONES, draw.seed());
       }
-      seen.addAll(checks.seen);
+      seen.addAll(session.seen());
       return Optional.empty();
     } catch (Exception | AssertionError e) {
       return Optional.of(new Failure(done, trace.toString(), e));
-    } finally {
-      FileTrees.delete(files);
     }
-  }
-
-  private Model run(ModelOperation operation, Step step, ModelChecks checks) throws Exception {
-    var digests = checks.digests();
-    try {
-      operation.action.run(step);
-    } catch (Step.NoChange _) {
-      step.cluster.runJobs();
-      assertEquals(digests, checks.digests(), "a refused operation has changed a zone");
-      return step.before;
-    }
-    seen.add(operation);
-    step.cluster.settle(step.model.downTarget);
-    return step.model;
   }
 }

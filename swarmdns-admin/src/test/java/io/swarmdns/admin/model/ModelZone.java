@@ -1,6 +1,7 @@
 package io.swarmdns.admin.model;
 
 import io.swarmdns.admin.model.ModelRRset.RRsetKey;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,12 +28,14 @@ final class ModelZone {
   final Map<Integer, ModelZone> versions = new TreeMap<>();
 
   Set<String> drains = Set.of();
+  ModelProtection protection = ModelProtection.NONE;
 
   ModelZone copy() {
     var copy = new ModelZone();
     copy.copyContent(this);
     copy.group = group;
     copy.drains = drains;
+    copy.protection = protection;
     copy.isOverlay = isOverlay;
     copy.isPrivate = isPrivate;
     copy.isSigned = isSigned;
@@ -41,6 +44,22 @@ final class ModelZone {
     copy.hasOwnPool = hasOwnPool;
     copy.versions.putAll(versions);
     return copy;
+  }
+
+  /// Returns the content and the settings, without the history, for comparisons.
+  List<Object> features() {
+    return List.of(
+        Map.copyOf(rrsets),
+        ptrSources,
+        group,
+        drains,
+        protection,
+        isOverlay,
+        isPrivate,
+        isSigned,
+        isSecondary,
+        hasMetadata,
+        hasOwnPool);
   }
 
   void copyContent(ModelZone other) {

@@ -6,6 +6,7 @@ import io.swarmdns.admin.model.ModelRRset.RRsetKey;
 import io.swarmdns.proto.AnswerEffect;
 import io.swarmdns.proto.AnswerEffect.Outcome;
 import io.swarmdns.proto.ChangeEffects;
+import io.swarmdns.proto.GuardRefusal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
@@ -57,6 +57,12 @@ final class Prediction {
         .collect(Collectors.toSet());
   }
 
+  void checkRefusals(Set<String> guards) {
+    var predicted =
+        effects.getRefusalsList().stream().map(GuardRefusal::getGuard).collect(Collectors.toSet());
+    assertEquals(guards, predicted, "the refusals in the preview");
+  }
+
   void check() {
     before.forEach((key, old) -> {
       var now = query(key);
@@ -85,13 +91,7 @@ final class Prediction {
     return data(old).isEmpty() ? Outcome.ADDED : Outcome.CHANGED;
   }
 
-  /// Jobs write the addresses of ALIAS records, and automatic PTR records, in later changes.
   private boolean isDerivedLater(RRsetKey key) {
-    return Stream.of(step.before, step.model)
-        .anyMatch(model ->
-            id.equals(Model.REVERSE)
-                ? !model.automaticPtrs(key.owner()).isEmpty()
-                : key.type().equals("A")
-                    && model.get(id, new RRsetKey(key.owner(), "ALIAS")).exists());
+    return step.before.isDerivedLater(id, key) || step.model.isDerivedLater(id, key);
   }
 }

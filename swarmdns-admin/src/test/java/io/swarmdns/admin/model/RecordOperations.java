@@ -4,7 +4,6 @@ import io.swarmdns.admin.model.ModelRRset.RRsetKey;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.zone.name.ZoneId;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -15,21 +14,25 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
-import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
 /// The operations that change single RRsets.
 final class RecordOperations {
+  enum UpdateAction {
+    ADD,
+    DELETE
+  }
+
   private RecordOperations() {}
 
-  private static String rrset(RRsetKey key, Collection<String> records) {
+  static String rrset(RRsetKey key, Collection<String> records) {
     return "owner: '%s' type: '%s' ttl_seconds: 60 records: %s"
         .formatted(key.owner(), key.type(), Step.list(records));
   }
 
-  private static EditProgress submit(Step step, String id, List<String> operations) {
+  static EditProgress submit(Step step, String id, List<String> operations) throws Exception {
     return step.edit(
         id,
         "operations {operations: "
@@ -71,7 +74,7 @@ final class RecordOperations {
     return "set {" + rrset(key, records) + "}";
   }
 
-  static EditProgress edit(Step step) {
+  static EditProgress edit(Step step) throws Exception {
     var id = step.zoneToEdit(_ -> true);
     var key = key(step, id, each -> !each.isSource());
     var old = step.model.get(id, key);
@@ -92,7 +95,7 @@ final class RecordOperations {
   }
 
   /// Sets several RRsets at once, as the merge of a zone file does.
-  static void merge(Step step) {
+  static void merge(Step step) throws Exception {
     var id = step.zoneToEdit(_ -> true);
     var operations = new ArrayList<String>();
     for (var owner : step.some(Model.owners(id))) {
@@ -101,7 +104,7 @@ final class RecordOperations {
     submit(step, id, operations);
   }
 
-  static void deleteName(Step step) {
+  static void deleteName(Step step) throws Exception {
     var id = step.zoneToEdit(_ -> true);
     submit(
         step,
@@ -113,7 +116,7 @@ final class RecordOperations {
                 key(step, id, key -> key.type().equals(Model.plainTypes(id).getFirst())).owner())));
   }
 
-  private static String deleteName(Step step, String id, String owner) {
+  static String deleteName(Step step, String id, String owner) {
     keysAt(id, owner)
         .forEach(
             key -> putIfChanged(step, id, key, step.before.get(id, key).withRecords(Set.of())));
@@ -125,7 +128,7 @@ final class RecordOperations {
   }
 
   /// Replaces a name with a POOL, STEER or ALIAS record, sometimes with a zone-scoped credential.
-  static void steer(Step step) {
+  static void steer(Step step) throws Exception {
     var id = step.zoneToEdit(_ -> true);
     var key = key(step, id, RRsetKey::isSource);
     step.skipIf(step.model.inheritsUnresolvedAlias(id));
@@ -143,7 +146,7 @@ final class RecordOperations {
   }
 
   /// Sends the request of `swarmctl record rename`.
-  static void rename(Step step) {
+  static void rename(Step step) throws Exception {
     var id = step.zoneToEdit(_ -> true);
     Predicate<String> hasRecords =
         owner -> keysAt(id, owner).stream().anyMatch(key -> step.model.get(id, key).exists());
@@ -170,7 +173,7 @@ final class RecordOperations {
   }
 
   /// Sends the operation into which the HTTP API translates a PATCH.
-  static void patch(Step step) {
+  static void patch(Step step) throws Exception {
     var id = step.zoneToEdit(_ -> true);
     submit(step, id, List.of(patch(step, id, key(step, id, each -> !each.isSource()))));
   }
@@ -224,7 +227,7 @@ final class RecordOperations {
   }
 
   /// Patches every RRset of a zone, so that later operations meet many notes.
-  static void patchAll(Step step) {
+  static void patchAll(Step step) throws Exception {
     var id = step.zoneToEdit(_ -> true);
     var keys =
         Model.keys(id).stream()
@@ -234,12 +237,17 @@ final class RecordOperations {
     submit(step, id, keys.stream().map(key -> patch(step, id, key)).toList());
   }
 
-  static void update(Step step) throws IOException {
+  static void update(Step step) throws Exception {
     var id = step.zone(zone -> !zone.isSecondary);
     var key = key(step, id, each -> !each.isSource());
-    var old = step.model.get(id, key);
     var records = step.records(key);
-    boolean adds = !step.oneIn(3);
+    update(step, id, key, records, step.oneIn(3) ? UpdateAction.DELETE : UpdateAction.ADD);
+  }
+
+  static void update(Step step, String id, RRsetKey key, Set<String> records, UpdateAction action)
+      throws Exception {
+    var old = step.model.get(id, key);
+    boolean adds = action == UpdateAction.ADD;
     var origin = Name.fromString(Model.origin(id));
     var update = new Update(origin);
     for (var text : records) {
@@ -272,21 +280,17 @@ final class RecordOperations {
         step.model.zone(id).group == ModelCluster.LAST_GROUP
             ? step.cluster.holder()
             : step.cluster.node(step.at.name);
-    int rcode = node.request(update, Model.Client.trustedFor(id)).getRcode();
-    if (rcode != Rcode.NOERROR) {
-      step.refused(Rcode.string(rcode));
-    }
-    step.accepted();
+    step.update(id, node, update, Model.Client.trustedFor(id));
   }
 
-  static void resetOverrides(Step step) {
+  static void resetOverrides(Step step) throws Exception {
     var id = step.zone(zone -> zone.isOverlay);
     var owner = step.pick(Model.owners(id));
     keysAt(id, owner).forEach(step.model.zone(id).rrsets::remove);
     submit(step, id, List.of("reset {owner: '" + owner + "'}"));
   }
 
-  static void setPtrSources(Step step) {
+  static void setPtrSources(Step step) throws Exception {
     step.skipIf(!step.model.zones.containsKey(Model.REVERSE));
     var zone = step.model.zone(Model.REVERSE);
     zone.ptrSources = step.oneIn(5) ? Set.of() : step.some(List.of(Model.BASE, Model.OTHER));
@@ -294,7 +298,7 @@ final class RecordOperations {
     submit(step, Model.REVERSE, List.of("ptr_sources {zones: " + Step.list(zone.ptrSources) + "}"));
   }
 
-  static void rollBack(Step step) {
+  static void rollBack(Step step) throws Exception {
     var id = step.zoneToEdit(zone -> zone.versions.size() > 1);
     var zone = step.model.zone(id);
     var serials = List.copyOf(zone.versions.keySet());
@@ -313,7 +317,7 @@ final class RecordOperations {
   }
 
   /// Undoes an edit after the jobs have reacted to it.
-  static void undo(Step step) throws InterruptedException {
+  static void undo(Step step) throws Exception {
     var changed = edit(step).getCommitted().getZonesList();
     step.skipIf(changed.isEmpty());
     var id = changed.getFirst().getOrigin();

@@ -32,7 +32,7 @@ final class RestoreOperations {
 
   static void restoreZone(Step step) throws Exception {
     var backup = step.pick(step.backups);
-    var id = step.pick(Model.ZONES, backup.model().zones::containsKey);
+    var id = step.zoneId(backup.model().zones::containsKey);
     var saved = backup.model().zone(id);
     var as = id.equals(Model.BASE) && step.oneIn(4) ? Model.OTHER : id;
     var model = step.model;
@@ -68,10 +68,11 @@ final class RestoreOperations {
       var stream =
           new SavedZoneStreams(ZoneId.parse(as), step.cluster.settings())
               .of(version.get(), backup.settings());
-      step.judge(
+      step.submit(
           as,
-          step.at.importStream(
-              step.at.header(as).setRestoreKeys(as.equals(id)).setGroup(zone.group), stream));
+          () ->
+              step.at.importStream(
+                  step.at.header(as).setRestoreKeys(as.equals(id)).setGroup(zone.group), stream));
     }
   }
 
@@ -169,6 +170,8 @@ final class RestoreOperations {
     var model = backup.model().copy();
     step.model = model;
     model.drains = step.before.drains;
+    model.guardedDeletions = step.before.guardedDeletions;
+    model.zones.values().forEach(zone -> zone.protection = zone.protection.withSuspended(Set.of()));
     model.zones.forEach(
         (id, zone) -> zone.drains = step.before.zones.getOrDefault(id, new ModelZone()).drains);
     model.everDeletedWithKeys.addAll(step.before.everDeletedWithKeys);

@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /// For each kind of setting, a sample and its expected fate in a restore of the cluster.
 final class SettingSamples {
-  private static final Recipient RECIPIENT =
+  static final Recipient RECIPIENT =
       BackupIdentity.create(SignerKeys.getDefaultInstance(), new SecureRandom()).recipient();
 
   private SettingSamples() {}

@@ -11,6 +11,7 @@ import io.swarmdns.admin.model.ModelRRset.RRsetKey;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
+import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.ZoneEdit;
@@ -22,8 +23,11 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Update;
 
 /// One operation in progress: its random choices, the node that it calls, and the model that it
 /// changes.
@@ -36,13 +40,20 @@ final class Step {
   final Model before;
   final List<ModelBackup> backups;
   Model model;
+
+  /// The model after the step's last accepted change of a zone.
+  Model committed;
+
+  /// Whether the step may end after a guard has refused its change.
+  boolean mayGiveUp = true;
+
   TestNode at;
 
   /// The preview of the step's last change.
   Optional<Prediction> prediction = Optional.empty();
 
   private final StringBuilder trace;
-  private Optional<String> focus = Optional.empty();
+  private List<String> candidates;
   private boolean mustBeRefused;
   private boolean mayBeRefused;
 
@@ -51,18 +62,22 @@ final class Step {
     private static final long serialVersionUID = 1;
   }
 
+  /// @param candidates the zones from which the operation may choose
   Step(
       ModelCluster cluster,
       Model before,
       List<ModelBackup> backups,
+      List<String> candidates,
       long seed,
       StringBuilder trace) {
+    this.candidates = candidates;
     this.cluster = cluster;
     this.before = before;
     this.backups = backups;
     this.trace = trace;
     random = new Random(seed);
     model = before.copy();
+    committed = before;
     at = cluster.node(pick(ModelCluster.NODES)).node;
     note("at " + at.name);
   }
@@ -93,14 +108,16 @@ final class Step {
     return chosen;
   }
 
-  /// Selects an existing zone. All operations of one step use the same zone.
+  /// Selects a zone that need not exist. All operations of one step use the same zone.
+  String zoneId(Predicate<String> isEligible) {
+    var id = pick(candidates, isEligible);
+    candidates = List.of(id);
+    return id;
+  }
+
+  /// Selects an existing zone.
   String zone(Predicate<ModelZone> isEligible) {
-    focus =
-        Optional.of(
-            pick(
-                focus.map(List::of).orElse(Model.ZONES),
-                id -> model.zones.containsKey(id) && isEligible.test(model.zone(id))));
-    return focus.get();
+    return zoneId(id -> model.zones.containsKey(id) && isEligible.test(model.zone(id)));
   }
 
   /// Selects a zone for a change of records, which a secondary zone must refuse.
@@ -150,8 +167,12 @@ final class Step {
   }
 
   /// @param edit the fields of a `ZoneEdit` other than the origin
-  EditProgress edit(String id, String edit) {
+  EditProgress edit(String id, String edit) throws Exception {
     note(id + " " + edit);
+    return submit(id, () -> send(id, edit));
+  }
+
+  private EditProgress send(String id, String edit) {
     var request = EditRequest.newBuilder();
     request
         .getChangesetBuilder()
@@ -162,7 +183,7 @@ final class Step {
     }
     var replies = new ArrayList<EditProgress>();
     at.admin().edit(request.build()).forEachRemaining(replies::add);
-    return judge(id, replies.getLast());
+    return replies.getLast();
   }
 
   void predict(String id, List<PlanPiece> plan) {
@@ -174,8 +195,36 @@ final class Step {
             .map(first -> new Prediction(this, id, first.getSummary().getEffects()));
   }
 
-  EditProgress judge(String id, EditProgress outcome) {
+  /// Imports a zone file into the zone that the header names.
+  void importText(ImportHeader.Builder header, String text) throws Exception {
+    submit(
+        header.getOrigin(),
+        () -> at.importText(header.setRequestId(at.requestId()), text).getLast());
+  }
+
+  /// Sends an UPDATE of the zone to a node.
+  void update(String id, ModelNode node, Update update, Model.Client client) throws Exception {
+    Callable<Integer> request =
+        () -> {
+          // With the same ID, a repeated message would count as a retransmission.
+          update.getHeader().setID(update.getHeader().getID() ^ 1);
+          return node.request(update, client).getRcode();
+        };
+    int rcode = mustBeRefused ? request.call() : new GuardedChange(this, id).update(request);
+    if (rcode != Rcode.NOERROR) {
+      refused(Rcode.string(rcode));
+    }
+    accepted();
+  }
+
+  boolean mustBeRefused() {
+    return mustBeRefused;
+  }
+
+  /// Sends a change of one zone, and compares the outcome with the model.
+  EditProgress submit(String id, Callable<EditProgress> request) throws Exception {
     mustRefuseIf(model.zones.containsKey(id) && model.zone(id).hasConflict());
+    var outcome = mustBeRefused ? request.call() : new GuardedChange(this, id).submit(request);
     mayRefuseIf(
         outcome.getRefused().getKind() == Refused.Kind.INVALID
             && (model.hasUnresolvedAlias(id) || model.hasHiddenPtrSource(id)));
@@ -183,6 +232,8 @@ final class Step {
       refused(outcome);
     }
     accepted();
+    committed = model.copy();
+    mayGiveUp = false;
     return outcome;
   }
 

@@ -9,7 +9,6 @@ import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.RightRequest;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingsChange;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -18,7 +17,6 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.xbill.DNS.Name;
-import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
@@ -86,7 +84,7 @@ final class ViewOperations {
     var old = model.get(id, key);
     var next = new TreeSet<>(old.records());
     model.put(id, key, next.add(text) ? old.withRecords(next).withUpdateMark(true) : old);
-    send(step, client, key.owner() + "." + Model.BASE, text);
+    send(step, id, client, key.owner() + "." + Model.BASE, text);
   }
 
   /// Creates a private child zone, or sends one of its names to a public parent.
@@ -94,13 +92,9 @@ final class ViewOperations {
     if (!step.model.hasPrivateChild) {
       step.model.hasPrivateChild = true;
       var child = "lan." + Model.BASE;
-      step.judge(
-          child,
-          step.at
-              .importText(
-                  step.at.header(child).setGroup(step.random.nextInt(2)).setPrivate(true),
-                  ZoneOperations.apex(1))
-              .getLast());
+      step.importText(
+          step.at.header(child).setGroup(step.random.nextInt(2)).setPrivate(true),
+          ZoneOperations.apex(1));
       return;
     }
     var client = step.pick(List.of(Model.Client.values()));
@@ -110,12 +104,12 @@ final class ViewOperations {
             .filter(id -> !step.model.zone(id).isPrivate)
             .isEmpty());
     step.mustRefuseIf(true);
-    send(step, client, IN_CHILD, MARKER);
+    send(step, Model.BASE, client, IN_CHILD, MARKER);
   }
 
-  /// Sends an UPDATE, whose outcome `swarmctl may` must predict.
-  private static void send(Step step, Model.Client client, String name, String text)
-      throws IOException {
+  /// Sends an UPDATE, whose authorization `swarmctl may` must predict.
+  private static void send(Step step, String id, Model.Client client, String name, String text)
+      throws Exception {
     step.note(client + " adds " + name + " " + text);
     var address =
         InetAddress.getByAddress(
@@ -133,12 +127,8 @@ final class ViewOperations {
                     .build());
     var update = new Update(Name.fromString(Model.BASE));
     update.add(Name.fromString(name), Type.TXT, 60, text);
-    int rcode = step.cluster.holder().request(update, client).getRcode();
-    assertEquals(prediction.getAllowed(), rcode == Rcode.NOERROR, prediction::toString);
-    if (rcode != Rcode.NOERROR) {
-      step.refused(Rcode.string(rcode));
-    }
-    step.accepted();
+    assertEquals(!step.mustBeRefused(), prediction.getAllowed(), prediction::toString);
+    step.update(id, step.cluster.holder(), update, client);
   }
 
   static void export(Step step) {
@@ -173,12 +163,8 @@ final class ViewOperations {
     zone.isOverlay = true;
     zone.isPrivate |= base.isPrivate;
     zone.versions.clear();
-    step.judge(
-        Model.IN_VIEW,
-        step.at
-            .importText(
-                step.at.header(Model.IN_VIEW).setOverlay(true), model.export.orElseThrow().text)
-            .getLast());
+    step.importText(
+        step.at.header(Model.IN_VIEW).setOverlay(true), model.export.orElseThrow().text);
   }
 
   /// Imports an earlier export. Only the overrides of an overlay return, and the default view
@@ -193,7 +179,7 @@ final class ViewOperations {
     } else {
       applyOverrides(step, export.zone);
     }
-    step.judge(id, step.at.importText(step.at.header(id), export.text).getLast());
+    step.importText(step.at.header(id), export.text);
   }
 
   private static void applyOverrides(Step step, ModelZone saved) {

@@ -61,11 +61,9 @@ final class ZoneOperations {
 
   static void create(Step step) throws Exception {
     var id =
-        step.pick(
-            Model.ZONES,
-            each ->
-                !step.model.zones.containsKey(each)
-                    && (!each.equals(Model.IN_VIEW) || step.model.zones.containsKey(Model.BASE)));
+        step.zoneId(each ->
+            !step.model.zones.containsKey(each)
+                && (!each.equals(Model.IN_VIEW) || step.model.zones.containsKey(Model.BASE)));
     var zone = new ModelZone();
     zone.isPrivate = step.oneIn(6);
     zone.group = step.random.nextInt(ModelCluster.LAST_GROUP + 1);
@@ -88,11 +86,7 @@ final class ZoneOperations {
               .formatted(text.replace("\n", "\\n"), zone.group, privacy));
     } else {
       step.note(id + " group: " + zone.group + " " + privacy);
-      step.judge(
-          id,
-          step.at
-              .importText(step.at.header(id).setGroup(zone.group).setPrivate(zone.isPrivate), text)
-              .getLast());
+      step.importText(step.at.header(id).setGroup(zone.group).setPrivate(zone.isPrivate), text);
     }
   }
 
@@ -132,8 +126,12 @@ final class ZoneOperations {
       step.model.keepAliasesWithAddresses(file);
     }
     var text = text(step, file, 1);
-    step.predict(id, step.at.plan(step.at.header(id), text));
-    step.judge(id, step.at.importText(step.at.header(id), text).getLast());
+    step.submit(
+        id,
+        () -> {
+          step.predict(id, step.at.plan(step.at.header(id), text));
+          return step.at.importText(step.at.header(id), text).getLast();
+        });
   }
 
   /// Returns whether an RRset of a zone file without export comments overrides the base zone.
@@ -156,18 +154,23 @@ final class ZoneOperations {
         .admin()
         .exportZone(ExportRequest.newBuilder().setOrigin(id).build())
         .forEachRemaining(piece -> text.append(piece.getText()));
-    step.judge(id, step.at.importText(step.at.header(id), text.toString()).getLast());
+    step.importText(step.at.header(id), text.toString());
   }
 
   /// Makes a zone a secondary zone, or refreshes one. The serial of a first transfer may be lower
   /// than the zone's.
   static void transfer(Step step) throws Exception {
-    var id =
-        step.pick(
-            Model.ZONES, each -> step.model.zones.containsKey(each) && !each.equals(Model.IN_VIEW));
+    var id = step.zoneId(each -> step.model.zones.containsKey(each) && !each.equals(Model.IN_VIEW));
     var zone = step.model.zone(id);
     var file = file(step, id, key -> !key.isSource());
     long serial = !zone.isSecondary && step.oneIn(3) ? 1 : step.cluster.nextPrimarySerial();
+    Model.keys(id)
+        .forEach(
+            key -> step.model.put(id, key, zone.get(key).withRecords(file.get(key).records())));
+    // Of the guards, only mass-deletion judges a transfer. GuardsIT covers that refusal.
+    var verdict = new GuardVerdict(step.before, step.model, id);
+    step.skipIf(verdict.mayRefuse(ModelProtection.MASS_DELETION));
+    step.model.guardedDeletions += verdict.deletions();
     step.cluster.primary.serve(id, text(step, file, serial));
     if (zone.isSecondary) {
       step.call(AdminBlockingStub::refreshZone, ZoneRequest.class, "origin: '" + id + "'");
@@ -177,9 +180,6 @@ final class ZoneOperations {
           FollowPrimariesRequest.class,
           "origin: '%s' addresses: '%s'".formatted(id, step.cluster.primary.address()));
     }
-    Model.keys(id)
-        .forEach(
-            key -> step.model.put(id, key, zone.get(key).withRecords(file.get(key).records())));
     // An RRset that the transfer does not change may keep its UPDATE mark.
     step.cluster.settle(step.model.downTarget);
     try (var held = step.cluster.lease(id)) {
@@ -206,10 +206,11 @@ final class ZoneOperations {
     step.call(AdminBlockingStub::releaseZone, ZoneRequest.class, "origin: '" + id + "'");
   }
 
-  static void delete(Step step) {
+  static void delete(Step step) throws Exception {
     var id = step.zoneToEdit(_ -> true);
     step.mustRefuseIf(step.model.overlayOf(id).isPresent());
     step.model.zone(id).hasMetadata = false;
+    step.model.zone(id).protection = ModelProtection.NONE;
     step.model.zone(id).drains = Set.of();
     if (step.model.zone(id).isSigned) {
       step.model.everDeletedWithKeys.add(id);
@@ -219,11 +220,11 @@ final class ZoneOperations {
     step.edit(id, "remove: true");
   }
 
-  static void undelete(Step step) {
-    undelete(step, step.pick(Model.ZONES, step.model.deleted::containsKey));
+  static void undelete(Step step) throws Exception {
+    undelete(step, step.zoneId(step.model.deleted::containsKey));
   }
 
-  private static void undelete(Step step, String id) {
+  private static void undelete(Step step, String id) throws Exception {
     var zone = Objects.requireNonNull(step.model.deleted.remove(id));
     step.skipIf(zone.group == ModelZone.LOST_GROUP);
     if (zone.isOverlay) {
@@ -298,7 +299,7 @@ final class ZoneOperations {
         "origin: '%s' private: %s".formatted(id, zone.isPrivate));
   }
 
-  static void deleteAndUndelete(Step step) throws InterruptedException {
+  static void deleteAndUndelete(Step step) throws Exception {
     var id = step.zone(zone -> !zone.isSecondary);
     delete(step);
     step.cluster.settle(step.model.downTarget);
