@@ -45,39 +45,23 @@ enum CatalogServer implements ServerKind {
     @Override
     public List<String> prepare(Path directory, int port, List<TestZoneFile> zones)
         throws IOException {
-      var text = new StringBuilder();
+      var text = new StringBuilder(Knot.preamble(directory, port));
       text.append(
           """
-          server:
-              listen: 127.0.0.1@%2$d
-              rundir: "%1$s"
-              udp-workers: 1
-              tcp-workers: 1
-              background-workers: 1
-          database:
-              storage: "%1$s/db"
-              journal-db-max-size: 32M
-              kasp-db-max-size: 16M
-              timer-db-max-size: 16M
-              catalog-db-max-size: 16M
-          log:
-            - target: stderr
-              any: notice
           key:
-            - id: %3$s
+            - id: %1$s
               algorithm: hmac-sha256
-              secret: %4$s
+              secret: %2$s
           acl:
             - id: all
-              key: %3$s
+              key: %1$s
               action: transfer
           zone:
-            - domain: %5$s
+            - domain: %3$s
               acl: all
               catalog-role: generate
           """
-              .formatted(
-                  directory, port, PrimaryServer.KEY, PrimaryServer.SECRET, CatalogsTest.CATALOG));
+              .formatted(PrimaryServer.KEY, PrimaryServer.SECRET, CatalogsTest.CATALOG));
       for (var zone : zones) {
         text.append(
             """
@@ -89,8 +73,7 @@ enum CatalogServer implements ServerKind {
             """
                 .formatted(zone.origin(), zone.file(), CatalogsTest.CATALOG));
       }
-      var file = Files.writeString(directory.resolve("knot.conf"), text);
-      return List.of(Knot.PROGRAM.path(), "-c", file.toString());
+      return Knot.command(directory, text);
     }
   }
 }

@@ -45,87 +45,43 @@ enum PrimaryServer implements ServerKind {
     @Override
     public List<String> prepare(Path directory, int port, List<TestZoneFile> zones)
         throws IOException {
-      var file = directory.resolve("knot.conf");
-      Files.writeString(
-          file,
+      var text =
           """
-          server:
-              listen: 127.0.0.1@%2$d
-              rundir: "%1$s"
-              udp-workers: 1
-              tcp-workers: 1
-              background-workers: 1
-          database:
-              storage: "%1$s/db"
-              journal-db-max-size: 32M
-              kasp-db-max-size: 16M
-              timer-db-max-size: 16M
-              catalog-db-max-size: 16M
-          log:
-            - target: stderr
-              any: notice
           key:
-            - id: %4$s
+            - id: %2$s
               algorithm: hmac-sha256
-              secret: %5$s
+              secret: %3$s
           acl:
             - id: all
-              key: %4$s
+              key: %2$s
               action: [transfer, update]
           zone:
-            - domain: "%6$s"
-              file: "%3$s"
+            - domain: "%4$s"
+              file: "%1$s"
               acl: all
               zonefile-sync: -1
           """
-              .formatted(
-                  directory,
-                  port,
-                  zones.getFirst().file(),
-                  KEY,
-                  SECRET,
-                  zones.getFirst().origin()));
-      return List.of(Knot.PROGRAM.path(), "-c", file.toString());
+              .formatted(zones.getFirst().file(), KEY, SECRET, zones.getFirst().origin());
+      return Knot.command(directory, Knot.preamble(directory, port) + text);
     }
   },
   NSD {
     @Override
     public List<String> prepare(Path directory, int port, List<TestZoneFile> zones)
         throws IOException {
-      var file = directory.resolve("nsd.conf");
-      Files.writeString(
-          file,
+      var text =
           """
-          server:
-            ip-address: 127.0.0.1@%2$d
-            username: ""
-            zonesdir: "%1$s"
-            database: ""
-            pidfile: "%1$s/nsd.pid"
-            xfrdfile: "%1$s/xfrd.state"
-            zonelistfile: "%1$s/zone.list"
-            xfrdir: "%1$s"
-            server-count: 1
-            tcp-count: 50
-          remote-control:
-            control-enable: no
           key:
-            name: %4$s
+            name: %2$s
             algorithm: hmac-sha256
-            secret: "%5$s"
+            secret: "%3$s"
           zone:
-            name: "%6$s"
-            zonefile: "%3$s"
-            provide-xfr: 127.0.0.1 %4$s
+            name: "%4$s"
+            zonefile: "%1$s"
+            provide-xfr: 127.0.0.1 %2$s
           """
-              .formatted(
-                  directory,
-                  port,
-                  zones.getFirst().file(),
-                  KEY,
-                  SECRET,
-                  zones.getFirst().origin()));
-      return List.of(Nsd.PROGRAM.path(), "-d", "-c", file.toString());
+              .formatted(zones.getFirst().file(), KEY, SECRET, zones.getFirst().origin());
+      return Nsd.command(directory, Nsd.preamble(directory, port) + text);
     }
   };
 

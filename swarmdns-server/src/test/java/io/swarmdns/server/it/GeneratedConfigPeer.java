@@ -135,45 +135,10 @@ record GeneratedConfigPeer(Kind kind, String generated) implements ServerKind {
     return switch (kind) {
       case bind -> bind(directory, port);
       case knot ->
-          """
-          server:
-              listen: 127.0.0.1@%2$d
-              rundir: "%1$s"
-              udp-workers: 1
-              tcp-workers: 1
-              background-workers: 1
-          database:
-              storage: "%1$s/db"
-              journal-db-max-size: 32M
-              kasp-db-max-size: 16M
-              timer-db-max-size: 16M
-              catalog-db-max-size: 16M
-          log:
-            - target: stderr
-              any: notice
-          template:
-            - id: default
-              storage: "%1$s"
-          """
-                  .formatted(directory, port)
+          Knot.preamble(directory, port)
+              + "template:\n  - id: default\n    storage: \"%s\"\n".formatted(directory)
               + generated.replace("id: member\n", "id: member\n    storage: " + directory + "\n");
-      case nsd ->
-          """
-          server:
-            ip-address: 127.0.0.1@%2$d
-            username: ""
-            zonesdir: "%1$s"
-            database: ""
-            pidfile: "%1$s/nsd.pid"
-            xfrdfile: "%1$s/xfrd.state"
-            zonelistfile: "%1$s/zone.list"
-            xfrdir: "%1$s"
-            server-count: 1
-          remote-control:
-            control-enable: no
-          """
-                  .formatted(directory, port)
-              + generated;
+      case nsd -> Nsd.preamble(directory, port) + generated;
       case pdns -> powerDns(directory, port, zones);
     };
   }

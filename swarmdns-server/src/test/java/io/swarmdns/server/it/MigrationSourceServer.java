@@ -83,8 +83,8 @@ record MigrationSourceServer(Language language, String node, int secondary) impl
     var text =
         switch (language) {
           case BIND -> BIND;
-          case KNOT -> KNOT;
-          case NSD -> NSD;
+          case KNOT -> Knot.preamble(directory, port) + KNOT;
+          case NSD -> Nsd.preamble(directory, port) + NSD;
           case PDNS -> PDNS;
         };
     var values =
@@ -170,21 +170,6 @@ record MigrationSourceServer(Language language, String node, int secondary) impl
 
   private static final String KNOT =
       """
-      server:
-          listen: 127.0.0.1@$PORT
-          rundir: "$DIR"
-          udp-workers: 1
-          tcp-workers: 1
-          background-workers: 1
-      database:
-          storage: "$DIR/db"
-          journal-db-max-size: 32M
-          kasp-db-max-size: 16M
-          timer-db-max-size: 16M
-          catalog-db-max-size: 16M
-      log:
-        - target: stderr
-          any: notice
       key:
         - id: $KEY
           algorithm: hmac-sha256
@@ -224,18 +209,6 @@ record MigrationSourceServer(Language language, String node, int secondary) impl
 
   private static final String NSD =
       """
-      server:
-        ip-address: 127.0.0.1@$PORT
-        username: ""
-        zonesdir: "$DIR"
-        database: ""
-        pidfile: "$DIR/nsd.pid"
-        xfrdfile: "$DIR/xfrd.state"
-        zonelistfile: "$DIR/zone.list"
-        xfrdir: "$DIR"
-        server-count: 1
-      remote-control:
-        control-enable: no
       key:
         name: $KEY
         algorithm: hmac-sha256

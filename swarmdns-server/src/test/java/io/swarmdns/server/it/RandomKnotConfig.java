@@ -2,7 +2,6 @@ package io.swarmdns.server.it;
 
 import io.swarmdns.testkit.peer.Knot;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -55,33 +54,17 @@ final class RandomKnotConfig implements AccessConfigGenerator {
           scenario.oneIn(3) ? "# the template's ACL" : acl(scenario),
           scenario.oneIn(15) ? module("module") : "# no module");
     }
-    var file = Files.writeString(scenario.directory().resolve(language().file), text);
-    return List.of(Knot.PROGRAM.path(), "-c", file.toString());
+    return Knot.command(scenario.directory(), text);
   }
 
   private static String preamble(AccessScenario scenario) {
-    return """
-    server:
-        listen: 127.0.0.1@%2$d
-        rundir: "%1$s"
-        udp-workers: 1
-        tcp-workers: 1
-        background-workers: 1
-    database:
-        storage: "%1$s/db"
-        journal-db-max-size: 32M
-        kasp-db-max-size: 16M
-        timer-db-max-size: 16M
-        catalog-db-max-size: 16M
-    log:
-      - target: stderr
-        any: notice
-    mod-queryacl:
-      - id: some
-        address: [127.0.0.1, %3$s, %4$s]
-    """
-        .formatted(
-            scenario.directory(), scenario.port(), scenario.node(), scenario.addressOrNetwork());
+    return Knot.preamble(scenario.directory(), scenario.port())
+        + """
+        mod-queryacl:
+          - id: some
+            address: [127.0.0.1, %1$s, %2$s]
+        """
+            .formatted(scenario.node(), scenario.addressOrNetwork());
   }
 
   private static String module(String keyword) {

@@ -19,27 +19,13 @@ public record Knot() implements ServerKind {
   @Override
   public List<String> prepare(Path directory, int port, List<TestZoneFile> zones)
       throws IOException {
-    var text = new StringBuilder();
+    var text = new StringBuilder(preamble(directory, port));
     text.append(
         """
         server:
-            listen: 127.0.0.1@%2$d
-            rundir: "%1$s"
-            udp-workers: 1
-            tcp-workers: 1
-            background-workers: 1
-            udp-max-payload: %3$d
+            udp-max-payload: %2$d
             version: ""
             identity: ""
-        database:
-            storage: "%1$s/db"
-            journal-db-max-size: 16M
-            kasp-db-max-size: 16M
-            timer-db-max-size: 16M
-            catalog-db-max-size: 16M
-        log:
-          - target: stderr
-            any: notice
         template:
           - id: default
             storage: "%1$s"
@@ -49,12 +35,40 @@ public record Knot() implements ServerKind {
             journal-content: none
         zone:
         """
-            .formatted(directory, port, UDP_ANSWER_MAX_BYTES));
+            .formatted(directory, UDP_ANSWER_MAX_BYTES));
     for (TestZoneFile zone : zones) {
       text.append("  - domain: \"%s\"\n    file: \"%s\"\n".formatted(zone.origin(), zone.file()));
     }
-    Path file = directory.resolve("knot.conf");
-    Files.writeString(file, text);
+    return command(directory, text);
+  }
+
+  /// Returns the start of a configuration for a small server on 127.0.0.1 that keeps its state in
+  /// the directory. A later section of the same name adds to these settings.
+  public static String preamble(Path directory, int port) {
+    return """
+    server:
+        listen: 127.0.0.1@%2$d
+        rundir: "%1$s"
+        udp-workers: 1
+        tcp-workers: 1
+        background-workers: 1
+    database:
+        storage: "%1$s/db"
+        journal-db-max-size: 32M
+        kasp-db-max-size: 16M
+        timer-db-max-size: 16M
+        catalog-db-max-size: 16M
+    log:
+      - target: stderr
+        any: notice
+    """
+        .formatted(directory, port);
+  }
+
+  /// Writes `knot.conf` in the directory, and returns the command that starts the server.
+  public static List<String> command(Path directory, CharSequence configuration)
+      throws IOException {
+    Path file = Files.writeString(directory.resolve("knot.conf"), configuration);
     return List.of(PROGRAM.path(), "-c", file.toString());
   }
 }

@@ -1,5 +1,6 @@
 package io.swarmdns.testkit.peer;
 
+import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.testkit.wire.UdpClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,7 +27,7 @@ import org.xbill.DNS.Type;
 /// An external DNS server process that listens on 127.0.0.1. Closing this object stops the process.
 public final class RunningServer implements AutoCloseable {
   /// The maximum time from the start of a server until it serves its first zone.
-  public static final Duration START_MAX = Duration.ofSeconds(20);
+  public static final Duration START_MAX = Poll.TIMEOUT;
 
   /// How long a server is given to exit after SIGTERM. After this time, the server is killed.
   public static final Duration STOP_MAX = Duration.ofSeconds(10);
