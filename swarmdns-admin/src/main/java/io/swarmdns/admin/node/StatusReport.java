@@ -81,7 +81,12 @@ record StatusReport(
             .toList());
     context.pheromones().get().forEach(pheromone -> status.addTrails(pheromone(pheromone)));
     for (var job : context.jobs().get()) {
-      var info = status.addJobsBuilder().setName(job.name()).setBacklog(job.backlog());
+      var info =
+          status
+              .addJobsBuilder()
+              .setName(job.name())
+              .setBacklog(job.backlog())
+              .setRunning(job.running());
       job.sinceLastSuccess().map(Duration::toMillis).ifPresent(info::setLastSuccessMillisAgo);
     }
     var warnings = StatusWarnings.of(context, status.build(), quorums);

@@ -69,7 +69,9 @@ public final class JobScheduler {
 
   /// @param sinceLastSuccess empty if no run has succeeded yet
   /// @param backlog the number of runs that are due and have not started
-  public record JobStatus(String name, Optional<Duration> sinceLastSuccess, long backlog) {}
+  /// @param running the number of runs in progress
+  public record JobStatus(
+      String name, Optional<Duration> sinceLastSuccess, long backlog, int running) {}
 
   public JobScheduler(ScheduledExecutorService timer, ExecutorService workers) {
     this(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), timer, workers);
@@ -388,7 +390,7 @@ public final class JobScheduler {
       long now = nowMillis();
       var sinceLastSuccess = lastSuccessMillis.map(millis -> Duration.ofMillis(now - millis));
       long backlog = waiting.countDue(now) + ranked.countDue(NO_DEADLINE) + heldBack;
-      return new JobStatus(name, sinceLastSuccess, backlog);
+      return new JobStatus(name, sinceLastSuccess, backlog, running.size());
     }
   }
 }

@@ -169,9 +169,9 @@ class JobSchedulerTest {
     assertEquals(3, started.size(), "x, y and the other job have started");
     assertEquals(
         List.of(
-            new JobStatus("keyed", Optional.empty(), 11),
-            new JobStatus("quick", Optional.of(Duration.ofMillis(500)), 0),
-            new JobStatus("other", Optional.empty(), 0)),
+            new JobStatus("keyed", Optional.empty(), 11, 2),
+            new JobStatus("quick", Optional.of(Duration.ofMillis(500)), 0, 0),
+            new JobStatus("other", Optional.empty(), 0, 1)),
         scheduler.status());
     completeOldestRun();
     assertTrue(slow.isRunning("z"));

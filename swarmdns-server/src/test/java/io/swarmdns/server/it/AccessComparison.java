@@ -130,7 +130,7 @@ final class AccessComparison implements AutoCloseable {
       throws IOException {
     var file = scenario.directory().resolve(generator.language().file).toString();
     var command = new ArrayList<>(List.of("import-config", file, "--yes", "-o", "json"));
-    command.addAll(List.of("--from", "127.0.0.1:" + scenario.port(), "--timeout", "2m"));
+    command.addAll(List.of("--from", "127.0.0.1:" + scenario.port()));
     command.addAll(generator.importOptions(scenario));
     var result = node.ctl(command.toArray(String[]::new));
     int start = result.text().indexOf('{'); // error messages surround the JSON object

@@ -12,20 +12,20 @@ class AddressChangeIT {
 
   @Test
   void aNodeRemainsAMemberAfterItsAddressChanges() throws Exception {
-    try (var cluster = new TestCluster()) {
+    try (var cluster = new TestCluster().withFastFailover()) {
       cluster.found("n1");
       var n1 = cluster.move(cluster.named("n1"));
       cluster.await("the single node is ready", n1::isReady);
       var n2 = cluster.join(n1, "n2");
       var n3 = cluster.join(n1, "n3");
-      cluster.await("all nodes are ready", () -> n2.isReady() && n3.isReady());
+      cluster.awaitStable();
       n1.ctl("zone", "create", ZONE, "--ns", "ns.example.net.").mustSucceed();
-      cluster.await("the cluster has three voters", () -> allVote(n1));
+      cluster.awaitStable();
 
       var follower = cluster.move(n3);
       edit(n2, "192.0.2.1");
       cluster.await("the moved follower serves the edit", () -> follower.answers(WWW, "192.0.2.1"));
-      cluster.await("the moved follower is a voter again", () -> allVote(n1));
+      cluster.awaitStable();
 
       var leader = cluster.awaitLeader(n1);
       var moved = cluster.move(leader);
@@ -34,7 +34,7 @@ class AddressChangeIT {
         var node = cluster.named(name);
         cluster.await(name + " serves the edit", () -> node.answers(WWW, "192.0.2.2"));
       }
-      cluster.await("all nodes are voters", () -> allVote(moved));
+      cluster.awaitStable();
       for (String name : new String[] {"n1", "n2", "n3"}) {
         assertEquals(
             "1",
@@ -45,10 +45,6 @@ class AddressChangeIT {
   }
 
   private static void edit(TestNode at, String address) throws Exception {
-    at.ctl("record", "set", ZONE, "www", "A", address, "--timeout", "60s").mustSucceed();
-  }
-
-  private static boolean allVote(TestNode at) throws Exception {
-    return at.ctl("status", "-o", "json").text().contains("\"voters\":3");
+    at.ctl("record", "set", ZONE, "www", "A", address).mustSucceed();
   }
 }

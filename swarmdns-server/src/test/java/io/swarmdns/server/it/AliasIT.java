@@ -262,7 +262,8 @@ final class AliasIT {
   void aTargetInAGroupThatTheLeaderDoesNotHoldIsFollowed() throws Exception {
     try (var nodes = new TestCluster().inProcess()) {
       var first = nodes.found("n1");
-      nodes.awaitReady(List.of(first, nodes.join(first, "n2")));
+      nodes.join(first, "n2");
+      nodes.awaitStable();
       first.ctl("group", "spread", "4", "--copies", "1").mustSucceed();
       for (var group : List.of("1", "2", "3", "4")) {
         var zone = "g" + group + ".test.";

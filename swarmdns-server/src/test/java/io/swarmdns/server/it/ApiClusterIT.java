@@ -28,18 +28,14 @@ final class ApiClusterIT {
   @Test
   void everyNodeReturnsCurrentDataOrAnError(@TempDir Path home) throws Exception {
     new Program("kdig", "knot-dnsutils").assumeInstalled();
-    try (var cluster = new TestCluster()) {
+    try (var cluster = new TestCluster().withFastFailover()) {
       cluster.configure(
           ApiClient.CONFIGURATION
               + "doh: {enabled: true, addresses: [\"ADDRESS:8443\"], tls: always}\ndoq: {enabled: true, addresses: [\"ADDRESS:8443\"]}\n");
       var first = cluster.found("n1");
       var nodes = List.of(first, cluster.join(first, "n2"), cluster.join(first, "n3"));
       var api = ApiClient.of(cluster, first, "all", "--level", "owner");
-      cluster.await(
-          "all nodes are voters",
-          () ->
-              nodes.stream().allMatch(TestNode::isReady)
-                  && api.expect(200, "GET swarm").split("'VOTER'", -1).length == 3);
+      cluster.awaitStable();
       api.at(nodes.get(1)).expect(201, ApiClient.create(ZONE));
       api.expect(204, NOTES);
       assertReadYourWrites(api, nodes);
@@ -99,7 +95,7 @@ final class ApiClusterIT {
   @Test
   void notesSurviveZoneOperationsAndAreNeverServed(@TempDir Path home) throws Exception {
     ZoneVerifier.assumeInstalled();
-    try (var cluster = new TestCluster().inProcessExcept("n1")) {
+    try (var cluster = new TestCluster().withFastFailover().inProcessExcept("n1")) {
       cluster.configure(ApiClient.CONFIGURATION);
       var node = cluster.found("n1");
       var api = ApiClient.of(cluster, node, "all", "--level", "owner");

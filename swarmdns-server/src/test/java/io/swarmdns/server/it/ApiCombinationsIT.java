@@ -95,8 +95,7 @@ final class ApiCombinationsIT {
     cluster.configure(ApiClient.CONFIGURATION);
     var first = cluster.found("n1");
     nodes = List.of(first, cluster.join(first, "n2"), cluster.join(first, "n3"));
-    cluster.awaitReady(nodes);
-    cluster.awaitThreeVoters(first);
+    cluster.awaitStable();
     first.ctl("group", "spread", "1", "--copies", "2").mustSucceed();
     cluster.await("two nodes hold group 1", () -> holders(first).size() == 2);
     var holders = holders(first);
@@ -273,7 +272,7 @@ final class ApiCombinationsIT {
     for (var node : nodes) {
       node.stop();
       node.start();
-      cluster.awaitReady(nodes);
+      cluster.awaitStable();
     }
   }
 
@@ -296,7 +295,7 @@ final class ApiCombinationsIT {
     for (var node : holders) {
       node.start();
     }
-    cluster.awaitReady(nodes);
+    cluster.awaitStable();
     assertFeaturesWork();
     api.expect(404, "GET zones/never.test.");
     assertFalse(api.expect(200, "GET zones/" + SIGNED).contains("never"));

@@ -164,7 +164,7 @@ final class AutomaticPtrIT {
   void aLargeForwardZoneOnAnotherNodeIsFollowedAcrossAWholeZoneImport() throws Exception {
     String reverse = "16.172.in-addr.arpa.";
     var second = cluster.join(node, "n2");
-    cluster.awaitReady(List.of(node, second));
+    cluster.awaitStable();
     ctl("group spread 2 --copies 1");
     load("d.test --group 1", lines(5_000, "h%d A 172.16.%d.%d"));
     load(reverse + " --group 2", "");

@@ -37,20 +37,11 @@ class BackupIT {
       var n2 = cluster.join(n1, "n2");
       var n3 = cluster.join(n1, "n3", "--role", "backup");
       var all = List.of(n1, n2, n3);
-      cluster.await("all nodes are ready", () -> all.stream().allMatch(TestNode::isReady));
+      cluster.awaitStable();
       n1.ctl("group", "spread", "3", "--copies", "2").mustSucceed(); // group 3 stays empty
       for (int group = 0; group <= 2; group++) {
         String zone = "planted" + group + ".example.";
-        n1.ctl(
-                "zone",
-                "create",
-                zone,
-                "--ns",
-                "ns.example.net.",
-                "--timeout",
-                "60s",
-                "--group",
-                "" + group)
+        n1.ctl("zone", "create", zone, "--ns", "ns.example.net.", "--group", "" + group)
             .mustSucceed();
         n1.ctl("record", "set", zone, "www", "A", "192.0.2." + group).mustSucceed();
       }

@@ -45,7 +45,7 @@ class BootstrapIT {
       assertFalse(Files.exists(n1.rootKey()));
 
       writeSecret(n3, SECRET);
-      cluster.await("all nodes are ready", () -> all.stream().allMatch(TestNode::isReady));
+      cluster.awaitStable();
       n2.ctl("zone", "create", "example.org", "--ns", "ns.example.net.").mustSucceed();
       n2.ctl("record", "set", "example.org", "www", "A", "192.0.2.1").mustSucceed();
 

@@ -43,7 +43,7 @@ final class CatalogRestartIT {
 
   @Test
   void theConsumerKeepsZonesWithInvalidFiles() throws Exception {
-    try (var cluster = new TestCluster().inProcess()) {
+    try (var cluster = new TestCluster().withFastFailover().inProcess()) {
       run(cluster, 20, 1);
     }
   }
@@ -52,7 +52,7 @@ final class CatalogRestartIT {
   @Tag("long")
   @Timeout(value = 1, unit = TimeUnit.HOURS)
   void theConsumerKeepsSixThousandZonesDuringFiftyRestarts() throws Exception {
-    try (var cluster = new TestCluster()) {
+    try (var cluster = new TestCluster().withFastFailover()) {
       run(cluster, 6_000, 50);
     }
   }

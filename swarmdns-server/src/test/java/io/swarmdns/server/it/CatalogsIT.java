@@ -108,7 +108,7 @@ final class CatalogsIT {
 
   @Test
   void consumersFollowTheCatalog() throws Exception {
-    try (var cluster = new TestCluster().inProcess()) {
+    try (var cluster = new TestCluster().withFastFailover().inProcess()) {
       var node = cluster.found("n1");
       startConsumers(cluster, node);
       assertConsumersFollowChanges(cluster, node);
@@ -118,12 +118,11 @@ final class CatalogsIT {
   @Test
   @Tag("long")
   void consumersFollowTheCatalogAcrossLeaderChanges() throws Exception {
-    try (var cluster = new TestCluster()) {
+    try (var cluster = new TestCluster().withFastFailover()) {
       var first = cluster.found("n1");
       var second = cluster.join(first, "n2");
       var third = cluster.join(first, "n3");
-      cluster.await("all nodes are ready", () -> second.isReady() && third.isReady());
-      cluster.awaitThreeVoters(first);
+      cluster.awaitStable();
       startConsumers(cluster, first);
 
       var leader = cluster.named(cluster.leader(first));

@@ -46,12 +46,11 @@ final class CertificateIT {
       var first = cluster.add("n1");
       first.init();
       first.start();
-      cluster.awaitReady(List.of(first));
+      cluster.awaitStable();
       cluster.inProcess();
       var second = cluster.join(first, "n2");
       var third = cluster.join(first, "n3");
-      cluster.awaitReady(List.of(second, third));
-      cluster.awaitThreeVoters(first);
+      cluster.awaitStable();
       var leader = cluster.awaitLeader(first);
       var survivor = leader.equals(second) ? third : second;
       var owner = new Operator(survivor, home);

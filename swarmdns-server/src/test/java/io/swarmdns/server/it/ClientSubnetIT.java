@@ -84,7 +84,7 @@ final class ClientSubnetIT {
           """);
       var first = cluster.found("n1");
       var nodes = List.of(first, cluster.join(first, "n2"));
-      cluster.awaitReady(nodes);
+      cluster.awaitStable();
       ctl(first, "group spread 1 --copies 1");
       String groups = first.ctl("group", "list").mustSucceed();
       var holder = cluster.named(groups.replaceFirst("(?s).*\n *1 [^\n]*?(n\\d).*", "$1"));

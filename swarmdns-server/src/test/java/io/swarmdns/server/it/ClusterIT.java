@@ -52,7 +52,7 @@ class ClusterIT {
 
   @Test
   void editsReachAllNodesDespiteNodeFailures() throws Exception {
-    try (var cluster = new TestCluster()) {
+    try (var cluster = new TestCluster().withFastFailover()) {
       var n1 = cluster.found("n1");
       String token = cluster.token(n1);
       var n2 = cluster.add("n2");
@@ -60,7 +60,7 @@ class ClusterIT {
       n2.start();
       var n3 = cluster.join(n1, "n3");
       var all = List.of(n1, n2, n3);
-      cluster.awaitReady(all);
+      cluster.awaitStable();
       n1.ctl("apply", zoneFile.toString(), "--yes").mustSucceed();
       cluster.await("all nodes are voters", () -> voters(n1) == 3);
 
@@ -143,7 +143,7 @@ class ClusterIT {
     for (var node : all.subList(1, all.size())) {
       node.start();
     }
-    cluster.awaitReady(all);
+    cluster.awaitStable();
     edit(first, "192.0.2.4", "--wait", "live");
     all.forEach(node -> assertTrue(node.answers(WWW, "192.0.2.4"), node.name()));
   }
@@ -178,7 +178,7 @@ class ClusterIT {
     cluster.await(
         "all nodes serve the zone",
         () -> all.stream().allMatch(node -> node.answers(WWW, "192.0.2.4")));
-    cluster.awaitReady(all);
+    cluster.awaitStable();
   }
 
   private static void aNodeThatIsRemovedIsRefused(
@@ -215,7 +215,7 @@ class ClusterIT {
 
   @Test
   void aBackupNeverVotesAndAWitnessLetsTwoNodesSurvive() throws Exception {
-    try (var cluster = new TestCluster().inProcessExcept("n1")) {
+    try (var cluster = new TestCluster().withFastFailover().inProcessExcept("n1")) {
       var n1 = cluster.found("n1");
       var n2 = cluster.join(n1, "n2");
       var witness = cluster.join(n1, "w", "--role", "witness");
@@ -238,7 +238,7 @@ class ClusterIT {
 
   @Test
   void aNodeWithADamagedLogAnswersAndResyncs() throws Exception {
-    try (var cluster = new TestCluster().inProcessExcept("n3")) {
+    try (var cluster = new TestCluster().withFastFailover().inProcessExcept("n3")) {
       var n1 = cluster.found("n1");
       var n2 = cluster.join(n1, "n2");
       var n3 = cluster.join(n1, "n3");
@@ -275,8 +275,7 @@ class ClusterIT {
 
   private static void edit(TestNode at, String address, String... options)
       throws IOException, InterruptedException {
-    var arguments =
-        new ArrayList<>(List.of("record", "set", ZONE, "www", "A", address, "--timeout", "60s"));
+    var arguments = new ArrayList<>(List.of("record", "set", ZONE, "www", "A", address));
     arguments.addAll(List.of(options));
     at.ctl(arguments.toArray(new String[0])).mustSucceed();
   }

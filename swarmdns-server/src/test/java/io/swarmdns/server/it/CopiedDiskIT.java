@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,9 +25,9 @@ class CopiedDiskIT {
       var n1 = cluster.found("n1");
       var n2 = cluster.join(n1, "n2");
       var n3 = cluster.join(n1, "n3");
-      cluster.awaitReady(List.of(n1, n2, n3));
+      cluster.awaitStable();
       n1.ctl("zone", "create", ZONE, "--ns", "ns.example.net.", "--wait", "live").mustSucceed();
-      cluster.awaitThreeVoters(n1);
+      cluster.awaitStable();
 
       n2.stop();
       copy(n2.data(), snapshots.resolve("n2"));
@@ -57,11 +56,7 @@ class CopiedDiskIT {
       copy(snapshots.resolve("n2"), n2.data());
 
       // The logs of both histories may end with the same term and index, so n1 could win an
-      // election. Long timeouts keep a busy machine from starting one.
-      for (var node : List.of(n1, n2, n3)) {
-        var text = Files.readString(node.configuration());
-        Files.writeString(node.configuration(), text.replace("swarm: {", "swarm: {profile: wan, "));
-      }
+      // election. The cluster's long timeouts keep a busy machine from starting one.
       n2.start();
       n3.start();
       cluster.await("n2 and n3 are ready", () -> n2.isReady() && n3.isReady());
@@ -94,9 +89,9 @@ class CopiedDiskIT {
       var n1 = cluster.found("n1");
       var n2 = cluster.join(n1, "n2");
       var n3 = cluster.join(n1, "n3");
-      cluster.awaitReady(List.of(n1, n2, n3));
+      cluster.awaitStable();
       n1.ctl("zone", "create", ZONE, "--ns", "ns.example.net.", "--wait", "live").mustSucceed();
-      cluster.awaitThreeVoters(n1);
+      cluster.awaitStable();
       n3.stop();
       n2.stop();
       n1.stop();
@@ -105,7 +100,7 @@ class CopiedDiskIT {
       raiseTerm(n2);
       n1.start();
       n2.start();
-      cluster.awaitReady(List.of(n1, n2));
+      cluster.awaitStable();
       change(n1, "lost");
       cluster.await("n1 has applied the change", () -> n1.answers("lost." + ZONE, "192.0.2.1"));
       n1.stop();
@@ -114,7 +109,7 @@ class CopiedDiskIT {
       copy(snapshots.resolve("n2"), n2.data());
       n2.start();
       n3.start();
-      cluster.awaitReady(List.of(n2, n3));
+      cluster.awaitStable();
       change(n2, "kept");
       cluster.await(
           "both have the change",
@@ -145,7 +140,7 @@ class CopiedDiskIT {
   }
 
   private static void change(TestNode at, String label) {
-    at.ctl("record", "set", ZONE, label, "A", "192.0.2.1", "--timeout", "60s").mustSucceed();
+    at.ctl("record", "set", ZONE, label, "A", "192.0.2.1").mustSucceed();
   }
 
   static void copy(Path from, Path to) throws IOException {

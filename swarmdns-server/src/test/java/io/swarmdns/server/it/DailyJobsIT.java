@@ -31,7 +31,7 @@ final class DailyJobsIT {
     var node = cluster.add("n1");
     node.init();
     node.start();
-    cluster.awaitReady(List.of(node));
+    cluster.awaitStable();
     owner = new Operator(node, home);
     owner.run("view create office --from 10.0.0.0/8");
   }

@@ -49,7 +49,7 @@ class DivergenceIT {
       n2.join(cluster.token(n1)).mustSucceed();
       try (var node = new Node(Configuration.read(n2.configuration(), Map.of()))) {
         node.start();
-        cluster.await("all nodes are ready", () -> n2.isReady() && n3.isReady());
+        cluster.awaitStable();
         apply(n1, ZONE.toString());
         apply(n1, QUIET);
         cluster.await("n2 serves the zones", () -> n2.answers(WWW_QUIET, "192.0.2.1"));
@@ -83,8 +83,7 @@ class DivergenceIT {
     try (var cluster = new TestCluster().inProcess()) {
       var n1 = cluster.found("n1");
       var nodes = Map.of("n1", n1, "n2", cluster.join(n1, "n2"), "n3", cluster.join(n1, "n3"));
-      cluster.awaitReady(List.copyOf(nodes.values()));
-      cluster.awaitThreeVoters(n1);
+      cluster.awaitStable();
       apply(n1, ZONE.toString());
       apply(n1, QUIET);
       var leader = nodes.getOrDefault(cluster.leader(n1), n1);
@@ -124,6 +123,6 @@ class DivergenceIT {
   }
 
   private static void edit(TestNode at, String address) throws IOException, InterruptedException {
-    at.ctl("record", "set", ZONE.toString(), "www", "A", address, "--timeout", "60s").mustSucceed();
+    at.ctl("record", "set", ZONE.toString(), "www", "A", address).mustSucceed();
   }
 }

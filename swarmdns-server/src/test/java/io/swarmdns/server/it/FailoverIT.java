@@ -80,7 +80,7 @@ final class FailoverIT {
   /// The new checks fail too rarely to have a result, so only the former states can decide.
   @Test
   void editingOrAddingACheckChangesNoAnswer() throws Exception {
-    try (var cluster = new TestCluster().inProcess()) {
+    try (var cluster = new TestCluster().withFastFailover().inProcess()) {
       cluster.configure(ALLOW_LOOPBACK);
       var node = cluster.add("n1");
       var targets = startServers(node, 2);
@@ -124,7 +124,7 @@ final class FailoverIT {
 
   @Test
   void aStandaloneNodeChecksPoolsAndLuaRecords() throws Exception {
-    try (var cluster = new TestCluster().inProcess()) {
+    try (var cluster = new TestCluster().withFastFailover().inProcess()) {
       cluster.configure(ALLOW_LOOPBACK);
       var node = cluster.add("n1");
       var targets = startServers(node, 2);
@@ -158,12 +158,11 @@ final class FailoverIT {
   @Test
   @Tag("long")
   void answersFailOverWithAndWithoutAQuorum() throws Exception {
-    try (var cluster = new TestCluster(name -> "region-" + name).inProcess()) {
+    try (var cluster = new TestCluster(name -> "region-" + name).withFastFailover().inProcess()) {
       cluster.configure(ALLOW_LOOPBACK);
       var first = cluster.found("n1");
       var nodes = List.of(first, cluster.join(first, "n2"), cluster.join(first, "n3"));
-      cluster.awaitReady(nodes);
-      cluster.awaitThreeVoters(first);
+      cluster.awaitStable();
       var targets = startServers(first, 4);
       createPool(first, targets);
       first.ctl("zone", "create", "example.org", "--ns", "ns1.example.net.").mustSucceed();

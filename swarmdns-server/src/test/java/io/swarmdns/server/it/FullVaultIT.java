@@ -68,8 +68,8 @@ class FullVaultIT {
       n2.join(cluster.token(n1)).mustSucceed();
       n2.start();
       var n3 = cluster.join(n1, "n3"); // with only two nodes, n2 is not a voter and cannot lead
-      cluster.await("all nodes are ready", () -> n2.isReady() && n3.isReady());
-      String saved = n1.ctl("backup", "now", "--timeout", "60s").mustSucceed();
+      cluster.awaitStable();
+      String saved = n1.ctl("backup", "now").mustSucceed();
       assertTrue(saved.contains("n2") && !saved.contains("cannot be backed up"), saved);
       assertNotEquals("n1", cluster.leader(n1));
       cluster.await(

@@ -48,20 +48,11 @@ class GroupRecoveryIT {
     try (var cluster = new TestCluster(name -> name).inProcess()) {
       var n1 = cluster.found("n1");
       var nodes = List.of(n1, cluster.join(n1, "n2"), cluster.join(n1, "n3"));
-      cluster.awaitReady(nodes);
+      cluster.awaitStable();
       n1.ctl("group", "spread", Integer.toString(GROUPS), "--copies", "2").mustSucceed();
       var serials = new ArrayList<Long>();
       for (int group = 0; group <= GROUPS; group++) {
-        n1.ctl(
-                "zone",
-                "create",
-                zone(group),
-                "--ns",
-                "ns.example.net.",
-                "--timeout",
-                "60s",
-                "--group",
-                "" + group)
+        n1.ctl("zone", "create", zone(group), "--ns", "ns.example.net.", "--group", "" + group)
             .mustSucceed();
         n1.ctl("zone", "sign", zone(group)).mustSucceed();
         change(n1, group, "before");
@@ -123,23 +114,13 @@ class GroupRecoveryIT {
     try (var cluster = new TestCluster(name -> name).inProcess()) {
       var n1 = cluster.found("n1");
       var nodes = List.of(n1, cluster.join(n1, "n2"), cluster.join(n1, "n3"));
-      cluster.awaitReady(nodes);
+      cluster.awaitStable();
       n1.ctl("group", "spread", "1", "--copies", "2").mustSucceed();
-      n1.ctl(
-              "zone",
-              "create",
-              zone(1),
-              "--ns",
-              "ns.example.net.",
-              "--timeout",
-              "60s",
-              "--group",
-              "1")
-          .mustSucceed();
+      n1.ctl("zone", "create", zone(1), "--ns", "ns.example.net.", "--group", "1").mustSucceed();
       var voter = cluster.named(VOTER_OF_1);
       var listener = cluster.named(LISTENER_OF_1);
       change(n1, 1, "before");
-      cluster.awaitThreeVoters(n1);
+      cluster.awaitStable();
       cluster.await(
           "the listener has the change",
           () -> !n1.ctl("group", "list", "-o", "json").text().contains("\"not_ready\":[\""));
@@ -172,10 +153,12 @@ class GroupRecoveryIT {
   void requestsForLostInternalZonesDoNotReachPublicZones() throws Exception {
     try (var cluster = new TestCluster(name -> name).inProcess()) {
       var n1 = cluster.found("n1");
-      cluster.awaitReady(List.of(n1, cluster.join(n1, "n2"), cluster.join(n1, "n3")));
+      cluster.join(n1, "n2");
+      cluster.join(n1, "n3");
+      cluster.awaitStable();
       run(n1, "group spread 1 --copies 1");
       run(n1, "view create lab --from 127.0.0.0/8");
-      var create = "zone create --ns ns.example.net. --timeout 60s ";
+      var create = "zone create --ns ns.example.net. ";
       run(n1, create + "a.test --group 0");
       run(n1, create + "a.test..lab --group 1");
       run(n1, create + "b.test --group 0");
@@ -185,9 +168,9 @@ class GroupRecoveryIT {
         run(n1, "grant " + verb + " a.test b.test --from 127.0.0.0/8");
         run(n1, "grant " + verb + " a.test..lab --from 127.0.0.0/8");
       }
-      cluster.awaitThreeVoters(n1);
+      cluster.awaitStable();
       cluster.named(VOTER_OF_1).stop();
-      var recover = "group recover 1 --from-backup --without-missing --yes --timeout 60s";
+      var recover = "group recover 1 --from-backup --without-missing --yes";
       cluster.await("the group is recovered", () -> n1.ctl(recover.split(" ", -1)).code() == 0);
 
       assertEquals(Rcode.REFUSED, update(n1, "host", "a.test."));
@@ -273,17 +256,6 @@ class GroupRecoveryIT {
   }
 
   private static void change(TestNode at, int group, String label) {
-    at.ctl(
-            "record",
-            "set",
-            zone(group),
-            label,
-            "A",
-            "192.0.2.1",
-            "--wait",
-            "live",
-            "--timeout",
-            "60s")
-        .mustSucceed();
+    at.ctl("record", "set", zone(group), label, "A", "192.0.2.1", "--wait", "live").mustSucceed();
   }
 }

@@ -51,17 +51,15 @@ final class GuardsIT {
     cluster = new TestCluster().inProcess();
     cluster.configure(ApiClient.CONFIGURATION + "zones: {directory: zones}\n");
     node = cluster.add("n1");
-    Files.writeString(
-        node.configuration(),
-        Files.readString(node.configuration()).replace("swarm: {", "swarm: {follow: true, "));
+    node.configureSwarm("follow: true");
     Files.createDirectory(node.data().resolveSibling("zones"));
     Files.writeString(followedFile(), APEX + hosts(40));
     node.init();
     node.start();
-    cluster.awaitReady(List.of(node));
+    cluster.awaitStable();
     other = cluster.join(node, "n2");
-    cluster.awaitReady(List.of(other, cluster.join(node, "n3")));
-    cluster.awaitThreeVoters(node);
+    cluster.join(node, "n3");
+    cluster.awaitStable();
     owner = new Operator(node, home);
     editor = ApiClient.of(cluster, node, "controller", "--zone", "test");
     for (var key : List.of("robot", "dhcp")) {
@@ -201,7 +199,7 @@ final class GuardsIT {
     new Operator(survivor, home)
         .run("record delete batch.test h20 --yes", "had no statistics from " + leader.name());
     leader.start();
-    cluster.awaitReady(List.of(leader));
+    cluster.awaitStable();
     owner.run("record add batch.test h50 A 192.0.2.2 --wait live");
     try (var clients = Executors.newVirtualThreadPerTaskExecutor()) {
       var replies =
@@ -273,7 +271,7 @@ final class GuardsIT {
     Files.createDirectory(server.data().resolveSibling("zones"));
     server.start();
     var primary = new Operator(server, home);
-    cluster.awaitReady(List.of(server));
+    cluster.awaitStable();
     primary.await("zone list", "no zones");
     primary.load("xfr.test", hosts(40));
     primary.run("grant transfer test --from 127.0.0.0/8");

@@ -266,8 +266,7 @@ class HsmIT {
             () -> first.ctl("dnssec", "import", ZONE, "--device-key", "ksk,zsk").code() == 0);
     start("n2", swapped);
     start("n3", swapped);
-    cluster().awaitReady(nodes);
-    cluster().awaitThreeVoters(first);
+    cluster().awaitStable();
     edit(first, "192.0.2.1").mustSucceed();
     first.kill();
     var other = nodes.getLast();

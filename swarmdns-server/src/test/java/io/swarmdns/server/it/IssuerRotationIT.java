@@ -43,7 +43,7 @@ class IssuerRotationIT {
       for (var name : List.of("n2", "n3", "n4")) {
         nodes.add(cluster.join(n1, name));
       }
-      cluster.awaitReady(nodes);
+      cluster.awaitStable();
       n1.ctl("zone", "create", "example.test", "--ns", "ns.example.net.").mustSucceed();
       n1.ctl("record", "set", "example.test", "www", "A", "192.0.2.1", "--wait", "live")
           .mustSucceed();
@@ -100,7 +100,7 @@ class IssuerRotationIT {
 
   private static void replace(TestNode at, String... options)
       throws IOException, InterruptedException {
-    var command = new ArrayList<>(List.of("issuer", "replace", "--timeout", "80s"));
+    var command = new ArrayList<>(List.of("issuer", "replace"));
     command.addAll(List.of("--root-key", at.rootKey().toString()));
     command.addAll(List.of(options));
     at.ctl(command.toArray(new String[0])).mustSucceed();

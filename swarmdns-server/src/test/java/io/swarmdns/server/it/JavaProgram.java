@@ -1,5 +1,6 @@
 package io.swarmdns.server.it;
 
+import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 
 /// Runs `swarmdnsd` or `swarmctl` as a separate process.
 ///
-/// If the system property `swarmdns.install` names an unpacked archive, as in `scripts/test`, the
-/// program starts through its launcher there, with the AOT cache. Otherwise it starts from the
+/// If the system property `swarmdns.install` names an unpacked archive, as in `scripts/test --all`,
+/// the program starts through its launcher there, with the AOT cache. Otherwise it starts from the
 /// class path of the tests, which needs no packaging but takes longer.
 ///
 /// @param launcher the name of the program's script in `bin`
@@ -26,7 +27,9 @@ public record JavaProgram(String launcher, String mainClass) {
   /// The passphrase of the identity files that the programs create.
   static final String PASSPHRASE = "correct horse";
 
-  static final Map<String, String> ENVIRONMENT = Map.of("SWARMDNS_PASSPHRASE", PASSPHRASE);
+  /// A test that expects a command to time out passes a shorter `--timeout`.
+  static final Map<String, String> ENVIRONMENT =
+      Map.of("SWARMDNS_PASSPHRASE", PASSPHRASE, "SWARMCTL_TIMEOUT", Poll.TIMEOUT.toSeconds() + "s");
 
   /// Several nodes share the machine with the tests and live for seconds, so the optimizing
   /// compiler and a concurrent collector would cost more than they save. The nodes keep the thread
@@ -39,8 +42,8 @@ public record JavaProgram(String launcher, String mainClass) {
   static final Optional<Path> INSTALL =
       Optional.ofNullable(System.getProperty("swarmdns.install")).map(Path::of);
 
-  /// Long enough for a slow machine.
-  private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(90);
+  /// Longer than the timeout of `swarmctl`, which reports more about the cause.
+  private static final Duration COMMAND_TIMEOUT = Poll.TIMEOUT.plusSeconds(30);
 
   /// The exit code of a command, and its combined standard output and standard error.
   public record Result(int code, String text) {
@@ -56,10 +59,6 @@ public record JavaProgram(String launcher, String mainClass) {
   /// Starts the program.
   ///
   /// @param output the file to which standard output and standard error are appended
-  Process start(Path output, List<String> arguments) throws IOException {
-    return start(output, arguments, Map.of());
-  }
-
   /// @param environment variables in addition to [#ENVIRONMENT]
   Process start(Path output, List<String> arguments, Map<String, String> environment)
       throws IOException {
@@ -70,9 +69,15 @@ public record JavaProgram(String launcher, String mainClass) {
 
   /// Runs the program and waits for it to exit.
   Result run(List<String> arguments) throws IOException, InterruptedException {
+    return run(arguments, Map.of());
+  }
+
+  /// @param environment variables in addition to [#ENVIRONMENT]
+  Result run(List<String> arguments, Map<String, String> environment)
+      throws IOException, InterruptedException {
     Path output = Files.createTempFile("swarm", ".txt");
     try {
-      Process process = start(output, arguments);
+      Process process = start(output, arguments, environment);
       if (!process.waitFor(COMMAND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         process.destroyForcibly().waitFor();
         throw new AssertionError(

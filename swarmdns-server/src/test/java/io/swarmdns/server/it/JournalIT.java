@@ -36,8 +36,7 @@ class JournalIT {
     try (var cluster = new TestCluster(name -> "region-" + name)) {
       var n1 = cluster.found("n1");
       var all = new ArrayList<>(List.of(n1, cluster.join(n1, "n2"), cluster.join(n1, "n3")));
-      cluster.await("all nodes are ready", () -> all.stream().allMatch(TestNode::isReady));
-      cluster.awaitThreeVoters(n1);
+      cluster.awaitStable();
       n1.ctl("zone", "create", ZONE, "--ns", "ns.example.net.").mustSucceed();
       n1.ctl("backup", "keygen", alice.toString()).mustSucceed();
       n1.ctl("backup", "recipients", "add", "alice", alice + ".pub").mustSucceed();

@@ -40,7 +40,7 @@ final class KeyEncryptionIT {
       var witness = cluster.join(first, "w", "--role", "witness");
       var backup = cluster.join(first, "b", "--role", "backup");
       var all = List.of(first, second, witness, backup);
-      cluster.await("all nodes are ready", () -> all.stream().allMatch(TestNode::isReady));
+      cluster.awaitStable();
       var operator = directory.resolve("operator");
       first.ctl("backup", "keygen", operator.toString()).mustSucceed();
       first.ctl("backup", "recipients", "add", "operator", operator + ".pub").mustSucceed();

@@ -3,7 +3,6 @@ package io.swarmdns.server.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.List;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Rcode;
@@ -13,11 +12,11 @@ import org.xbill.DNS.Rcode;
 final class NodeWarningsIT {
   @Test
   void aNodeReportsAnotherNodesWarningsAndOutage() throws Exception {
-    try (var cluster = new TestCluster().inProcessExcept("n2");
+    try (var cluster = new TestCluster().withFastFailover().inProcessExcept("n2");
         var thread = Executors.newSingleThreadExecutor()) {
       var asked = cluster.found("n1");
       var other = cluster.join(asked, "n2");
-      cluster.awaitReady(List.of(asked, other));
+      cluster.awaitStable();
       asked
           .ctl("zone", "create", "here.example", "--ns", "ns.example.net.", "--wait", "live")
           .mustSucceed();

@@ -10,14 +10,14 @@ import org.junit.jupiter.api.Test;
 final class NotifyFailoverIT {
   @Test
   void aNewLeaderSendsThePendingNotify() throws Exception {
-    try (var cluster = new TestCluster();
+    try (var cluster = new TestCluster().withFastFailover();
         var secondary = new LoopbackSecondary(0, Optional.empty())) {
       var first = cluster.found("n1");
       var second = cluster.join(first, "n2");
       cluster.await("n2 is ready", second::isReady);
       var third = cluster.join(first, "n3");
       cluster.await("n3 is ready", third::isReady);
-      cluster.awaitThreeVoters(first);
+      cluster.awaitStable();
       cluster.await(
           "the secondary server is added",
           () -> first.ctl("secondary", "add", secondary.address()).code() == 0);

@@ -36,13 +36,13 @@ class PlacementIT {
   /// the zone.
   @Test
   void anyNodeAcceptsRequestsForAnyZone() throws Exception {
-    try (var cluster = new TestCluster()) {
+    try (var cluster = new TestCluster().withFastFailover()) {
       var first = cluster.found("n1");
       var all = new ArrayList<>(List.of(first));
       for (int i = 2; i <= 5; i++) {
         all.add(cluster.join(first, "n" + i));
       }
-      cluster.awaitReady(all);
+      cluster.awaitStable();
       first.ctl("group", "spread", "3", "--copies", "2").mustSucceed();
       for (int group = 1; group <= 3; group++) {
         int number = group;

@@ -217,8 +217,7 @@ final class PrivacyLeakIT {
       cluster.configure(CONFIGURATION);
       var first = cluster.found("n1");
       nodes = List.of(first, cluster.join(first, "n2"), cluster.join(first, "n3"));
-      cluster.awaitReady(nodes);
-      cluster.awaitThreeVoters(first);
+      cluster.awaitStable();
       run("group spread 2 --copies 1");
       admitOutsider();
       try (var _ = outsider) {
@@ -251,7 +250,7 @@ final class PrivacyLeakIT {
     for (var node : nodes) {
       node.start();
     }
-    cluster.awaitReady(nodes);
+    cluster.awaitStable();
     check();
   }
 

@@ -74,7 +74,7 @@ final class RandomViewsIT {
     var second = add("n2", "server");
     second.join(cluster.token(first)).mustSucceed();
     second.start();
-    cluster.awaitReady(nodes);
+    cluster.awaitStable();
     ctl("group", "spread", "2", "--copies", "1");
   }
 
@@ -168,8 +168,7 @@ final class RandomViewsIT {
     var expected = new LinkedHashMap<Probe, Expectation>();
     for (int local = 0; local < (config.hasDestinations() ? 2 : 1); local++) {
       try (var bind = startBind(config, file, local, ports.get(local))) {
-        var result =
-            nodes.get(local).ctl("import-config", file.toString(), "--yes", "--timeout", "2m");
+        var result = nodes.get(local).ctl("import-config", file.toString(), "--yes");
         if (local > 0 && result.text().contains("reach a public zone while the views")) {
           return Map.of();
         }

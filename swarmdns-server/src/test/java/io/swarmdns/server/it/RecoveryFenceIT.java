@@ -6,9 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.cluster.storage.ClusterFiles;
-import io.swarmdns.gossip.channel.LocalControlServer;
-import io.swarmdns.proto.AdminGrpc;
-import io.swarmdns.proto.StatusRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
@@ -28,8 +25,7 @@ class RecoveryFenceIT {
       var n2 = cluster.join(n1, "n2");
       var n3 = cluster.join(n1, "n3");
       createZones(cluster, List.of(n1, n2, n3));
-      cluster.awaitThreeVoters(n1);
-      awaitThreeVotersOfGroup(cluster, n1);
+      cluster.awaitStable();
       n3.stop();
       change(cluster, n1, "lost");
       awaitAnswers(cluster, n2, "lost");
@@ -130,7 +126,7 @@ class RecoveryFenceIT {
   }
 
   private static void createZones(TestCluster cluster, List<TestNode> nodes) throws Exception {
-    cluster.awaitReady(nodes);
+    cluster.awaitStable();
     var first = nodes.getFirst();
     first.ctl("group", "spread", "1").mustSucceed();
     for (var zone : ZONES) {
@@ -141,32 +137,11 @@ class RecoveryFenceIT {
               zone,
               "--ns",
               "ns.example.net.",
-              "--timeout",
-              "60s",
               "--group",
               "" + ZONES.indexOf(zone),
               "--wait",
               "live")
           .mustSucceed();
-    }
-  }
-
-  private static void awaitThreeVotersOfGroup(TestCluster cluster, TestNode at) throws Exception {
-    var channel = LocalControlServer.connect(at.data().resolve("admin.sock"));
-    try {
-      cluster.await(
-          "all nodes vote in group 1",
-          () ->
-              AdminGrpc.newBlockingStub(channel)
-                      .getStatus(StatusRequest.getDefaultInstance())
-                      .getNodesList()
-                      .stream()
-                      .flatMap(node -> node.getMetadata().getGroupsList().stream())
-                      .filter(group -> group.getQuorum().getVotes())
-                      .count()
-                  == 3);
-    } finally {
-      channel.shutdownNow();
     }
   }
 

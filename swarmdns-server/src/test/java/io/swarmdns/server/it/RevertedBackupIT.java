@@ -29,8 +29,6 @@ class RevertedBackupIT {
                 zone,
                 "--ns",
                 "ns.example.net.",
-                "--timeout",
-                "60s",
                 "--group",
                 "" + ZONES.indexOf(zone))
             .mustSucceed();
@@ -43,9 +41,8 @@ class RevertedBackupIT {
       n1.stop();
       CopiedDiskIT.copy(n1.data(), directory.resolve("image"));
       n1.start();
-      cluster.awaitReady(List.of(n1));
-      ZONES.forEach(
-          zone -> n1.ctl("zone", "delete", zone, "--yes", "--timeout", "60s").mustSucceed());
+      cluster.awaitStable();
+      ZONES.forEach(zone -> n1.ctl("zone", "delete", zone, "--yes").mustSucceed());
       n1.ctl("backup", "now", "--wait", "60s").mustSucceed();
       assertFalse(n1.ctl("status").text().contains("was reverted"));
       n1.stop();

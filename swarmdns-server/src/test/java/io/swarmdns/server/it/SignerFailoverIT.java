@@ -40,10 +40,10 @@ final class SignerFailoverIT {
     for (var program : List.of(VERIFIER, DIG)) {
       program.assumeInstalled();
     }
-    try (var cluster = new TestCluster()) {
+    try (var cluster = new TestCluster().withFastFailover()) {
       var first = cluster.found("n1");
       nodes = List.of(first, cluster.join(first, "n2"), cluster.join(first, "n3"));
-      cluster.await("all nodes are ready", () -> nodes.stream().allMatch(TestNode::isReady));
+      cluster.awaitStable();
       first.ctl("grant", "transfer", ZONE, "--from", "127.0.0.0/8").mustSucceed();
       first.ctl("zone", "import", ZONE, text().toString()).mustSucceed();
       cluster.await("the sign command succeeds", () -> first.ctl("zone", "sign", ZONE).code() == 0);

@@ -61,8 +61,7 @@ class SigningIT {
     var started = cluster.orElseThrow();
     var first = nodes.getFirst();
     nodes = List.of(first, started.join(first, "n2"), started.join(first, "n3"));
-    started.await("all nodes are ready", () -> nodes.stream().allMatch(TestNode::isReady));
-    started.awaitThreeVoters(first);
+    started.awaitStable();
     first.ctl("zone", "create", PARENT, "--ns", "ns.example.net.").mustSucceed();
     var text = Files.writeString(directory.resolve("text"), TEXT);
     first.ctl("zone", "import", ZONE, text.toString()).mustSucceed();
@@ -313,8 +312,7 @@ class SigningIT {
     node.ctl("grant", "transfer", ZONE, "--from", "127.0.0.0/8").mustSucceed();
     daemons.await("the sign command succeeds", () -> node.ctl("zone", "sign", ZONE).code() == 0);
     await("the zone is signed", each -> !keys(each).isEmpty());
-    node.ctl("issuer", "replace", "--timeout", "80s", "--root-key", node.rootKey().toString())
-        .mustSucceed();
+    node.ctl("issuer", "replace", "--root-key", node.rootKey().toString()).mustSucceed();
     await(
         "the private keys are re-encrypted",
         each ->
@@ -421,7 +419,7 @@ class SigningIT {
     node.ctl("backup", "now", "--wait", "60s").mustSucceed();
     node.ctl("backup", "restore", "--key", key + "", "-y", "--zone", ZONE, "--as", "copy.test")
         .mustSucceed();
-    assertEquals(Optional.of(List.of("\"wildcard\"")), node.query("any.copy.test.", Type.TXT));
+    assertEquals(Optional.of(List.of("wildcard")), node.query("any.copy.test.", Type.TXT));
     assertEquals(Optional.of(List.of()), node.query("copy.test.", Type.DNSKEY));
 
     node.kill();

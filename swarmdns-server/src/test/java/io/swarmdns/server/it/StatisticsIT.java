@@ -275,8 +275,7 @@ final class StatisticsIT {
       var first = cluster.found("n1");
       var nodes = List.of(first, cluster.join(first, "n2"), cluster.join(first, "n3"));
       var last = nodes.getLast();
-      cluster.awaitReady(nodes);
-      cluster.awaitThreeVoters(first);
+      cluster.awaitStable();
       ctl(first, "group spread 2 --copies 1");
       load(first, "b.test --group 2", "* A 192.0.2.2\nidle A 192.0.2.3\n");
       load(first, "a.test --group 1", "www ALIAS x.b.test.\n");
@@ -295,7 +294,7 @@ final class StatisticsIT {
       last.stop();
       assertHas(first.ctl("stats"), "no statistics from n3");
       start(cluster, last);
-      cluster.awaitReady(nodes);
+      cluster.awaitStable();
       sendRound(nodes);
       for (var node : nodes) {
         cluster.await(
@@ -304,7 +303,7 @@ final class StatisticsIT {
       }
       query(last, CLIENT, "rare.c.test.", Type.A);
       ctl(first, "group spread 2 --copies 3");
-      assertHas(ctl(first, "node drain n3 --timeout 2m"), "can be stopped now");
+      assertHas(ctl(first, "node drain n3"), "can be stopped now");
       last.stop();
       ctl(first, "node remove n3 --force --yes");
       assertEquals(List.of(), unused(first, "c.test"));
@@ -326,7 +325,7 @@ final class StatisticsIT {
       var first = cluster.found("n1");
       var second = cluster.join(first, "n2");
       var nodes = List.of(first, second);
-      cluster.awaitReady(nodes);
+      cluster.awaitStable();
       ctl(first, "group spread 1 --copies 1");
       load(first, "a.test --group 1", "www A 192.0.2.1\n");
       load(first, "c.test --group 0", "rare A 192.0.2.4\n");

@@ -145,8 +145,7 @@ final class SteeringCombinationsIT {
     for (var node : nodes) {
       startResolver(node);
     }
-    cluster.awaitReady(nodes);
-    cluster.awaitThreeVoters(first);
+    cluster.awaitStable();
     run("group spread 1 --copies 2");
     var placed =
         Pattern.compile("\"group\":1,\"zones\":0,\"nodes\":\\[[^],]+,[^],]+],\"not_ready\":\\[]");
@@ -248,7 +247,7 @@ final class SteeringCombinationsIT {
     for (var node : nodes) {
       node.stop();
       node.start();
-      cluster.awaitReady(nodes);
+      cluster.awaitStable();
     }
     awaitAnswers();
     failOverByIxfr();
@@ -261,7 +260,7 @@ final class SteeringCombinationsIT {
     leader.stop();
     failOverByIxfr();
     leader.start();
-    cluster.awaitReady(nodes);
+    cluster.awaitStable();
     awaitAnswers();
   }
 

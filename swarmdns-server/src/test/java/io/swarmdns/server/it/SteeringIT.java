@@ -540,7 +540,7 @@ class SteeringIT {
     try (var nodes = new TestCluster().inProcess()) {
       var first = nodes.found("n1");
       var second = nodes.join(first, "n2");
-      nodes.awaitReady(List.of(first, second));
+      nodes.awaitStable();
       for (var command :
           List.of(
               "pool create p --target 192.0.2.1,192.0.2.2",

@@ -20,6 +20,9 @@ import java.util.stream.Collectors;
 
 /// A cluster of real nodes on this machine. Each cluster has its own subnet of 127.0.0.0/8, so that
 /// concurrent test runs do not collide.
+///
+/// The nodes have the long timeouts of the profile `wan`, so that a busy machine causes neither an
+/// election nor a false failure in gossip.
 final class TestCluster implements AutoCloseable {
   /// The timeout for every wait; long enough for a slow machine.
   static final Duration TIMEOUT = Poll.TIMEOUT;
@@ -35,6 +38,7 @@ final class TestCluster implements AutoCloseable {
   private final List<String> vaults;
   private final Path directory;
   private int moves;
+  private String profile = "wan";
   private String extraConfig = "";
   private Predicate<String> inProcess = _ -> false;
   private final String network;
@@ -75,11 +79,19 @@ final class TestCluster implements AutoCloseable {
     return inProcessExcept();
   }
 
+  /// Gives the nodes that are added from now on the product's default timeouts, for a test that
+  /// waits for the detection of failures. Such a test must tolerate an election at any time.
+  TestCluster withFastFailover() {
+    profile = "lan";
+    return this;
+  }
+
   /// Creates a node that has not been started and is not a cluster member yet.
   TestNode add(String name) throws IOException {
     var daemon =
         new TestNode(
             name, regions.apply(name), network + (all.size() + 1), directory.resolve(name), vaults);
+    daemon.configureSwarm("profile: " + profile);
     daemon.configure(extraConfig);
     if (inProcess.test(name)) {
       daemon.runInProcess();
@@ -120,6 +132,7 @@ final class TestCluster implements AutoCloseable {
             address,
             directory.resolve(node.name()),
             vaults);
+    moved.configureSwarm("profile: " + profile);
     all.add(moved);
     moved.start();
     return moved;
@@ -154,32 +167,15 @@ final class TestCluster implements AutoCloseable {
     Poll.until(() -> what + "\n" + logs(), TIMEOUT, condition::call);
   }
 
-  /// A node becomes ready before it becomes a voter. Until there are three voters, the cluster
-  /// cannot survive a leader failure.
-  void awaitThreeVoters(TestNode at) throws Exception {
-    await(
-        "the cluster has three voters",
-        () -> at.ctl("status", "-o", "json").text().contains("\"voters\":3"));
-  }
-
-  /// Waits until the nodes are ready and have all learned that from each other. `--wait live` does
-  /// not wait for a node that gossip still reports as starting.
-  void awaitReady(List<TestNode> nodes) throws Exception {
-    await("all nodes are ready", () -> nodes.stream().allMatch(TestNode::isReady));
-    for (var node : nodes) {
-      await(node.name() + " sees all nodes as ready", () -> seesReady(node, nodes));
+  /// Waits until all running nodes are ready, agree on a leader, see each other in gossip, have all
+  /// possible voters in every placement group, and have no job that is due or in progress.
+  void awaitStable() {
+    try (var check = new StabilityCheck(all.stream().filter(TestNode::isStarted).toList())) {
+      Poll.until(
+          () -> "the cluster is stable: " + check.obstacles() + "\n" + logs(),
+          TIMEOUT,
+          check::isStable);
     }
-  }
-
-  private static boolean seesReady(TestNode at, List<TestNode> nodes) {
-    var rows =
-        at.ctl("node", "list").text().lines().map(row -> List.of(row.split("\\s+"))).toList();
-    return nodes.stream()
-        .allMatch(node ->
-            rows.stream()
-                .anyMatch(row ->
-                    row.getFirst().equals(node.name())
-                        && row.containsAll(List.of("ready", "yes"))));
   }
 
   String logs() {

@@ -113,6 +113,12 @@ final class TestNode implements AutoCloseable {
     Files.writeString(configuration(), more.replace("ADDRESS", address), StandardOpenOption.APPEND);
   }
 
+  /// Adds a setting, such as `follow: true`, to the section `swarm` of the configuration file.
+  void configureSwarm(String setting) throws IOException {
+    var text = Files.readString(configuration());
+    Files.writeString(configuration(), text.replace("swarm: {", "swarm: {" + setting + ", "));
+  }
+
   String address() {
     return address;
   }
@@ -263,6 +269,11 @@ final class TestNode implements AutoCloseable {
     return running().pid();
   }
 
+  /// Whether the test has started the node and not stopped it. The node may have crashed since.
+  boolean isStarted() {
+    return inProcess != null || process != null;
+  }
+
   boolean isAlive() {
     var now = process;
     return inProcess != null || (now != null && now.isAlive());
@@ -367,6 +378,7 @@ final class TestNode implements AutoCloseable {
     var now = process;
     if (now != null) {
       now.destroyForcibly().onExit().join(); // the files can be deleted only after the exit
+      process = null;
     }
     try (var _ = inProcess) {
       inProcess = null;

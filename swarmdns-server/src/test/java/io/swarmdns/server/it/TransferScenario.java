@@ -52,8 +52,7 @@ final class TransferScenario implements AutoCloseable {
     random = new Random(seed);
     var first = cluster.found("n1");
     nodes = List.of(first, cluster.join(first, "n2"), cluster.join(first, "n3"));
-    cluster.await("all nodes are ready", () -> nodes.stream().allMatch(TestNode::isReady));
-    cluster.awaitThreeVoters(first);
+    cluster.awaitStable();
     var file = Files.writeString(directory.resolve("given.zone"), incoming.content.text(0));
     bind =
         RunningServer.start(

@@ -34,7 +34,7 @@ final class TransfersIT {
     Bind.PROGRAM.assumeInstalled();
     long seed = System.nanoTime();
     reporter.publishEntry("seed", "" + seed);
-    try (var cluster = new TestCluster();
+    try (var cluster = new TestCluster().withFastFailover();
         var trial = new TransferScenario(cluster, directory, seed)) {
       trial.connect();
       var all = new ArrayList<RecoveryTimes>();

@@ -30,7 +30,7 @@ final class UnreachablePrimaryIT {
       text.append("h" + i + " A 192.0.2.1\n");
     }
     var zone = new TestZoneFile(ZONE, Files.writeString(directory.resolve("text"), text));
-    try (var cluster = new TestCluster().inProcessExcept("n2")) {
+    try (var cluster = new TestCluster().withFastFailover().inProcessExcept("n2")) {
       var leader = cluster.found("n1");
       var other = cluster.join(leader, "n2");
       var deaf =
@@ -50,22 +50,13 @@ final class UnreachablePrimaryIT {
             () ->
                 leader.ctl("key", "import", directory.resolve("peer.conf").toString()).code() == 0);
         leader
-            .ctl(
-                "zone",
-                "create",
-                ZONE,
-                "--from",
-                "127.0.0.1:" + port,
-                "--key",
-                "k",
-                "--timeout",
-                "80s")
+            .ctl("zone", "create", ZONE, "--from", "127.0.0.1:" + port, "--key", "k")
             .mustSucceed();
         assertTrue(leader.answers("h19999." + ZONE, "192.0.2.1"));
         assertTrue(leader.logTail().contains("using node n2 as a proxy"), leader::logTail);
         assertEquals(1, leader.metric("swarmdns_zone_refreshes_total{outcome=\"whole_zone\"}"));
         other.kill();
-        var alone = leader.ctl("zone", "refresh", ZONE, "--timeout", "80s");
+        var alone = leader.ctl("zone", "refresh", ZONE);
         assertTrue(alone.text().contains("remains at serial 1"), alone.text());
       }
     }

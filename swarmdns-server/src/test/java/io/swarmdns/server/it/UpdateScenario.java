@@ -53,8 +53,7 @@ final class UpdateScenario implements AutoCloseable {
     this.cluster = cluster;
     var first = cluster.found("n1");
     nodes = List.of(first, cluster.join(first, "n2"), cluster.join(first, "n3"));
-    cluster.await("all nodes are ready", () -> nodes.stream().allMatch(TestNode::isReady));
-    cluster.awaitThreeVoters(first);
+    cluster.awaitStable();
     var key = first.configuration().resolveSibling("client.key");
     Files.writeString(
         key, "key \"" + KEY + "\" { algorithm hmac-sha256; secret \"" + SECRET + "\"; };");

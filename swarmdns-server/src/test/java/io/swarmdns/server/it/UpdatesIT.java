@@ -21,7 +21,7 @@ final class UpdatesIT {
   }
 
   private static void run(int rounds, TestReporter reporter) throws Exception {
-    try (var cluster = new TestCluster();
+    try (var cluster = new TestCluster().withFastFailover();
         var trial = new UpdateScenario(cluster)) {
       for (int round = 0; round < rounds; round++) {
         trial.round();

@@ -177,7 +177,7 @@ final class ViewTransfersIT {
     try (var cluster = new TestCluster().inProcess()) {
       var first = cluster.found("n1");
       var nodes = List.of(first, cluster.join(first, "n2"));
-      cluster.awaitReady(nodes);
+      cluster.awaitStable();
       ctl(
           first,
           "key import " + TsigRequester.writeKeys(directory.resolve("keys"), "public", "office"));

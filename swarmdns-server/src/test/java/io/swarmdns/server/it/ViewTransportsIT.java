@@ -44,7 +44,7 @@ final class ViewTransportsIT {
               .formatted(directory));
       var first = cluster.found("n1");
       var second = cluster.join(first, "n2");
-      cluster.awaitReady(List.of(first, second));
+      cluster.awaitStable();
       configure(first, second);
 
       for (var node : List.of(first, second)) {

@@ -19,8 +19,9 @@ final class VotersIT {
       var first = cluster.found("east1");
       var east = List.of(first, cluster.join(first, "east2"));
       var west = cluster.join(first, "west1");
-      cluster.awaitReady(List.of(first, east.getLast(), west, cluster.join(first, "west2")));
-      first.ctl("group", "spread", "1", "--copies", "4", "--timeout", "2m").mustSucceed();
+      cluster.join(first, "west2");
+      cluster.awaitStable();
+      first.ctl("group", "spread", "1", "--copies", "4").mustSucceed();
       for (var group : List.of("0", "1")) {
         first
             .ctl("zone", "create", group + ".test", "--ns", "ns.example.", "--group", group)

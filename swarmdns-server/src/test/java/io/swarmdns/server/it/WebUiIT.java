@@ -31,7 +31,7 @@ final class WebUiIT {
                   .formatted(provider));
       var first = cluster.found("n1");
       var nodes = List.of(first, cluster.join(first, "n2"), cluster.join(first, "n3"));
-      cluster.await("all nodes are ready", () -> nodes.stream().allMatch(TestNode::isReady));
+      cluster.awaitStable();
       var api = ApiClient.of(cluster, first, "deploy", "--level", "owner");
       var alice = home.resolve("alice").toString();
       first.ctl("backup", "keygen", alice).mustSucceed();

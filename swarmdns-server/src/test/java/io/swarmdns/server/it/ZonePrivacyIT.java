@@ -44,7 +44,7 @@ class ZonePrivacyIT {
     try (var cluster = new TestCluster().inProcess()) {
       var n1 = cluster.found("n1");
       var n2 = cluster.join(n1, "n2");
-      cluster.awaitReady(List.of(n1, n2));
+      cluster.awaitStable();
       var files = Files.createDirectory(directory.resolve("zones"));
       Files.writeString(files.resolve("a.example.zone"), ZONE);
       var file = Files.writeString(files.resolve("b.example.zone"), ZONE).toString();
@@ -75,7 +75,7 @@ class ZonePrivacyIT {
       assertTrue(history.contains("made private"), history);
       n2.stop();
       n2.start();
-      cluster.awaitReady(List.of(n1, n2));
+      cluster.awaitStable();
       assertHidden(n1, "a.example.", "b.example.", "later.example.");
       assertHidden(n2, "a.example.", "b.example.", "later.example.");
 
@@ -87,7 +87,7 @@ class ZonePrivacyIT {
       var risen = cluster.add("risen");
       risen.restore(n1.vault().toString(), key, "--until", saved).mustSucceed();
       risen.start();
-      cluster.awaitReady(List.of(risen));
+      cluster.awaitStable();
       assertHidden(risen, "a.example.", "b.example.", "later.example.");
     }
   }

@@ -151,7 +151,7 @@ class MetricsTest {
                   () -> Optional.of(backups),
                   () -> Optional.of(new JournalSummary(2_500, 4711, 1))),
               new JobMetrics(() ->
-                  List.of(new JobScheduler.JobStatus("signing", Optional.of(Duration.ZERO), 2))),
+                  List.of(new JobScheduler.JobStatus("signing", Optional.of(Duration.ZERO), 2, 0))),
               new RequestMetrics(),
               new GuardMetrics(Optional::empty, InstantSource.system()),
               new HealthMetrics(() -> health),
