@@ -3,6 +3,7 @@ package io.swarmdns.bench.faults;
 import io.swarmdns.bench.cluster.Await;
 import io.swarmdns.bench.cluster.BenchCluster;
 import io.swarmdns.bench.cluster.NodeLauncher;
+import io.swarmdns.proto.NodeStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -37,6 +38,7 @@ public record UpgradeRun(SoakSetup setup, NodeLauncher after) {
     try (var cluster = SoakCluster.create(setup)) {
       boolean right = true;
       int number = 0;
+      int formerLevel = featureLevel(cluster.nodes().getFirst());
       for (Step step : STEPS) {
         var node = cluster.nodes().get(step.node());
         var plan =
@@ -46,11 +48,18 @@ public record UpgradeRun(SoakSetup setup, NodeLauncher after) {
                 () -> change(node, step.upgrade() ? after : setup.program()));
         right &= run(cluster, step.upgrade() ? "upgrade" : "back", plan, ++number);
       }
+      var first = cluster.nodes().getFirst();
+      if (featureLevel(first) == formerLevel) {
+        System.out.println(
+            "both builds have the same feature level, so a downgrade must still work");
+        var back =
+            FaultPlan.ofAction(first, "was downgraded", () -> change(first, setup.program()));
+        return run(cluster, "back", back, ++number) && right;
+      }
       Await.until(
           "the leader raises the feature level",
           BenchCluster.TIMEOUT,
           () -> isFeatureLevelRaised(cluster));
-      var first = cluster.nodes().getFirst();
       var plan =
           FaultPlan.ofAction(
               first,
@@ -85,6 +94,20 @@ public record UpgradeRun(SoakSetup setup, NodeLauncher after) {
     var _ = node.checker().takeExamples();
     node.install(after);
     node.start();
+  }
+
+  /// Returns the highest feature level that the node's build supports.
+  private static int featureLevel(SoakNode node) throws IOException {
+    var status =
+        BenchCluster.status(node.process())
+            .orElseThrow(
+                () -> new IOException(node.process().name() + " does not report its status"));
+    return status.getNodesList().stream()
+        .map(NodeStatus::getMetadata)
+        .filter(member -> member.getName().equals(status.getAskedNode()))
+        .findFirst()
+        .orElseThrow()
+        .getFeatureLevel();
   }
 
   private static boolean isFeatureLevelRaised(SoakCluster cluster) throws IOException {

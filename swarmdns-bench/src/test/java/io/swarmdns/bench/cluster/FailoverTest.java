@@ -38,7 +38,7 @@ final class FailoverTest {
     }
   }
 
-  /// Uses the AOT cache if `scripts/test` has installed the distribution.
+  /// Uses the AOT cache if `scripts/test --all` has installed the distribution.
   private static NodeLauncher program() {
     var install = System.getProperty("swarmdns.install");
     return install == null
