@@ -115,7 +115,7 @@ class ZoneAnswerTest {
   @Test
   void wildcardsAnswerForNamesThatDoNotExist() {
     assertEquals(
-        "NOERROR aa | a.b.wild.example.test. TXT \"wild\"; | |",
+        "NOERROR aa | a.b.wild.example.test. TXT wild; | |",
         fixture.query("a.b.wild.example.test.", Type.TXT));
     assertEquals(
         "NOERROR aa | x.wild.example.test. MX 5 mail.example.test.; | | mail.example.test. A"
@@ -128,7 +128,7 @@ class ZoneAnswerTest {
         "NXDOMAIN aa | | example.test. SOA; |",
         fixture.query("y.sub.wild.example.test.", Type.TXT));
     assertEquals(
-        "NOERROR aa | *.wild.example.test. TXT \"wild\"; | |",
+        "NOERROR aa | *.wild.example.test. TXT wild; | |",
         fixture.query("*.wild.example.test.", Type.TXT));
   }
 

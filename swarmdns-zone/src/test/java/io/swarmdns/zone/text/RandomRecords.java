@@ -77,7 +77,7 @@ final class RandomRecords {
       case "ISDN" -> string();
       case "SOA" -> String.join(" ", name(), name(), u32(), time(), time(), time(), time());
       case "SRV" -> String.join(" ", u16(), u16(), u16(), name());
-      case "CAA" -> u8() + " " + pick("issue", "issuewild", "iodef", "Tag9") + " " + string();
+      case "CAA" -> u8() + " " + pick("issue", "issuewild", "iodef", "tag9") + " " + string();
       case "DS", "CDS" -> ds();
       case "DNSKEY", "CDNSKEY" -> u16() + " 3 " + algorithm() + " " + base64(1, 300);
       case "RRSIG" -> rrsig();

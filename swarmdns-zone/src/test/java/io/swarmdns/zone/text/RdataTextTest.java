@@ -129,6 +129,7 @@ class RdataTextTest {
         "SOA~ ns.example. host.example. 2026010101 3600 900 604800 300",
         "SRV~ 0 5 5060 sip.example.",
         "CAA~ 128 issue |ca.example; policy=ev|",
+        "CAA~ 0 Tag9 |upper case is valid, although dnsjava rejects it|",
         "CNAME~ *.example.",
         "DS~ 12345 13 2 0123456789012345678901234567890123456789012345678901234567890123",
         "RRSIG~ A 13 2 60 20300101000000 20260101123456 1 example. AAAA",

@@ -3,6 +3,7 @@ package io.swarmdns.zone.text;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.zone.message.MessageRdata;
@@ -14,6 +15,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -68,11 +70,24 @@ class RecordTableTest {
 
   /// dnsjava parses these texts into unusual data, which must remain readable after it is stored.
   @ParameterizedTest
-  @CsvSource({"IPSECKEY, 10 2 2 ::ffff:192.0.2.1 AQID", "OPENPGPKEY, .g=="})
+  @CsvSource({"IPSECKEY, 10 2 2 ::ffff:192.0.2.1 AQID"})
   void parsedTextIsWellFormedForItsType(String name, String text) throws TextRefused {
     int type = RecordTypes.parse(name).orElseThrow();
     byte[] data = parser.parse(type, text, ORIGIN);
     assertTrue(RecordTable.form(type).fits(data, data.length));
+  }
+
+  @Test
+  void invalidBase64IsRefusedInATypeThatDnsjavaParses() {
+    int type = RecordTypes.parse("OPENPGPKEY").orElseThrow();
+    assertThrows(TextRefused.class, () -> parser.parse(type, ".g==", ORIGIN));
+  }
+
+  /// An earlier release may have stored this data, which dnsjava refuses.
+  @Test
+  void anEmptyOpenPgpKeySurvivesAnExport() throws TextRefused {
+    int type = RecordTypes.parse("OPENPGPKEY").orElseThrow();
+    assertArrayEquals(new byte[0], parser.parse(type, RdataText.of(type, new byte[0]), ORIGIN));
   }
 
   /// Some types have dedicated parsers that bypass the table. These parsers must agree with the
