@@ -9,7 +9,6 @@ import io.swarmdns.authority.settings.SettingKind;
 import io.swarmdns.authority.settings.SettingKinds;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.proto.SteeringSetting;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -71,13 +70,17 @@ final class DeclaredSettings {
     return !UNDECLARED.contains(name(field));
   }
 
-  static void assertSame(Settings original, Settings copy) {
+  /// @param deletedZones the zones whose settings are kept only for an undelete
+  static void assertSame(Settings original, Set<String> deletedZones, Settings copy) {
     for (var kind : SettingKinds.where(SettingKind::isExported)) {
-      assertEquals(declared(original, kind), declared(copy, kind), "the settings of kind " + kind);
+      assertEquals(
+          declared(original, kind, deletedZones),
+          declared(copy, kind, Set.of()),
+          "the settings of kind " + kind);
     }
   }
 
-  private static Set<String> declared(Settings settings, Kind kind) {
+  private static Set<String> declared(Settings settings, Kind kind, Set<String> deletedZones) {
     var texts = new TreeSet<String>();
     for (var setting : settings.all(kind)) {
       var declared = setting.toBuilder();
@@ -87,7 +90,7 @@ final class DeclaredSettings {
       }
       boolean followsFromCatalog = setting.getPrimarySource().hasMember();
       boolean isOfDeletedZone =
-          setting.getSteering().getLifetime() == SteeringSetting.Lifetime.ZONE_DELETED;
+          deletedZones.contains(SettingKinds.of(kind).owningZone(setting.getKey()));
       if (!followsFromCatalog && !isOfDeletedZone) {
         texts.add(TextFormat.printer().emittingSingleLine(true).printToString(declared));
       }

@@ -7,6 +7,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -47,7 +48,9 @@ final class FileOperations {
           "--group",
           step.random.nextInt(ModelCluster.LAST_GROUP + 1));
       twin.settle(step.model.downTarget);
-      DeclaredSettings.assertSame(step.cluster.settings(), twin.settings());
+      var absent = new HashSet<>(Model.ZONES);
+      absent.removeAll(step.model.zones.keySet());
+      DeclaredSettings.assertSame(step.cluster.settings(), absent, twin.settings());
       long entries = twin.entryCount();
       copy.expect(0, "apply", files, secrets, "--prune", "--yes");
       assertEquals(entries, twin.entryCount(), "the second run has changed the cluster");

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,7 +45,7 @@ class SettingsRoundTripTest {
         var key = setting.getKey();
         assertTrue(stored.get(key.getKind(), key.getName()).isPresent(), key::toString);
       }
-      DeclaredSettings.assertSame(stored, copy.settings());
+      DeclaredSettings.assertSame(stored, Set.of(), copy.settings());
     }
   }
 
