@@ -1,5 +1,5 @@
 # Functions for incremental builds without static analysis. The output goes to target/quick in each module.
-# Other scripts source this file from the project root. scripts/dev check and scripts/test run the analysis.
+# Other scripts source this file from the project root. scripts/dev check and scripts/test --all run the analysis.
 # shellcheck shell=bash
 
 # shellcheck source=scripts/toolchain.sh

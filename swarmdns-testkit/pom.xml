@@ -13,6 +13,11 @@
   <artifactId>swarmdns-testkit</artifactId>
   <name>SwarmDNS test kit: zone generators and external test servers</name>
 
+  <properties>
+    <!-- The quick tier of scripts/test starts no S3 server, and avoids the download. -->
+    <testkit.servers.skip>${maven.test.skip}</testkit.servers.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.swarmdns</groupId>
@@ -66,7 +71,7 @@
               <goal>copy</goal>
             </goals>
             <configuration>
-              <skip>${maven.test.skip}</skip>
+              <skip>${testkit.servers.skip}</skip>
               <outputDirectory>${project.basedir}/target/servers</outputDirectory>
               <artifactItems>
                 <artifactItem>

@@ -8,12 +8,14 @@ import io.swarmdns.ctl.command.ProcessContext;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine.Model.CommandSpec;
 
+@Tag("slow")
 class CommandSuggestionsTest {
   @TempDir Path directory;
 

@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.ParameterException;
 
 /// Checks that `swarmctl` accepts the syntax of every command in the manual. The commands are only
 /// parsed here; `scripts/soak manual` runs them.
+@Tag("slow")
 class ManualCommandsTest {
   private static final Pattern COMMAND =
       Pattern.compile("(?m)\\bswarmctl ((?:-|[a-z]+ ).*?)(?=`|$| \\| | && | > )");

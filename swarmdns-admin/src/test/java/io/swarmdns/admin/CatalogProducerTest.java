@@ -30,10 +30,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests that a catalog that the cluster produces drops a member only if the zone was deleted.
+@Tag("slow")
 class CatalogProducerTest {
   private static final String CATALOG = "catalog.example.";
   private static final Pattern MEMBER = Pattern.compile("\\sPTR\\s(\\S+)");

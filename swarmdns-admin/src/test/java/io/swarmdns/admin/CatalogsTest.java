@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Name;
@@ -39,6 +40,7 @@ import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
 /// Tests that member zones are added and deleted as the catalog zones of BIND and Knot DNS change.
+@Tag("slow")
 class CatalogsTest {
   static final String CATALOG = "catalog.example.";
   private static final String OTHER = "other-catalog.example.";

@@ -27,10 +27,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Compares zones with a BIND server that allows transfers only with a TSIG key.
+@Tag("slow")
 class CompareZoneTest {
   private static final String ZONE = "z.example.";
   private static final String TEXT =

@@ -41,6 +41,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests `swarmctl dnssec check` on zones that BIND has signed, and the checks against a parent
 /// zone in the same cluster.
+@Tag("slow")
 class DnssecCheckTest {
   private static final Program KEYGEN = new Program("dnssec-keygen", "bind9-utils");
   private static final Program SIGNZONE = new Program("dnssec-signzone", "bind9-utils");

@@ -19,10 +19,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the warning that a removed primary node had copies of the private DNSSEC keys.
+@Tag("slow")
 class ExposedKeysTest {
   private static final String ZONE = "example.org.";
 

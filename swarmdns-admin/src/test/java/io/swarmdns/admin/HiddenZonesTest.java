@@ -58,6 +58,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,6 +69,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// hidden zones contain [#NAME_MARKER], and their records and comments contain [#DATA_MARKER].
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // initialized by start()
+@Tag("slow")
 class HiddenZonesTest {
   private static final String NAME_MARKER = "covert";
   private static final String DATA_MARKER = "secret-data";

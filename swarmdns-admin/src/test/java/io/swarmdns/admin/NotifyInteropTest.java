@@ -22,11 +22,13 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests that BIND, Knot DNS and NSD accept a node's TSIG-signed NOTIFY messages.
+@Tag("slow")
 class NotifyInteropTest {
   private static final String ZONE = "example.org.";
 

@@ -53,11 +53,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests requests for zones in several placement groups, sent to nodes that do not hold every
 /// group. `n1` holds group 1, and `n2` holds group 2.
+@Tag("slow")
 class PlacedZonesTest {
   @TempDir Path directory;
   private TestNode n1;

@@ -18,10 +18,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests transfers from a primary server that re-signs a zone without changing its serial.
+@Tag("slow")
 class RenewedSignaturesTest {
   private static final String ZONE = "z.example.";
 

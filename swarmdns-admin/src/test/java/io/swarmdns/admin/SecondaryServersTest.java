@@ -36,11 +36,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the management of secondary servers, and the NOTIFY messages that a [LoopbackSecondary]
 /// receives.
+@Tag("slow")
 class SecondaryServersTest {
   private static final String ZONE = "example.org.";
   private static final TsigSharedKey KEY =

@@ -53,11 +53,13 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the signing scheduler on a node whose clock the tests change, and whose DS queries are
 /// never answered.
+@Tag("slow")
 class SignatureRenewalTest {
   private static final String ZONE = "example.org.";
 

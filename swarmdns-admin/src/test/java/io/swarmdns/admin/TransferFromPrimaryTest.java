@@ -41,6 +41,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,7 @@ import org.xbill.DNS.Update;
 import org.xbill.DNS.ZoneTransferIn;
 
 /// Tests secondary zones that are transferred from BIND, Knot DNS and NSD.
+@Tag("slow")
 class TransferFromPrimaryTest {
   private static final String ZONE = "z.example.";
   private static final long EXPIRE_SECONDS = 1_209_600;

@@ -32,11 +32,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests that unreachable primary servers do not delay other zones, and that their own zones are
 /// transferred promptly when the servers recover.
+@Tag("slow")
 class UnreachablePrimariesTest {
   private static final String ZONE = "z.example.";
   private static final int SERVERS = 200;

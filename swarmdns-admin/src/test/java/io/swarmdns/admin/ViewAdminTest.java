@@ -39,10 +39,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the admin calls for views, and what other calls reveal about the zones in views.
+@Tag("slow")
 class ViewAdminTest {
   private static final String ENROLMENT = "ab".repeat(16);
 

@@ -38,10 +38,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the effects of zone metadata on NOTIFY and catalogs, and the permissions to change it.
+@Tag("slow")
 class ZoneMetadataTest {
   private static final String CATALOG = "catalog.example.";
   private static final TsigSharedKey KEY =

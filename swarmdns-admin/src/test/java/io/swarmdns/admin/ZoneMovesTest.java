@@ -49,10 +49,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests moving zones between placement groups. `n1` holds group 1, and `n2` holds group 2.
+@Tag("slow")
 class ZoneMovesTest {
   private static final ZoneId EXAMPLE = ZoneId.ofOrigin("example.");
 

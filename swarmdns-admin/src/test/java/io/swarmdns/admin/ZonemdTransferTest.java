@@ -20,6 +20,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.xbill.DNS.Update;
 
 /// Tests ZONEMD verification of zones that are transferred from Knot DNS, which generates the
 /// ZONEMD records.
+@Tag("slow")
 class ZonemdTransferTest {
   private static final String ZONE = "z.example.";
   private static final int EDITS = 10;

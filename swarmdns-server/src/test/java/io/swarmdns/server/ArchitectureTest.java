@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks the direction of dependencies between modules, packages and libraries. The benchmarks are
 /// not checked, because nothing depends on them.
+@Tag("slow")
 class ArchitectureTest {
   private static final JavaClasses WITH_COMMAND_LINE =
       new ClassFileImporter()

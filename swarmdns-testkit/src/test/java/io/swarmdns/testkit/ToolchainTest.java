@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs `scripts/toolchain.sh` with a `PATH` that has neither Java nor Maven nor a package manager.
 /// A local server takes the place of the download sites.
+@Tag("slow")
 final class ToolchainTest {
   private static final String UTILITIES =
       "bash cp curl gzip id mkdir mktemp mv readlink rm sed grep sha256sum sha512sum sleep tail tar uname";

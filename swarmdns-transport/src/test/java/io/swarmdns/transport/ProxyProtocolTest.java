@@ -42,12 +42,14 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// The PROXY protocol tests that every listener must pass. The relay shows which client the
 /// listener has determined.
+@Tag("slow")
 final class ProxyProtocolTest {
   private static final String PROXY = "127.0.0.1";
   private static final String OTHER_HOST = "127.0.0.2";

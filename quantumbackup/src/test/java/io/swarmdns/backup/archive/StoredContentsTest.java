@@ -16,9 +16,11 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class StoredContentsTest {
   private static final ByteString CLUSTER = ByteString.copyFromUtf8("sixteen bytes...");
 

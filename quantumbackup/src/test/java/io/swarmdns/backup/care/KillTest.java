@@ -17,11 +17,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Kills a process while it writes backups, and verifies that all acknowledged backups can be
 /// restored. `scripts/soak backup` runs a longer version against a whole cluster.
+@Tag("slow")
 class KillTest {
   private static final int ROUNDS = 5;
   private static final int LIFE_MILLIS_MAX = 700;

@@ -17,12 +17,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests S3 stores that reject newer features: conditional writes and SHA-256 checksums.
+@Tag("slow")
 class S3CompatibilityTest {
   private static final ObjectName POINT = ObjectName.ofPoint(3, 1);
   private static final int PART_BYTES = 5 << 20;

@@ -23,6 +23,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 
 /// Tests versioned buckets, in which deleting or replacing an object only hides the previous
 /// version. Every bucket with Object Lock is versioned.
+@Tag("slow")
 class S3VersionsTest {
   private static final ObjectName POINT = ObjectName.ofPoint(3, 1);
   private static final byte[] BYTES = {1, 2, 3};

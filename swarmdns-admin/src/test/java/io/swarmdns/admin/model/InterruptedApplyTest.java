@@ -37,6 +37,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Changes a cluster from one random set of files to the next, interrupts the run, and repeats it.
 /// After every change of the settings and before every call, no client may have more access than
 /// before or afterwards.
+@Tag("slow")
 class InterruptedApplyTest {
   private static final int ROUNDS = Integer.getInteger("model.rounds", 3);
   private static final List<String> NETWORKS =

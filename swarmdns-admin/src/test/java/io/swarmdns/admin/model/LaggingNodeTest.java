@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Name;
@@ -27,6 +28,7 @@ import org.xbill.DNS.Update;
 
 /// Tests the order between the log of group 0 and the logs of other groups, and jobs that cannot
 /// reach another group.
+@Tag("slow")
 class LaggingNodeTest {
   private ModelCluster cluster;
   private Step step;

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.CNAMERecord;
@@ -31,6 +32,7 @@ import org.xbill.DNS.Type;
 
 /// Compares previews with the query engine, for the wildcards, aliases and delegations that the
 /// [Model] lacks.
+@Tag("slow")
 class RandomEffectsTest {
   private static final List<String> OWNERS = List.of("a", "b", "*", "x.a", "*.a", "y.x.a", "x.b");
   private static final List<String> RECORDS =

@@ -33,11 +33,13 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests [DnskeyCheck] against NSD as a secondary server that serves serial 5 with one DNSKEY
 /// record.
+@Tag("slow")
 class DnskeyCheckTest {
   private static final String ORIGIN = "example.";
   private static final String KEY = "@ 60 DNSKEY 257 3 13 AAAA\n";

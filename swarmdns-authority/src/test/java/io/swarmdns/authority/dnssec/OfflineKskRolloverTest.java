@@ -33,12 +33,14 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Checks that a zone with an offline KSK always has a validly signed DNSKEY RRset, during
 /// rollovers of both the cluster's keys and the offline KSK.
+@Tag("slow")
 class OfflineKskRolloverTest {
   private static final ZoneId ZONE = ZoneId.ofOrigin("example.test");
   private static final int ZONE_TTL = 86_400;

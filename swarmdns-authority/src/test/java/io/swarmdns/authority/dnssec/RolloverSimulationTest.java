@@ -14,6 +14,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 /// for any resolver cache contents, that signatures do not expire, that all rollovers finish, and
 /// that steps happen as announced. `scripts/soak rollovers` runs more seeds.
 @Timeout(value = 2, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class RolloverSimulationTest {
   private static final long FIRST = Long.getLong("year.from", 1);
   private static final long LAST = Long.getLong("year.to", 2);

@@ -13,10 +13,12 @@ import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.Signature;
 import java.util.ArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Checks that the signatures from both the Java signer and the OpenSSL signer verify with the JDK.
+@Tag("slow")
 class SignerInteropTest {
   private static final int MESSAGES = 50;
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// survive, all nodes must converge on the same state, and edits must succeed again. `scripts/dev
 /// sim SEED` prints the trace of one seed.
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class SimulationTest {
   /// The range of seeds. Override it with, for example, `-Dsim.from=1 -Dsim.to=100000`.
   private static final long FIRST = Long.getLong("sim.from", 1);

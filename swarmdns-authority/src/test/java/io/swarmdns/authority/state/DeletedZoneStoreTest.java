@@ -35,10 +35,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the data that is retained for deleted zones: its dependence on the feature level of the
 /// deleting entry, its limits, and its restoration from a snapshot.
+@Tag("slow")
 final class DeletedZoneStoreTest {
   private static final ZoneId ZONE = ZoneId.parse("a.example.");
   private static final int OLD = FeatureLevel.FIRST;

@@ -24,12 +24,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Rcode;
 
 /// Tests zone transfers from a scripted primary server. Each protocol violation must be rejected
 /// with a specific reason.
+@Tag("slow")
 class XfrClientTest {
   private static final ZoneId ZONE = ZoneId.ofOrigin("z.example");
   private static final NameHash HASHER = new NameHash(3);

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -35,6 +36,7 @@ import org.xbill.DNS.ZoneTransferIn;
 
 /// Checks that BIND, Knot and NSD as secondary servers load a zone by AXFR, and then follow many
 /// changes by IXFR.
+@Tag("slow")
 final class XfrInteropTest {
   private static final String ORIGIN = "example.";
 

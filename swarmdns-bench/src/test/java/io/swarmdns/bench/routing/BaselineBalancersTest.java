@@ -8,10 +8,12 @@ import io.swarmdns.bench.routing.Scenario.Disturbance;
 import io.swarmdns.bench.routing.Scenario.Service;
 import io.swarmdns.gossip.route.RouterConstants;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks that each baseline load balancer reproduces its theoretical or published results in the
 /// simulator.
+@Tag("slow")
 class BaselineBalancersTest {
   private static final long SEED = 7;
 

@@ -2,12 +2,14 @@ package io.swarmdns.cluster.backup;
 
 import java.nio.file.Path;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Runs random sequences of changes, backups, reverted disks, recoveries, outages and expiry. The
 /// properties `backup.seeds` and `backup.first-seed` select the sequences.
+@Tag("slow")
 class BackupSimulationTest {
   private static final int STEPS = 10;
 

@@ -27,10 +27,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the selection of a branch, for linked backups and for those of earlier releases.
+@Tag("slow")
 class ForkedBackupTest {
   private static final long END = Long.MAX_VALUE;
   private static final int UNLINKED = FeatureLevel.ONE_HISTORY - 1;

@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests journal replication from the leader `n1` in region east to `n2` in region west and `n3` in
 /// region south.
 @Timeout(60)
+@Tag("slow")
 class JournalSessionTest {
 
   private static final ObjectName KEY = ObjectName.ofKey(ByteString.copyFrom(new byte[16]));

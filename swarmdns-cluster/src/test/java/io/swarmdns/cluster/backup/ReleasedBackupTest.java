@@ -24,12 +24,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Verifies that the backups of each release can still be restored. The README beside the backups
 /// describes how they were created.
+@Tag("slow")
 class ReleasedBackupTest {
   private static final String RELEASED = "/released/0.1.0";
   private static final String PASSPHRASE = "golden files";

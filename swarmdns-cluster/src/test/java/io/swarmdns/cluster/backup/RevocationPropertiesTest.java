@@ -27,9 +27,11 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks random pairs of settings against the real view selection and ACL.
+@Tag("slow")
 class RevocationPropertiesTest {
   private static final int SEEDS = Integer.getInteger("revocations.seeds", 200);
   private static final List<String> NETWORKS =

@@ -28,10 +28,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests a node's vault service, including its defences against an untrusted uploading node.
+@Tag("slow")
 class VaultServiceTest {
   private static final long NOW = 1_000_000;
   private static final InstantSource CLOCK = InstantSource.fixed(Instant.ofEpochSecond(NOW));

@@ -47,10 +47,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @SuppressWarnings("NullAway.Init") // initialized by start()
+@Tag("slow")
 class NodeStatisticsTest {
   private static final ZoneId ZONE = ZoneId.parse("a.test.");
 

@@ -55,10 +55,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests enrolment with a join token over real connections.
+@Tag("slow")
 class EnrolmentTest {
   private static final HostPort PEER = new HostPort("127.0.0.1", 7001);
   private final TestCluster cluster = new TestCluster();

@@ -35,10 +35,12 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests probes and enrolment with the bootstrap secret over real connections.
+@Tag("slow")
 class BootstrapProtocolTest {
   private static final String OLD = "the old secret, long enough to be accepted";
   private static final String NEW = "the new secret, long enough to be accepted";

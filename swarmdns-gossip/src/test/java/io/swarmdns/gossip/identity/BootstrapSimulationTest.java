@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs [BootstrapDecision] on simulated nodes that start in any order, crash, lose their disks and
 /// are partitioned. Each probe, enrolment request and enrolment response is a separate step, so a
 /// fault can occur between any two.
+@Tag("slow")
 class BootstrapSimulationTest {
   private static final int SEEDS = 10_000;
   private static final int STEPS = 300;

@@ -19,8 +19,10 @@ import java.util.Random;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ClusterCaTest {
   private final TestCluster cluster = new TestCluster();
   private final ClusterCa authority = cluster.authority();

@@ -25,9 +25,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests which gossip claims [FrameFilter] accepts from a node with a valid certificate.
+@Tag("slow")
 class FrameFilterTest {
   private static final String CLUSTER = "0".repeat(32);
   private final GossipCounters counters = new GossipCounters();

@@ -50,11 +50,13 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Verifies that the peer port rejects unauthenticated callers, revoked nodes and nodes that
 /// impersonate others.
+@Tag("slow")
 class HostilePeerTest {
   private final TestCluster cluster = new TestCluster();
   private final List<AutoCloseable> open = new ArrayList<>();

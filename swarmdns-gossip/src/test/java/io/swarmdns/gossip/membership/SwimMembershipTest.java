@@ -18,10 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests SWIM membership with real sockets, TLS and clocks.
+@Tag("slow")
 class SwimMembershipTest {
   /// Longer than SWIM takes to declare a member dead. `scripts/bench detect` measures that time.
   private static final Duration DETECTION_PERIOD = Duration.ofSeconds(6);

@@ -30,9 +30,11 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests query relaying between nodes over mutual TLS.
+@Tag("slow")
 class QueryRelayTest {
   private static final int GROUP = 1;
 

@@ -8,11 +8,13 @@ import io.swarmdns.proto.RelayedAnswer.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Verifies that every relayed query gets exactly one outcome while peers randomly disconnect,
 /// drain, block, join, leave, reject queries, and answer late or never.
+@Tag("slow")
 class RelayOutcomeFuzzTest {
   private static final int STEPS = 20_000;
   private static final List<String> PEERS = List.of("a", "b", "c");

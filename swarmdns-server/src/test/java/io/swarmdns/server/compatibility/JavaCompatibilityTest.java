@@ -17,12 +17,14 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Each line of a table is a test case, in which `«old|new»` marks the difference between two
 /// releases.
+@Tag("slow")
 class JavaCompatibilityTest {
   private static final Pattern CHANGE = Pattern.compile("«(.*?)\\|(.*?)»");
   private static final String CLASS_PATH =

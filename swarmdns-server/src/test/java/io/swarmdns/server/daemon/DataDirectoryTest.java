@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,7 @@ class DataDirectoryTest {
   }
 
   @Test
+  @Tag("slow")
   void filesCreatedByRootGetTheDirectoryOwner() throws IOException {
     var users = directory.getFileSystem().getUserPrincipalLookupService();
     var node = users.lookupPrincipalByName("nobody");

@@ -29,6 +29,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Message;
@@ -38,6 +39,7 @@ import org.xbill.DNS.Message;
 /// answering valid queries and must not leak memory.
 ///
 /// Set `-Dhostile.packets=1000000` for a longer run, as `scripts/soak hostile` does.
+@Tag("slow")
 final class HostileTrafficTest {
   private static final int PACKETS = Integer.getInteger("hostile.packets", 20_000);
   private static final int WARM_UP_PART = 4;

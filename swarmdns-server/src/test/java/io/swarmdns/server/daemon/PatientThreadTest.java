@@ -7,6 +7,7 @@ import io.swarmdns.system.LowPriorityThread;
 import io.swarmdns.testkit.thread.CurrentThread;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(OS.LINUX)
 final class PatientThreadTest {
   @Test
+  @Tag("slow")
   void theThreadHasTheLowestPriority() throws Exception {
     var nice = new FutureTask<>(CurrentThread::nice);
     try (var parent = Executors.newSingleThreadExecutor()) {

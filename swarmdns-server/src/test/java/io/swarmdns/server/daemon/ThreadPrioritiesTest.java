@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.condition.OS;
 /// Checks that event loops keep their priority, while other threads, and the threads that those
 /// start, get a lower priority.
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 class ThreadPrioritiesTest {
   @Test
   void eventLoopsHaveTheHighestPriority() throws Exception {

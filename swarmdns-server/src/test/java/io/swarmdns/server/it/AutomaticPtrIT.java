@@ -163,7 +163,7 @@ final class AutomaticPtrIT {
   @Tag("long")
   void aLargeForwardZoneOnAnotherNodeIsFollowedAcrossAWholeZoneImport() throws Exception {
     String reverse = "16.172.in-addr.arpa.";
-    var second = cluster.join(node, "n2");
+    cluster.join(node, "n2");
     cluster.awaitStable();
     ctl("group spread 2 --copies 1");
     load("d.test --group 1", lines(5_000, "h%d A 172.16.%d.%d"));

@@ -121,7 +121,7 @@ final class CatalogsIT {
     try (var cluster = new TestCluster().withFastFailover()) {
       var first = cluster.found("n1");
       var second = cluster.join(first, "n2");
-      var third = cluster.join(first, "n3");
+      cluster.join(first, "n3");
       cluster.awaitStable();
       startConsumers(cluster, first);
 

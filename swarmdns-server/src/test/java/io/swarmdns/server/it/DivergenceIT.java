@@ -44,7 +44,7 @@ class DivergenceIT {
   void aDivergedNodeResyncsFromTheLeader() throws Exception {
     try (var cluster = new TestCluster()) {
       var n1 = cluster.found("n1");
-      var n3 = cluster.join(n1, "n3");
+      cluster.join(n1, "n3");
       var n2 = cluster.add("n2");
       n2.join(cluster.token(n1)).mustSucceed();
       try (var node = new Node(Configuration.read(n2.configuration(), Map.of()))) {

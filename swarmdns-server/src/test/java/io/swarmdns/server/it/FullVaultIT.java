@@ -67,7 +67,7 @@ class FullVaultIT {
       configure(n2, "include: [/nowhere]");
       n2.join(cluster.token(n1)).mustSucceed();
       n2.start();
-      var n3 = cluster.join(n1, "n3"); // with only two nodes, n2 is not a voter and cannot lead
+      cluster.join(n1, "n3"); // with only two nodes, n2 is not a voter and cannot lead
       cluster.awaitStable();
       String saved = n1.ctl("backup", "now").mustSucceed();
       assertTrue(saved.contains("n2") && !saved.contains("cannot be backed up"), saved);

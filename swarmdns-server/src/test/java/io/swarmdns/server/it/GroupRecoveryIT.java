@@ -113,7 +113,8 @@ class GroupRecoveryIT {
   void aGroupContinuesFromAListenerAndItsFormerVoterIsFenced() throws Exception {
     try (var cluster = new TestCluster(name -> name).inProcess()) {
       var n1 = cluster.found("n1");
-      var nodes = List.of(n1, cluster.join(n1, "n2"), cluster.join(n1, "n3"));
+      cluster.join(n1, "n2");
+      cluster.join(n1, "n3");
       cluster.awaitStable();
       n1.ctl("group", "spread", "1", "--copies", "2").mustSucceed();
       n1.ctl("zone", "create", zone(1), "--ns", "ns.example.net.", "--group", "1").mustSucceed();

@@ -37,9 +37,8 @@ final class KeyEncryptionIT {
     try (var cluster = new TestCluster()) {
       var first = cluster.found("n1");
       var second = cluster.join(first, "n2");
-      var witness = cluster.join(first, "w", "--role", "witness");
-      var backup = cluster.join(first, "b", "--role", "backup");
-      var all = List.of(first, second, witness, backup);
+      cluster.join(first, "w", "--role", "witness");
+      cluster.join(first, "b", "--role", "backup");
       cluster.awaitStable();
       var operator = directory.resolve("operator");
       first.ctl("backup", "keygen", operator.toString()).mustSucceed();

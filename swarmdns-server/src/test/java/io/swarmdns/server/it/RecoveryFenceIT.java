@@ -24,7 +24,7 @@ class RecoveryFenceIT {
       var n1 = cluster.found("n1");
       var n2 = cluster.join(n1, "n2");
       var n3 = cluster.join(n1, "n3");
-      createZones(cluster, List.of(n1, n2, n3));
+      createZones(cluster, n1);
       cluster.awaitStable();
       n3.stop();
       change(cluster, n1, "lost");
@@ -69,7 +69,7 @@ class RecoveryFenceIT {
     try (var cluster = new TestCluster().inProcess()) {
       var n1 = cluster.found("n1");
       var n2 = cluster.join(n1, "n2");
-      createZones(cluster, List.of(n1, n2));
+      createZones(cluster, n1);
       n1.stop();
       var report = n1.recover().mustSucceed();
       assertTrue(
@@ -111,7 +111,7 @@ class RecoveryFenceIT {
     try (var cluster = new TestCluster().inProcess()) {
       var n1 = cluster.found("n1");
       var witness = cluster.join(n1, "n2", "--role", "witness");
-      createZones(cluster, List.of(n1, witness));
+      createZones(cluster, n1);
       witness.stop();
       witness.recover().mustSucceed();
       witness.start();
@@ -125,9 +125,8 @@ class RecoveryFenceIT {
     }
   }
 
-  private static void createZones(TestCluster cluster, List<TestNode> nodes) throws Exception {
+  private static void createZones(TestCluster cluster, TestNode first) {
     cluster.awaitStable();
-    var first = nodes.getFirst();
     first.ctl("group", "spread", "1").mustSucceed();
     for (var zone : ZONES) {
       first

@@ -99,7 +99,8 @@ class ReleasedNodeIT {
 
   private static void deleteSnapshots(Path data) throws IOException {
     try (var files =
-        Files.find(data, Integer.MAX_VALUE, (file, _) -> file.getParent().endsWith("sm"))) {
+        Files.find(
+            data, Integer.MAX_VALUE, (file, _) -> file.toString().contains("/sm/snapshot."))) {
       var snapshots = files.toList();
       assertFalse(snapshots.isEmpty());
       for (var snapshot : snapshots) {

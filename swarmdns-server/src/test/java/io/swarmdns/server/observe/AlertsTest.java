@@ -7,11 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs `promtool test rules` to check which alerts in `config/alerts.yaml` fire, and when, in
 /// simulated failure scenarios.
+@Tag("slow")
 class AlertsTest {
   private static final Program TOOL = new Program("promtool", "prometheus");
   private static final String CASES = "alerts-test.yaml";

@@ -35,10 +35,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests cluster zones that follow the zone files on one node.
+@Tag("slow")
 class FollowedDirectoryTest {
   @TempDir Path directory;
   private Path zones = Path.of("zones");

@@ -8,11 +8,13 @@ import io.swarmdns.testkit.peer.Nsd;
 import io.swarmdns.testkit.peer.Program;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Compares our responses with those of NSD, Knot and BIND. This is a short version of
 /// `scripts/soak conformance`.
+@Tag("slow")
 final class ConformanceTest {
   private static final long SEED = 5_000;
   private static final int FAMILIES = 150;

@@ -24,11 +24,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Compares our zone file parser with BIND. Both must produce the same records from valid files and
 /// reject the same invalid files.
+@Tag("slow")
 final class ZoneFileConformanceTest {
   private static final Program CHECKER = new Program("named-checkzone", "bind9-utils");
   private static final Program NSD_CHECKER = new Program("nsd-checkzone", "nsd");

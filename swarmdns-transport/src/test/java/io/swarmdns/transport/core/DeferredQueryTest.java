@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Tests responses that consist of many messages, such as zone transfers, over every type of
 /// connection.
 @Timeout(120)
+@Tag("slow")
 class DeferredQueryTest {
   private static final int MESSAGE_BYTES = 16 << 10;
   private static final int MANY = 5_000;

@@ -18,8 +18,10 @@ import io.swarmdns.transport.core.Relay;
 import io.swarmdns.transport.core.StreamOptions;
 import java.net.InetAddress;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class StreamConnectionTest {
   private static final int QUERIES = 3 * StreamService.SLOTS;
   private static final int FLUSHES = 8;

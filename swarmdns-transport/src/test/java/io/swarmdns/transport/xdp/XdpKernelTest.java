@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.condition.OS;
 /// Tests the program and the sockets against the kernel. Each test runs on a disposable thread,
 /// because the thread enters a new network namespace.
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 final class XdpKernelTest {
   private static final Program IP = new Program("ip", "iproute2");
   private static final int CLONE_NEWNET = 0x4000_0000;

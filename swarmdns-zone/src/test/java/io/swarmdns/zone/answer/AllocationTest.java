@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.CookieOption;
 import org.xbill.DNS.EDNSOption;
@@ -40,6 +41,7 @@ import org.xbill.DNS.Type;
 
 /// Verifies that answering a query allocates no heap memory. Allocations are measured over a
 /// million queries of all kinds, for unsigned, NSEC and NSEC3 zones.
+@Tag("slow")
 final class AllocationTest {
   private static final int QUERIES = 1_000_000;
   private static final int WARM_UP_QUERIES = 300_000;

@@ -36,6 +36,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Verifies that signing a zone incrementally, edit by edit, gives the same result as signing the
 /// final zone from scratch.
+@Tag("slow")
 class EditSignerTest {
   private static final DomainName ORIGIN = DomainName.parse("example.test.");
   private static final DomainName DELEGATION = DomainName.parse("shop.region." + ORIGIN);

@@ -24,12 +24,14 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A leader proposes, publishes, discards and compacts at random. A follower with a different name
 /// hash applies the published results and compacts independently. Both must always have the same
 /// content as a reference model of sorted maps, and must free all memory at the end.
+@Tag("slow")
 class ReplicationModelTest {
   private static final int ROUNDS = 400;
   private static final long STREAM_MAX = 1 << 20;

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -298,6 +299,7 @@ class BindConfigTest {
   }
 
   @Test
+  @Tag("slow")
   void debiansDefaultConfigurationHasNoZonesToImport() {
     var file = Path.of("/etc/bind/named.conf");
     assumeTrue(Files.isReadable(file), "BIND is not installed");

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -390,6 +391,7 @@ class KnotConfigTest {
   }
 
   @Test
+  @Tag("slow")
   void debiansDefaultConfigurationHasNoZonesToImport() {
     var file = Path.of("/etc/knot/knot.conf");
     assumeTrue(Files.isReadable(file), "Knot is not installed");

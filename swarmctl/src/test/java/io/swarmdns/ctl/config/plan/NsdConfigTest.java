@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -195,6 +196,7 @@ class NsdConfigTest {
   }
 
   @Test
+  @Tag("slow")
   void debiansDefaultConfigurationHasNoZonesToImport() {
     var file = Path.of("/etc/nsd/nsd.conf");
     assumeTrue(Files.isReadable(file), "NSD is not installed");

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -244,6 +245,7 @@ class PdnsConfigTest {
   }
 
   @Test
+  @Tag("slow")
   void aFileWithoutZonesIsRejected() throws IOException {
     config.with("pdns.conf", "launch=gsqlite3\n");
     assertTrue(config.errorMessage("pdns.conf").contains("keeps them in its database"));

@@ -34,11 +34,13 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Signs in at a mock provider, which has a certificate from a private CA.
 @SuppressWarnings("NullAway.Init") // initialized by start()
+@Tag("slow")
 final class OpenIdClientTest {
   private static final String BOSS = "boss@example.org";
   private static final User OWNER = new User(BOSS, Level.OWNER);

@@ -20,12 +20,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests signing with keys that are stored in an HSM. Uses SoftHSM.
+@Tag("slow")
 final class HsmTest {
   private static final ZoneId ZONE = ZoneId.ofOrigin("example.");
   private static final SecureRandom RANDOM = new SecureRandom();

@@ -32,10 +32,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests how the replicated log handles corrupt files and a nearly full disk.
+@Tag("slow")
 final class RatisDamageTest {
   private static final int SEGMENT_HEADER_BYTES = 8;
 

@@ -41,11 +41,13 @@ import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests which requests to join or leave a Raft group a node accepts from callers with valid
 /// certificates.
+@Tag("slow")
 final class RatisGroupAccessTest {
   private static final Status.Code DENIED = Status.Code.PERMISSION_DENIED;
 

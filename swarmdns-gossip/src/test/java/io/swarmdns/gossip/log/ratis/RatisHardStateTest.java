@@ -17,11 +17,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests how a node uses its hard state when synced log entries are missing, or when unsynced
 /// entries are incomplete.
+@Tag("slow")
 final class RatisHardStateTest {
   private static final int PAGE_BYTES = 4096;
 

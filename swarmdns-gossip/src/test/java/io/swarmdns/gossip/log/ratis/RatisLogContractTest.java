@@ -3,9 +3,11 @@ package io.swarmdns.gossip.log.ratis;
 import io.swarmdns.gossip.log.LogCluster;
 import io.swarmdns.gossip.log.ReplicatedLogContract;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs [ReplicatedLogContract] against the Ratis implementation.
+@Tag("slow")
 final class RatisLogContractTest extends ReplicatedLogContract {
   @TempDir Path directory;
 

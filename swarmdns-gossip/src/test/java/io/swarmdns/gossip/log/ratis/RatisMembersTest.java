@@ -33,6 +33,7 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
 /// Tests membership changes during which a node stops or becomes unreachable.
+@Tag("slow")
 final class RatisMembersTest {
   /// The Ratis code injection point that runs when a node receives an AppendEntries request.
   private static final String APPEND_ENTRIES = "RaftServerImpl.appendEntries";

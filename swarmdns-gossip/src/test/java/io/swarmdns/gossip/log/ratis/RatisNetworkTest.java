@@ -37,11 +37,13 @@ import org.apache.ratis.retry.RetryPolicies;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests access control on the log port, and the handling of large entries and of many concurrent
 /// entries.
+@Tag("slow")
 final class RatisNetworkTest {
   @TempDir Path directory;
   private RatisCluster cluster;

@@ -22,9 +22,11 @@ import jdk.jfr.consumer.RecordingFile;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 final class SnapshotReceiverTest {
   /// The point at which Ratis receives a chunk of a snapshot.
   private static final String INSTALL_SNAPSHOT = "RaftServerImpl.installSnapshot";

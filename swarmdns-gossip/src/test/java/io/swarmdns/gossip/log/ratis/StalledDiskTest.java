@@ -16,9 +16,11 @@ import org.apache.ratis.proto.RaftProtos.MetadataProto;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.CodeInjectionForTesting;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 final class StalledDiskTest {
   private static final String FOLLOWER = "stalled";
 

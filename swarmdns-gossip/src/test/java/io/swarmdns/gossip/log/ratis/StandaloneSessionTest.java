@@ -25,10 +25,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the log of a standalone node, including its later conversion to a cluster's log.
+@Tag("slow")
 final class StandaloneSessionTest {
   private static final String SELF = "n0.1";
 
