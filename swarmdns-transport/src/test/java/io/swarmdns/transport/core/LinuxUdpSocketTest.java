@@ -68,8 +68,9 @@ class LinuxUdpSocketTest {
     }
   }
 
+  /// A sysctl must be read in one call, but `Files.readString` would read one byte first.
   private static int limit(String name) throws IOException {
-    return Integer.parseInt(Files.readString(Path.of("/proc/sys/net/core", name)).strip());
+    return Integer.parseInt(Files.readAllLines(Path.of("/proc/sys/net/core", name)).getFirst());
   }
 
   private static boolean hasNetAdmin() throws IOException {
