@@ -19,11 +19,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the rules for proposing, publishing, discarding and applying zone changes.
+@Tag("slow")
 class ProposalTest {
   private static final DomainName ONE = DomainName.parse("one.test.");
   private static final DomainName TWO = DomainName.parse("two.test.");

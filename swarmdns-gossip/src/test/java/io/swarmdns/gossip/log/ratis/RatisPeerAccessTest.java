@@ -27,11 +27,13 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Verifies that a node with a valid certificate cannot send Raft messages under another peer ID,
 /// and cannot send any after its certificate is revoked.
+@Tag("slow")
 final class RatisPeerAccessTest {
   private static final long HIGH_TERM = 1_000;
 

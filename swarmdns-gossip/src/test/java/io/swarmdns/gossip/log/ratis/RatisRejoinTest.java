@@ -21,11 +21,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests a node that has lost its log and rejoins with the state that its state machine still
 /// holds.
+@Tag("slow")
 final class RatisRejoinTest {
   @TempDir Path directory;
   private RatisCluster cluster;
