@@ -38,7 +38,7 @@ final class CertificateIT {
   void theCertificateSurvivesAnOutageOfTheCaAndTheLossOfTheLeader() throws Exception {
     Pebble.PROGRAM.assumeInstalled();
     int port = FreePort.choose();
-    try (var cluster = new TestCluster();
+    try (var cluster = new TestCluster().withFastFailover();
         var ca = new Pebble(home)) {
       cluster.configure(
           "api: {enabled: true, addresses: [ADDRESS], tls: always}\ntls: {enabled: true, addresses: ['ADDRESS:%d']}\n"

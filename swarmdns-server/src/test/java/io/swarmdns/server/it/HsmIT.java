@@ -47,7 +47,7 @@ class HsmIT {
   @BeforeEach
   void setUp() throws Exception {
     SoftHsmToken.TOOL.assumeInstalled();
-    cluster = Optional.of(new TestCluster());
+    cluster = Optional.of(new TestCluster().withFastFailover());
   }
 
   @AfterEach

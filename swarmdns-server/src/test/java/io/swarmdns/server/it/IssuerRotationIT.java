@@ -36,7 +36,7 @@ class IssuerRotationIT {
 
   @Test
   void onlyCertificatesIssuedByARemovedPrimaryAreRejected() throws Exception {
-    try (var cluster = new TestCluster().inProcessExcept("n4");
+    try (var cluster = new TestCluster().withFastFailover().inProcessExcept("n4");
         var work = Executors.newVirtualThreadPerTaskExecutor()) {
       var n1 = cluster.found("n1");
       var nodes = new ArrayList<>(List.of(n1));

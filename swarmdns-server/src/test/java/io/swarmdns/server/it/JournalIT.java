@@ -33,7 +33,7 @@ class JournalIT {
   void acknowledgedEditsReachEveryRegionWithinASecond() throws Exception {
     var alice = directory.resolve("alice");
     BackupIdentity identity;
-    try (var cluster = new TestCluster(name -> "region-" + name)) {
+    try (var cluster = new TestCluster(name -> "region-" + name).withFastFailover()) {
       var n1 = cluster.found("n1");
       var all = new ArrayList<>(List.of(n1, cluster.join(n1, "n2"), cluster.join(n1, "n3")));
       cluster.awaitStable();

@@ -385,7 +385,7 @@ class SigningIT {
 
   @Test
   void aRestoredClusterContinuesSigning() throws Exception {
-    found(new TestCluster().inProcessExcept("n1"));
+    found(new TestCluster().withFastFailover().inProcessExcept("n1"));
     var node = nodes.getFirst();
     var daemons = cluster.orElseThrow();
     var key = directory.resolve("operator.key");
@@ -440,7 +440,7 @@ class SigningIT {
 
   @Test
   void aRolloverSurvivesLeaderFailures() throws Exception {
-    found(new TestCluster());
+    found(new TestCluster().withFastFailover());
     sign();
     await("the key is waiting for its DS record", _ -> status().contains("wanted"));
     publishDs();
