@@ -446,8 +446,8 @@ class SigningIT {
     publishDs();
     await("the DS record is detected in the parent zone", _ -> !status().contains("wanted"));
     var before = keys(alive());
+    var leader = cluster.orElseThrow().awaitLeader(alive());
     alive().ctl("dnssec", "roll", ZONE).mustSucceed();
-    var leader = cluster.orElseThrow().named(cluster.orElseThrow().leader(alive()));
     leader.kill();
     // The new leader cannot know that the node has stopped answering with the old keys.
     await(
