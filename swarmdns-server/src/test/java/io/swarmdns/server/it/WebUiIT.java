@@ -20,7 +20,9 @@ final class WebUiIT {
     new Program("chromium", "chromium").assumeInstalled();
     new Program("npm", "npm").assumeInstalled();
     try (var cluster =
-        new TestCluster(name -> name.equals("n3") ? "america" : "europe").inProcessExcept("n3")) {
+        new TestCluster(name -> name.equals("n3") ? "america" : "europe")
+            .withFastFailover()
+            .inProcessExcept("n3")) {
       int provider = FreePort.choose();
       var geo = new MmdbWriter().add("203.0.113.0/24", "EU", "DE", "").write(home.resolve("geo"));
       cluster.configure(
