@@ -14,6 +14,7 @@ import io.swarmdns.admin.zone.MetadataHandler;
 import io.swarmdns.authority.dnssec.CdsMetadata;
 import io.swarmdns.authority.dnssec.operator.SigningPolicyCheck;
 import io.swarmdns.authority.settings.MetadataEntries;
+import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.ZonePrivacy;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
@@ -463,12 +464,21 @@ final class ZoneDeclaration {
                 .changeProtection(request.build());
             if (after.getLocksCount() > 0) {
               // That call locks only the existing records of a primary zone.
-              draft.context.changeIfNeeded(
-                  draft.actor, now -> Optional.of(ProtectionHandler.store(now, setting)));
+              addLocks(after.getLocksList());
             }
             return List.of();
           });
     }
+  }
+
+  private void addLocks(List<String> locks) throws InterruptedException {
+    draft.context.changeIfNeeded(
+        draft.actor,
+        now -> {
+          var locked = Protection.of(now, id).own().toBuilder().addAllLocks(locks).build();
+          return Optional.of(
+              ProtectionHandler.store(now, new ProtectionValidator(now, id).setting(locked)));
+        });
   }
 
   private DeclaredZone.Builder zone() {
