@@ -650,7 +650,10 @@
     <profile>
       <id>soak</id>
       <properties>
-        <test.limits>junit.jupiter.execution.timeout.mode = disabled</test.limits>
+        <test.limits>
+          junit.jupiter.execution.timeout.mode = disabled
+          junit.jupiter.extensions.autodetection.enabled = true
+        </test.limits>
         <test.seconds>43200</test.seconds>
         <test.jit/>
         <test.jit.baseline/>
