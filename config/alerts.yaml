@@ -181,6 +181,13 @@ groups:
         annotations:
           summary: "An {{ $labels.certificate }} certificate has expired or expires within 30 days"
           description: "{{ if eq $labels.certificate `issuer` }}Once the issuer certificate has expired, the nodes reject each other's connections. Retrieve the cluster's root key, and run swarmctl issuer replace.{{ else }}swarmctl status names the administrator. Create a new identity with swarmctl admin create, and revoke the old one.{{ end }}"
+      - alert: SwarmdnsRootCertificateExpires
+        expr: min by (job) (swarmdns_certificate_expiry_seconds{certificate="root"}) < 365 * 86400
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The cluster's root certificate has expired or expires within a year"
+          description: "Restore a backup into a new cluster with swarmdnsd restore, and join the nodes to that cluster."
       - alert: SwarmdnsZoneRefused
         expr: swarmdns_zones_failed > 0
         labels: {severity: warning}

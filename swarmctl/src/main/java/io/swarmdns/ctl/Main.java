@@ -15,6 +15,7 @@ import io.swarmdns.ctl.grant.GrantCommands;
 import io.swarmdns.ctl.group.GroupCommand;
 import io.swarmdns.ctl.issuer.IssuerCommand;
 import io.swarmdns.ctl.key.TsigKeyCommand;
+import io.swarmdns.ctl.node.ClockCommand;
 import io.swarmdns.ctl.node.NodeCommand;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Printable;
@@ -118,6 +119,7 @@ public final class Main extends CommandGroup implements RootCommand {
         ApiKeyCommand.class,
         WebCommand.class,
         IssuerCommand.class,
+        ClockCommand.class,
         CertificateCommand.class,
         DoctorCommand.class,
         TsigKeyCommand.class,

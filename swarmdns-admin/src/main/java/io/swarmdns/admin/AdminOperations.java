@@ -22,8 +22,10 @@ import io.swarmdns.admin.certificate.CertificateHandler;
 import io.swarmdns.admin.declare.DeclarationHandler;
 import io.swarmdns.admin.doctor.DoctorHandler;
 import io.swarmdns.admin.doctor.NodeExaminer;
+import io.swarmdns.admin.node.ClockHandler;
 import io.swarmdns.admin.node.GroupRecoveryHandler;
 import io.swarmdns.admin.node.IssuerHandler;
+import io.swarmdns.admin.node.KeyRepairHandler;
 import io.swarmdns.admin.node.NodeHandler;
 import io.swarmdns.admin.node.PlacementHandler;
 import io.swarmdns.admin.node.StatusHandler;
@@ -275,6 +277,12 @@ record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRe
     rows.unary(AdminGrpc.getReplaceIssuerMethod(), MANAGE, issuer::replace)
         .forClusterManagers()
         .http("POST issuer", "Replaces the issuing certificate");
+    rows.unary(AdminGrpc.getRepairKeysMethod(), MANAGE, new KeyRepairHandler(context)::repair)
+        .forClusterManagers()
+        .http("POST issuer/repair", "Repairs the keys that depend on a lost issuing key");
+    rows.unary(AdminGrpc.getConfirmClockMethod(), MANAGE, new ClockHandler(context)::confirm)
+        .forClusterManagers()
+        .http("POST clock/confirm", "Declares that the clocks of the nodes are right");
 
     var keys = new ApiKeys(context.settings(), context.random(), context.clock());
     var url = context.nodeInfo().webUiUrl();

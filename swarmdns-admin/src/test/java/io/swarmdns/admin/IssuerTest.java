@@ -84,6 +84,10 @@ class IssuerTest {
     assertRejected("a different subject name", request(founding.authority()).setForce(true));
     assertRejected(
         "invalid issuing certificate or key", request(next).clearIssuerKey().setForce(true));
+    var tomorrow = InstantSource.offset(InstantSource.system(), Duration.ofDays(1));
+    assertRejected(
+        "check the clocks",
+        request(ClusterCa.withNewIssuer(founding.rootKey(), next.root(), tomorrow)).setForce(true));
     assertTrue(node.state.settings().issuer().isEmpty());
   }
 
@@ -98,12 +102,8 @@ class IssuerTest {
         List.copyOf(shown.getFormerAtList()),
         "n1 has not renewed its certificate yet");
     assertEquals(shown, node.admin().showIssuer(ShowIssuerRequest.getDefaultInstance()));
-    var taken = node.installedIssuer.get();
-    assertEquals(next.issuing().key(), taken.key());
-    assertEquals(
-        founding.authority().issuing().signer(),
-        taken.signer(),
-        "the key that signs backups is unchanged");
+    assertEquals(next.issuing().key(), node.pendingIssuerKey.get());
+    assertRejected("upgrade any that run an older version", request(founding.authority()));
   }
 
   @Test
@@ -111,6 +111,14 @@ class IssuerTest {
     assertTrue(warnings().stream().noneMatch(each -> each.contains("issuing certificate")));
     node.clockAheadMillis.set(ClusterCa.ISSUER_VALIDITY.minus(Duration.ofDays(364)).toMillis());
     assertTrue(warnings().stream().anyMatch(each -> each.contains("swarmctl issuer replace")));
+  }
+
+  @Test
+  void statusWarnsTwoYearsBeforeTheRootExpires() {
+    node.clockAheadMillis.set(ClusterCa.ROOT_VALIDITY.minusDays(731).toMillis());
+    assertTrue(warnings().stream().noneMatch(each -> each.contains("root certificate")));
+    node.clockAheadMillis.addAndGet(Duration.ofDays(2).toMillis());
+    assertTrue(warnings().stream().anyMatch(each -> each.contains("root certificate")));
   }
 
   private List<String> warnings() {

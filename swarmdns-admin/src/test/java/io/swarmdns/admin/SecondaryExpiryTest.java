@@ -25,6 +25,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -140,6 +141,20 @@ class SecondaryExpiryTest {
     assertEquals(50, zone().current().serial());
     var history = node.admin().getHistory(HistoryRequest.newBuilder().setOrigin(ZONE).build());
     assertEquals("AXFR; " + decrease, history.getEntries(0).getComment());
+  }
+
+  @Test
+  void theRefreshTimerRunsAfterTheClockWasAhead() {
+    long aheadSeconds = Duration.ofDays(400).toSeconds();
+    advance(aheadSeconds);
+    refresh();
+    advance(-aheadSeconds);
+    serial = 101;
+    Poll.until(() -> {
+      advance(600);
+      return zone().current().serial() == 101;
+    });
+    assertTrue(node.clockAheadMillis.get() < Duration.ofDays(10).toMillis());
   }
 
   /// Group 0 can record a transfer that the zone's recovered placement group has lost.

@@ -64,7 +64,6 @@ import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.gossip.identity.ClockSkew;
 import io.swarmdns.gossip.identity.ClusterCa;
-import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EnrolledNode;
@@ -79,6 +78,7 @@ import io.swarmdns.proto.Role;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.system.NodeClock;
 import io.swarmdns.system.SharedTimer;
 import io.swarmdns.system.Sleeper;
 import io.swarmdns.testkit.peer.FreePort;
@@ -93,7 +93,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -146,7 +146,7 @@ public final class TestNode implements AutoCloseable {
   final ClusterCa authority;
 
   /// The issuing key and certificate that were most recently installed on this node.
-  final AtomicReference<Identity.IssuerKey> installedIssuer = new AtomicReference<>();
+  final AtomicReference<PrivateKey> pendingIssuerKey = new AtomicReference<>();
 
   /// The port used to contact the servers in NS records. It is unused unless a test starts a server
   /// there.
@@ -164,7 +164,7 @@ public final class TestNode implements AutoCloseable {
 
   private final SecureRandom random = new SecureRandom();
   private final NameHash hasher = new NameHash(5);
-  private final InstantSource clock;
+  private final NodeClock clock;
   final TestGroup rootGroup;
   public final Map<Integer, TestGroup> groups = new ConcurrentHashMap<>();
   private final TestCluster cluster;
@@ -285,9 +285,13 @@ public final class TestNode implements AutoCloseable {
               }
 
               @Override
-              public void install(Identity.IssuerKey issuing) throws GeneralSecurityException {
-                var unused = new ClusterCa(authority.root(), issuing, clock);
-                installedIssuer.set(issuing);
+              public boolean hasKeys() {
+                return hasIssuerKey;
+              }
+
+              @Override
+              public void addPending(PrivateKey key) {
+                pendingIssuerKey.set(key);
               }
             },
             zoneKeys,

@@ -10,6 +10,7 @@ import io.swarmdns.server.cli.JoinCommand;
 import io.swarmdns.server.cli.KubernetesZoneCommand;
 import io.swarmdns.server.cli.PrepareAotCommand;
 import io.swarmdns.server.cli.RecoverCommand;
+import io.swarmdns.server.cli.RenewIssuerCommand;
 import io.swarmdns.server.cli.RestoreCommand;
 import io.swarmdns.server.cli.RunCommand;
 import io.swarmdns.server.cli.SampleConfigCommand;
@@ -41,6 +42,7 @@ import picocli.CommandLine.Spec;
       InitCommand.class,
       JoinCommand.class,
       RecoverCommand.class,
+      RenewIssuerCommand.class,
       RestoreCommand.class,
       DrillCommand.class,
       KubernetesZoneCommand.class,

@@ -6,6 +6,7 @@ import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.keys.Recipient;
 import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.backup.vault.PointDates;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.SignedPoint;
@@ -87,11 +88,20 @@ public final class FilePoints {
   public static Optional<BackupPoint> newest(
       Vault vault, String node, long untilMillis, SignerKeys signer) throws IOException {
     for (var name : vault.list(ObjectName.files(node)).reversed()) {
-      if (name.sequence() * 1000 <= untilMillis) {
-        return Optional.of(check(name, vault.read(name, POINT_BYTES_MAX), signer));
+      byte[] bytes = vault.read(name, POINT_BYTES_MAX);
+      if (claimedMillis(name, bytes) <= untilMillis) {
+        return Optional.of(check(name, bytes, signer));
       }
     }
     return Optional.empty();
+  }
+
+  private static long claimedMillis(ObjectName name, byte[] bytes) {
+    try {
+      return new StoredContents().dates(bytes).calendarMillis(name);
+    } catch (IOException _) {
+      return PointDates.NONE.calendarMillis(name);
+    }
   }
 
   /// Opens the archive of a restore point.

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.backup.vault.Branch;
 import io.swarmdns.backup.vault.BranchFinder;
 import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.backup.vault.PointDates;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.JournalSegment;
@@ -111,8 +112,9 @@ public record GroupHistory(
     var all = new JournalReader(vault, vault.list(ObjectName.journal(group)), signer);
     var finder =
         new BranchFinder(all.segments(), name -> all.verify(name).map(JournalSegment::getLineage));
-    points.forEach(
-        point -> finder.addPoint(Points.name(point), point.getIndex(), point.getLineage()));
+    points.forEach(point ->
+        finder.addPoint(
+            Points.name(point), point.getIndex(), point.getLineage(), PointDates.of(point)));
     return finder.find();
   }
 
@@ -148,9 +150,19 @@ public record GroupHistory(
         .toList();
   }
 
-  /// Returns the restore points that are not later than a time, newest first.
+  /// Returns the restore points that precede the state at a time, newest first.
   public List<BackupPoint> pointsUntil(long untilMillis) {
-    return points.stream().filter(point -> point.getTimeMillis() <= untilMillis).toList();
+    var limit = new TimeLimit(untilMillis);
+    int newest = points.size();
+    for (int i = points.size() - 1; i >= 0; i--) {
+      if (limit.includes(points.get(i).getTimeMillis())) {
+        newest = i;
+      }
+    }
+    return points.stream()
+        .skip(newest)
+        .filter(point -> point.getTimeMillis() <= untilMillis)
+        .toList();
   }
 
   /// Returns the IDs of the epochs whose keys are needed to restore the state at a time.

@@ -115,7 +115,12 @@ public final class Heirs {
       var epoch = Epoch.open(key.getSwarm(), key.getEpoch(), key.getKeysList(), former);
       return MessageDigest.isEqual(
               proof(epoch, succession.getNext()), succession.getProof().toByteArray())
-          ? Optional.of(former.believing(SignerKeys.parseFrom(succession.getNext())))
+          ? Optional.of(
+              former.believing(
+                  SignerKeys.newBuilder()
+                      .mergeFrom(succession.getNext())
+                      .addAllOtherSigners(former.signer().getOtherSignersList())
+                      .build()))
           : Optional.empty();
     } catch (IOException | IllegalArgumentException e) {
       return Optional.empty(); // from another cluster, or for other recipients

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.backup.vault.PointDates;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.Lineage;
@@ -59,7 +60,7 @@ public final class Points {
   public static ByteString add(
       Vault vault, Epoch epoch, State state, ArchiveWriter.Archive archive, PointSigner signer)
       throws IOException {
-    return add(vault, epoch, state, Lineage.getDefaultInstance(), archive, signer);
+    return add(vault, epoch, state, Lineage.getDefaultInstance(), PointDates.NONE, archive, signer);
   }
 
   /// Stores a restore point that names its history.
@@ -71,11 +72,13 @@ public final class Points {
       Epoch epoch,
       State state,
       Lineage lineage,
+      PointDates dates,
       ArchiveWriter.Archive archive,
       PointSigner signer)
       throws IOException {
     var point =
-        BackupPoint.newBuilder()
+        dates
+            .addTo(BackupPoint.newBuilder())
             .setFormat(FORMAT)
             .setSwarm(epoch.swarm())
             .setGroup(state.group)

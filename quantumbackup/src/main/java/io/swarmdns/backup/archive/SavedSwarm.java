@@ -29,9 +29,7 @@ public record SavedSwarm(BackupIdentity identity, Vault vault, Instant until) {
     var saved = new ArrayList<SavedSwarm>();
     for (var believing : Heirs.of(vaults, identity)) {
       var vault = SwarmPart.of(vaults, believing.signer());
-      newest(vault)
-          .ifPresent(point ->
-              saved.add(new SavedSwarm(believing, vault, Instant.ofEpochSecond(point.sequence()))));
+      newest(vault).ifPresent(time -> saved.add(new SavedSwarm(believing, vault, time)));
     }
     if (saved.isEmpty()) {
       throw new IOException(
@@ -41,14 +39,16 @@ public record SavedSwarm(BackupIdentity identity, Vault vault, Instant until) {
     return saved;
   }
 
-  /// Returns the newest restore point that passes verification. Older restore points are not
+  /// Returns the date of the newest restore point that passes verification. Older ones are not
   /// downloaded, because the connection may be slow.
-  private static Optional<ObjectName> newest(JoinedVault vault) throws IOException {
+  private static Optional<Instant> newest(JoinedVault vault) throws IOException {
     var points = new ArrayList<>(vault.list(ObjectName.POINTS));
     points.sort(Comparator.comparingLong(ObjectName::sequence).reversed());
     for (var point : points) {
-      if (vault.check().isGood(point, vault.read(point, Integer.MAX_VALUE - 8))) {
-        return Optional.of(point);
+      byte[] bytes = vault.read(point, Integer.MAX_VALUE - 8);
+      if (vault.check().isGood(point, bytes)) {
+        return Optional.of(
+            Instant.ofEpochMilli(new StoredContents().dates(bytes).calendarMillis(point)));
       }
     }
     return Optional.empty();

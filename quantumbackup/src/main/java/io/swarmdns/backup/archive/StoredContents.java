@@ -5,6 +5,7 @@ import com.google.protobuf.WireFormat;
 import io.swarmdns.backup.vault.Contents;
 import io.swarmdns.backup.vault.Lineages;
 import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.backup.vault.PointDates;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.JournalSegment;
 import io.swarmdns.proto.Lineage;
@@ -62,6 +63,12 @@ public final class StoredContents implements Contents {
       throw new IOException("the journal segment's content does not match its name");
     }
     return lineage;
+  }
+
+  @Internal
+  @Override
+  public PointDates dates(byte[] point) throws IOException {
+    return PointDates.of(BackupPoint.parseFrom(SignedPoint.parseFrom(point).getPoint()));
   }
 
   /// Reads the epoch ID from the start of a journal segment. The entries, which can be large,

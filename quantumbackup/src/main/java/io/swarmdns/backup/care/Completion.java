@@ -2,6 +2,7 @@ package io.swarmdns.backup.care;
 
 import io.swarmdns.backup.archive.ObjectChecks;
 import io.swarmdns.backup.archive.StoredContents;
+import io.swarmdns.backup.vault.BackupAges;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.JoinedVault;
 import io.swarmdns.backup.vault.Keeping;
@@ -9,6 +10,7 @@ import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.RetainedBackups;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.SignerKeys;
+import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -69,6 +71,12 @@ public final class Completion {
   /// @throws io.swarmdns.backup.vault.VaultFullException if the vault has no space for the objects
   public int inherit(int group, Keeping keeping, long nowSeconds)
       throws IOException, InterruptedException {
+    return inherit(group, keeping, BackupAges.byCalendar(nowSeconds));
+  }
+
+  @Internal
+  public int inherit(int group, Keeping keeping, BackupAges ages)
+      throws IOException, InterruptedException {
     String points = ObjectName.points(group);
     var offered = new HashSet<ObjectName>();
     for (ObjectName point : offered(points)) {
@@ -79,7 +87,7 @@ public final class Completion {
     var all = new ArrayList<>(vault.list(points));
     all.addAll(offered);
     var joined = new JoinedVault(List.of(vault, others), others.check());
-    var retained = new RetainedBackups(joined, all, contents, keeping, nowSeconds, Long.MAX_VALUE);
+    var retained = new RetainedBackups(joined, all, contents, keeping, ages, Long.MAX_VALUE);
     int count = 0;
     for (ObjectName point : retained.points()) {
       if (offered.contains(point) && get(point)) {

@@ -4,8 +4,11 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.proto.RecipientSecret;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.proto.WrappedKey;
+import io.swarmdns.system.Internal;
+import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import org.bouncycastle.crypto.AsymmetricCipherKeyPair;
 import org.bouncycastle.crypto.InvalidCipherTextException;
@@ -43,6 +46,22 @@ public final class BackupIdentity {
   /// Returns an identity with the same private key that trusts another cluster's backups.
   public BackupIdentity believing(SignerKeys other) {
     return new BackupIdentity(seed, other);
+  }
+
+  /// Returns an identity that also trusts the signers with these fingerprints.
+  ///
+  /// @throws IOException if a fingerprint is malformed
+  @Internal
+  public BackupIdentity alsoTrusting(List<String> fingerprints) throws IOException {
+    var trusted = signer.toBuilder();
+    for (var fingerprint : fingerprints) {
+      if (!fingerprint.strip().matches("[0-9a-fA-F]{64}")) {
+        throw new IOException(
+            "the fingerprint of a backup signer has 64 hexadecimal digits; see swarmctl issuer show");
+      }
+      trusted.addOtherSigners(ByteString.fromHex(fingerprint.strip()));
+    }
+    return believing(trusted.build());
   }
 
   static BackupIdentity of(RecipientSecret secret) {

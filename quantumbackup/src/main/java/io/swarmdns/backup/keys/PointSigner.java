@@ -3,6 +3,7 @@ package io.swarmdns.backup.keys;
 import com.google.protobuf.ByteString;
 import io.swarmdns.proto.SignedPoint;
 import io.swarmdns.proto.SignerKeys;
+import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -115,18 +116,44 @@ public final class PointSigner {
     return message.getPoint();
   }
 
-  /// Returns whether both signatures are valid for these keys.
+  /// Returns the Ed25519 public key that is derived from a secret, which identifies the signer.
+  @Internal
+  public static ByteString fingerprint(byte[] secret) {
+    return ByteString.copyFrom(
+        new Ed25519PrivateKeyParameters(seed(secret, "ed25519")).generatePublicKey().getEncoded());
+  }
+
+  /// Returns whether both signatures are valid for these keys, or the Ed25519 signature is valid
+  /// for one of their `other_signers`. The ML-DSA keys of those signers may have been stored
+  /// nowhere.
   public static boolean isSignedBy(SignerKeys keys, Kind kind, SignedPoint signed) {
-    byte[] bytes = signed.getPoint().toByteArray();
+    return (hasEd25519Signature(keys.getEd25519(), kind, signed)
+            && hasMlDsaSignature(keys, kind, signed))
+        || keys.getOtherSignersList().stream()
+            .anyMatch(other ->
+                !other.equals(keys.getEd25519()) && hasEd25519Signature(other, kind, signed));
+  }
+
+  private static boolean hasEd25519Signature(ByteString key, Kind kind, SignedPoint signed) {
     try {
       var ed25519 = new Ed25519Signer();
-      ed25519.init(false, new Ed25519PublicKeyParameters(keys.getEd25519().toByteArray()));
+      ed25519.init(false, new Ed25519PublicKeyParameters(key.toByteArray()));
+      return update(ed25519, kind, signed.getPoint().toByteArray())
+          .verifySignature(signed.getEd25519().toByteArray());
+    } catch (RuntimeException _) {
+      return false; // the key is not a point of the curve
+    }
+  }
+
+  private static boolean hasMlDsaSignature(SignerKeys keys, Kind kind, SignedPoint signed) {
+    byte[] bytes = signed.getPoint().toByteArray();
+    try {
+
       var mlDsa = new MLDSASigner();
       mlDsa.init(
           false,
           new MLDSAPublicKeyParameters(MLDSAParameters.ml_dsa_65, keys.getMlDsa65().toByteArray()));
-      return update(ed25519, kind, bytes).verifySignature(signed.getEd25519().toByteArray())
-          && update(mlDsa, kind, bytes).verifySignature(signed.getMlDsa65().toByteArray());
+      return update(mlDsa, kind, bytes).verifySignature(signed.getMlDsa65().toByteArray());
     } catch (RuntimeException e) {
       return false; // a key or signature has an invalid length
     }

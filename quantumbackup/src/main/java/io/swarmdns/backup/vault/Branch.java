@@ -38,7 +38,9 @@ public record Branch(
           .reversed();
 
   /// A restore point or journal segment, with the position of its last entry.
-  public record Member(ObjectName name, HistoryPosition position) {
+  ///
+  /// @param dateMillis the date of the restore point, or of the last entry of the segment
+  public record Member(ObjectName name, HistoryPosition position, long dateMillis) {
     boolean isLinked() {
       return position.getSpan() != 0;
     }
@@ -69,7 +71,14 @@ public record Branch(
     return members.stream().map(Member::id).anyMatch(id::equals);
   }
 
-  /// Returns the time of the last entry or restore point.
+  /// Returns the date of the last entry or restore point.
+  public long endMillis() {
+    var last = members.getFirst();
+    return last.isLinked() ? last.dateMillis : writtenMillis();
+  }
+
+  /// Returns the highest date or sequence number, which may be in the future. The next backup
+  /// exceeds this value for all branches, so the value orders them even if a clock was wrong.
   public long writtenMillis() {
     return members.stream().mapToLong(Member::writtenMillis).max().orElseThrow();
   }
@@ -114,7 +123,7 @@ public record Branch(
                 end -> end.getSpan() == tip().getSpan() || !other.spans.containsKey(end.getSpan()));
     long otherMillis = other.tip().getTimeMillis();
     return !hasFenced(other)
-        && writtenMillis() - otherMillis < CONCURRENCY_AGE_MAX.toMillis()
+        && endMillis() - otherMillis < CONCURRENCY_AGE_MAX.toMillis()
         && own.anyMatch(end -> end.getTimeMillis() <= otherMillis);
   }
 

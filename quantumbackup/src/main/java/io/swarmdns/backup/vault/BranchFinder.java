@@ -39,11 +39,16 @@ public final class BranchFinder {
 
   public BranchFinder(List<ObjectName> segments, SegmentReader reader) {
     this.reader = reader;
-    segments.forEach(name -> objects.add(new Member(name, name.position())));
+    segments.forEach(
+        name -> objects.add(new Member(name, name.position(), name.position().getTimeMillis())));
   }
 
-  public void addPoint(ObjectName name, long index, Lineage lineage) {
-    objects.add(new Member(name, Lineages.end(lineage).toBuilder().setIndex(index).build()));
+  public void addPoint(ObjectName name, long index, Lineage lineage, PointDates dates) {
+    objects.add(
+        new Member(
+            name,
+            Lineages.end(lineage).toBuilder().setIndex(index).build(),
+            dates.calendarMillis(name)));
     lineages.put(name, lineage);
   }
 
@@ -128,10 +133,21 @@ public final class BranchFinder {
     var later =
         unreadable.stream()
             .filter(segment ->
-                !branch.contains(segment.position())
-                    && segment.position().getTimeMillis() >= branch.tip().getTimeMillis())
+                !branch.contains(segment.position()) && mayFollow(segment.position(), branch))
             .map(Member::name)
             .toList();
     return new Branch(branch.members(), branch.spans(), branch.recovery(), later);
+  }
+
+  /// A later entry has an earlier date if a clock was set back, which starts a new span.
+  private boolean mayFollow(HistoryPosition end, Branch branch) {
+    boolean isUnknownSpan =
+        objects.stream()
+            .noneMatch(object ->
+                object.position().getSpan() == end.getSpan() && !unreadable.contains(object));
+    return end.getTimeMillis() >= branch.tip().getTimeMillis()
+        || (isUnknownSpan
+            && !branch.spans().containsKey(end.getSpan())
+            && end.getIndex() > branch.tip().getIndex());
   }
 }

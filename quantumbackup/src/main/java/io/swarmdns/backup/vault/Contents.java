@@ -34,4 +34,10 @@ public interface Contents {
   default Lineage lineage(ObjectName name, byte[] bytes) throws IOException {
     return Lineage.getDefaultInstance();
   }
+
+  /// Returns the dates of a stored restore point.
+  @Internal
+  default PointDates dates(byte[] point) throws IOException {
+    return PointDates.NONE;
+  }
 }

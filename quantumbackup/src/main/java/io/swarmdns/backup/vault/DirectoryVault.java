@@ -1,6 +1,7 @@
 package io.swarmdns.backup.vault;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -156,6 +157,18 @@ public final class DirectoryVault extends OwnVault {
     return Files.getLastModifiedTime(path(name)).to(TimeUnit.SECONDS);
   }
 
+  @Override
+  long nowSeconds() {
+    if (Files.isDirectory(directory)) {
+      try (var probe = draft()) {
+        return Files.getLastModifiedTime(probe.file).to(TimeUnit.SECONDS);
+      } catch (IOException _) {
+        // A full disk must not prevent the deletion that frees it.
+      }
+    }
+    return Instant.now().getEpochSecond();
+  }
+
   /// Returns the usable space on the vault's file system, in bytes.
   public long freeBytes() throws IOException {
     Path there = directory;
@@ -188,9 +201,15 @@ public final class DirectoryVault extends OwnVault {
 
   /// Returns the quarantined objects that have not been replaced yet.
   public List<ObjectName> aside() throws IOException {
-    var aside = new DirectoryVault(directory.resolve(ASIDE)).list("");
+    var aside = quarantine().list("");
     aside.removeIf(this::has);
     return aside;
+  }
+
+  /// Returns the quarantined objects as a vault.
+  @Internal
+  public DirectoryVault quarantine() {
+    return new DirectoryVault(directory.resolve(ASIDE));
   }
 
   @Override
@@ -217,7 +236,7 @@ public final class DirectoryVault extends OwnVault {
 
   @Override
   void forgetAside(long seconds) throws IOException {
-    var aside = new DirectoryVault(directory.resolve(ASIDE));
+    var aside = quarantine();
     for (ObjectName name : aside.list("")) {
       if (aside.modifiedSeconds(name) < seconds) {
         aside.delete(name);

@@ -1,6 +1,9 @@
 package io.swarmdns.backup.vault;
 
+import io.swarmdns.system.Internal;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /// A vault's retention policy. The newest restore point of each placement group is always kept.
 ///
@@ -15,16 +18,28 @@ public record Keeping(Duration all, Duration daily, Duration weekly, Duration mo
   /// with the same label, only the newest is kept.
   ///
   /// @return the label, or an empty string if the restore point is older than all retention periods
-  String period(long sequence, long ageSeconds) {
+  String period(long sequence, long dateSeconds, long ageSeconds) {
     if (ageSeconds < all.toSeconds()) {
       return "point " + sequence;
     }
     if (ageSeconds < daily.toSeconds()) {
-      return "day " + sequence / DAY_SECONDS;
+      return label(1, sequence, dateSeconds);
     }
     if (ageSeconds < weekly.toSeconds()) {
-      return "week " + sequence / (7 * DAY_SECONDS);
+      return label(7, sequence, dateSeconds);
     }
-    return ageSeconds < monthly.toSeconds() ? "month " + sequence / (30 * DAY_SECONDS) : "";
+    return ageSeconds < monthly.toSeconds() ? label(30, sequence, dateSeconds) : "";
+  }
+
+  /// The sequence number only rises, so a new restore point with an old date displaces no old one.
+  private static String label(int days, long sequence, long dateSeconds) {
+    long length = days * DAY_SECONDS;
+    return days + " " + sequence / length + " " + dateSeconds / length;
+  }
+
+  /// Returns the age at which only the newest restore point is kept.
+  @Internal
+  public Duration longest() {
+    return Collections.max(List.of(all, daily, weekly, monthly));
   }
 }

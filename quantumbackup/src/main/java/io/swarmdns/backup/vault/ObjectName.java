@@ -172,7 +172,8 @@ public record ObjectName(String text) implements Comparable<ObjectName> {
     }
   }
 
-  /// Returns a restore point's number, which is its creation time in seconds since 1970.
+  /// Returns a restore point's number, which is its creation time in seconds since 1970, unless an
+  /// earlier restore point has a higher number.
   public long sequence() {
     return Long.parseLong(text.substring(text.lastIndexOf('/') + 1));
   }

@@ -1,5 +1,6 @@
 package io.swarmdns.backup.vault;
 
+import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,9 @@ public abstract sealed class OwnVault implements Vault permits DirectoryVault, S
   /// @throws java.nio.file.NoSuchFileException if the object does not exist
   abstract long modifiedSeconds(ObjectName name) throws IOException;
 
+  /// Returns the current time by the clock of [#modifiedSeconds].
+  abstract long nowSeconds() throws IOException;
+
   /// Deletes an object. The object remains if it is locked, or if this process lacks permission to
   /// delete it.
   abstract void delete(ObjectName name) throws IOException;
@@ -32,7 +36,8 @@ public abstract sealed class OwnVault implements Vault permits DirectoryVault, S
 
   /// Returns how long a new object is locked against deletion, in seconds, or 0 if objects are not
   /// locked.
-  long lockSeconds() throws IOException {
+  @Internal
+  public long lockSeconds() throws IOException {
     return 0;
   }
 

@@ -21,6 +21,7 @@ public final class RetainedBackups {
   private static final int OBJECT_BYTES_MAX = 1 << 30;
 
   private final Map<ObjectName, Contents.Point> metadata = new HashMap<>();
+  private final Map<ObjectName, PointDates> dates = new HashMap<>();
   private final Set<ObjectName> points = new TreeSet<>();
 
   /// Whether each segment is kept.
@@ -30,7 +31,7 @@ public final class RetainedBackups {
   private final Map<String, NavigableMap<Long, Boolean>> preferred = new HashMap<>();
 
   private final Keeping keeping;
-  private final long nowSeconds;
+  private final BackupAges ages;
   private final long lockedSinceSeconds;
 
   /// Reads the metadata of the given restore points, and lists their journals.
@@ -42,11 +43,11 @@ public final class RetainedBackups {
       List<ObjectName> candidates,
       Contents contents,
       Keeping keeping,
-      long nowSeconds,
+      BackupAges ages,
       long lockedSinceSeconds)
       throws IOException {
     this.keeping = keeping;
-    this.nowSeconds = nowSeconds;
+    this.ages = ages;
     this.lockedSinceSeconds = lockedSinceSeconds;
     for (var owner :
         candidates.stream().collect(Collectors.groupingBy(ObjectName::owner)).entrySet()) {
@@ -58,7 +59,8 @@ public final class RetainedBackups {
         byte[] bytes = vault.read(name, OBJECT_BYTES_MAX);
         var point = contents.point(bytes);
         metadata.put(name, point);
-        finder.addPoint(name, point.index(), contents.lineage(name, bytes));
+        dates.put(name, contents.dates(bytes));
+        finder.addPoint(name, point.index(), contents.lineage(name, bytes), dates(name));
       }
       var branches = finder.find();
       preferred.put(owner.getKey(), retain(branches.getFirst()));
@@ -73,17 +75,45 @@ public final class RetainedBackups {
   }
 
   private boolean isExpired(Branch branch) {
-    long seconds = branch.writtenMillis() / 1000;
-    return seconds <= lockedSinceSeconds && keeping.period(seconds, nowSeconds - seconds).isEmpty();
+    long seconds = endSeconds(branch);
+    return seconds <= lockedSinceSeconds
+        && ages.nowSeconds() - seconds >= keeping.longest().toSeconds();
+  }
+
+  /// Journal segments have only calendar times, so their age follows from that of the last restore
+  /// point.
+  private long endSeconds(Branch branch) {
+    return branch.members().stream()
+        .filter(member -> member.name().isPoint())
+        .findFirst()
+        .map(point ->
+            createdSeconds(point.name())
+                + Math.max(0, branch.endMillis() - point.dateMillis()) / 1000)
+        .orElse(branch.endMillis() / 1000);
+  }
+
+  private PointDates dates(ObjectName point) {
+    return Objects.requireNonNull(dates.get(point));
+  }
+
+  private long createdSeconds(ObjectName point) {
+    return ages.createdSeconds(point, dates(point));
+  }
+
+  private String period(ObjectName point) {
+    return keeping.period(
+        point.sequence(),
+        dates(point).calendarMillis(point) / 1000,
+        ages.nowSeconds() - createdSeconds(point));
   }
 
   private NavigableMap<Long, Boolean> retain(Branch branch) {
     var all = branch.points();
-    var kept = Retention.kept(all, keeping, nowSeconds);
+    var kept = Retention.kept(all, this::period);
     var byIndex = new TreeMap<Long, Boolean>();
     for (int i = 0; i < all.size(); i++) {
       // The journal of a restore point is written, and locked, until the next point is created.
-      if (i == 0 || all.get(i - 1).sequence() > lockedSinceSeconds) {
+      if (i == 0 || createdSeconds(all.get(i - 1)) > lockedSinceSeconds) {
         kept.add(all.get(i));
       }
       // Only an unlinked point of an abandoned history can have a higher index than the newest.
@@ -128,5 +158,12 @@ public final class RetainedBackups {
     return isKept != null
         ? isKept
         : followsKeptPoint(segment, preferred.getOrDefault(segment.owner(), new TreeMap<>()));
+  }
+
+  /// Returns whether a segment continues only restore points that have expired.
+  boolean followsExpiredPoint(ObjectName segment) {
+    var byIndex = preferred.getOrDefault(segment.owner(), new TreeMap<>());
+    return byIndex.floorKey(segment.span().orElseThrow().after()) != null
+        && !followsKeptPoint(segment, byIndex);
   }
 }

@@ -1,5 +1,6 @@
 package io.swarmdns.backup.vault;
 
+import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
@@ -7,11 +8,13 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
-/// Deletes the objects that a vault's retention policy no longer covers, based on the local clock.
-/// No request can make a vault delete an object earlier.
+/// Deletes the objects that a vault's retention policy no longer covers. No request can make a
+/// vault delete an object earlier.
 ///
 /// A restore point is deleted together with the journal segments between it and the next restore
 /// point. An unreferenced object is deleted only when it is more than a day old, because it may
@@ -38,7 +41,9 @@ public final class Retention {
   private final Set<ObjectName> needed = new HashSet<>();
   private final RetainedBackups retained;
 
-  private Retention(OwnVault vault, Keeping keeping, Contents contents, long nowSeconds)
+  /// @param nowSeconds the time by the clock that dates the files of the vault
+  private Retention(
+      OwnVault vault, Keeping keeping, Contents contents, BackupAges ages, long nowSeconds)
       throws IOException {
     this.vault = vault;
     this.contents = contents;
@@ -46,10 +51,9 @@ public final class Retention {
     long lockSeconds = vault.lockSeconds();
     unnamedSeconds = Math.max(UNNAMED.toSeconds(), lockSeconds);
     long lockedSinceSeconds =
-        lockSeconds > 0 ? nowSeconds - lockSeconds - UNNAMED.toSeconds() : Long.MAX_VALUE;
+        lockSeconds > 0 ? ages.nowSeconds() - lockSeconds - UNNAMED.toSeconds() : Long.MAX_VALUE;
     var points = vault.list(ObjectName.POINTS);
-    retained =
-        new RetainedBackups(vault, points, contents, keeping, nowSeconds, lockedSinceSeconds);
+    retained = new RetainedBackups(vault, points, contents, keeping, ages, lockedSinceSeconds);
     deletable = new HashSet<>(points);
     deletable.removeAll(retained.points());
     retained.points().forEach(point -> needed.addAll(retained.metadata(point).objects()));
@@ -58,11 +62,17 @@ public final class Retention {
   /// Returns the restore points that the retention policy keeps.
   public static Set<ObjectName> kept(
       Collection<ObjectName> points, Keeping keeping, long nowSeconds) {
+    return kept(
+        points,
+        point -> keeping.period(point.sequence(), point.sequence(), nowSeconds - point.sequence()));
+  }
+
+  static Set<ObjectName> kept(Collection<ObjectName> points, Function<ObjectName, String> periods) {
     var kept = new HashSet<ObjectName>();
     // For each owner, the period of the previously visited (newer) restore point.
     Map<String, String> lastPeriod = new HashMap<>();
     for (var point : points.stream().sorted(Comparator.reverseOrder()).toList()) {
-      String period = keeping.period(point.sequence(), nowSeconds - point.sequence());
+      String period = periods.apply(point);
       String last = lastPeriod.put(point.owner(), period);
       boolean newest = last == null;
       if (newest || (!period.isEmpty() && !period.equals(last))) {
@@ -78,7 +88,21 @@ public final class Retention {
   ///   then unknown
   public static Retention look(OwnVault vault, Keeping keeping, Contents contents, long nowSeconds)
       throws IOException {
-    return new Retention(vault, keeping, contents, nowSeconds);
+    return new Retention(vault, keeping, contents, BackupAges.byCalendar(nowSeconds), nowSeconds);
+  }
+
+  /// Determines the objects to keep without the calendar. The vault's own clock decides the age of
+  /// unreferenced objects, because that clock has dated them.
+  @Internal
+  public static Retention look(OwnVault vault, Keeping keeping, Contents contents, BackupAges ages)
+      throws IOException {
+    return new Retention(vault, keeping, contents, ages, vault.nowSeconds());
+  }
+
+  /// Returns the restore points that [#apply] deletes.
+  @Internal
+  public List<ObjectName> expiredPoints() {
+    return deletable.stream().sorted().toList();
   }
 
   /// Returns whether a journal segment must be kept.
@@ -96,9 +120,17 @@ public final class Retention {
     // restore point, or they would appear to belong to the previous one. A restore point is deleted
     // before the objects that it refers to.
 
-    int count = delete(ObjectName.JOURNALS, name -> !needs(name) && isOld(name));
+    int count =
+        delete(
+            ObjectName.JOURNALS,
+            name -> !needs(name) && (retained.followsExpiredPoint(name) || isOld(name)));
     count += delete(ObjectName.POINTS, deletable::contains);
-    count += delete(ObjectName.OBJECTS, name -> !needed.contains(name) && isOld(name));
+    var expired = new HashSet<ObjectName>();
+    deletable.forEach(point -> expired.addAll(retained.metadata(point).objects()));
+    count +=
+        delete(
+            ObjectName.OBJECTS,
+            name -> !needed.contains(name) && (expired.contains(name) || isOld(name)));
     var keys = new HashSet<>(vault.list(ObjectName.KEYS));
     keys.removeAll(needed);
     keys.removeAll(keysOfJournals(keys));

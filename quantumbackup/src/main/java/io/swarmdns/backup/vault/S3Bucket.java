@@ -4,6 +4,7 @@ import io.swarmdns.system.pki.TrustStore;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -41,6 +42,7 @@ final class S3Bucket {
 
   private final VaultPlace.Bucket place;
   private final S3Client client;
+  private final S3Clock clock = new S3Clock();
   private volatile S3Features features = S3Features.ALL;
 
   S3Bucket(VaultPlace.Bucket place) {
@@ -51,7 +53,8 @@ final class S3Bucket {
     var builder =
         S3Client.builder()
             .httpClientBuilder(httpClient(TrustStore.of(place.caFile())))
-            .overrideConfiguration(options -> options.apiCallAttemptTimeout(ATTEMPT_TIMEOUT))
+            .overrideConfiguration(options ->
+                options.apiCallAttemptTimeout(ATTEMPT_TIMEOUT).addExecutionInterceptor(clock))
             .region(Region.of(place.region()))
             .credentialsProvider(credentials(place))
             .serviceConfiguration(options -> options.chunkedEncodingEnabled(false))
@@ -94,6 +97,11 @@ final class S3Bucket {
 
   S3Client client() {
     return client;
+  }
+
+  /// Returns the time by the store's clock.
+  Instant now() {
+    return clock.instant();
   }
 
   String name() {

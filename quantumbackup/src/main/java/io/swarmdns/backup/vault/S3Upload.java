@@ -78,7 +78,7 @@ final class S3Upload {
 
   private @Nullable Instant lockedUntil() {
     int days = bucket.place().lockDays();
-    return days == 0 ? null : Instant.now().plus(Duration.ofDays(days));
+    return days == 0 ? null : bucket.now().plus(Duration.ofDays(days));
   }
 
   private static @Nullable String ifNone(S3Features features) {

@@ -1,5 +1,6 @@
 package io.swarmdns.backup.vault;
 
+import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.security.MessageDigest;
@@ -208,7 +209,14 @@ public final class S3Vault extends OwnVault {
   }
 
   @Override
-  long lockSeconds() throws IOException {
+  long nowSeconds() throws IOException {
+    var _ = head(ObjectName.ofPoint(0, 1)); // any response has the date
+    return bucket.now().getEpochSecond();
+  }
+
+  @Internal
+  @Override
+  public long lockSeconds() throws IOException {
     return bucket.lockSeconds();
   }
 

@@ -292,7 +292,7 @@ final class S3Versions {
       var head = head(version);
       var until = head.objectLockRetainUntilDate();
       return head.objectLockLegalHoldStatus() == ObjectLockLegalHoldStatus.ON
-          || (until != null && until.isAfter(Instant.now()));
+          || (until != null && until.isAfter(bucket.now()));
     } catch (SdkException e) {
       if (isRefusal(e)) {
         return false; // a delete marker, which cannot be locked

@@ -2,6 +2,7 @@ package io.swarmdns.backup.vault;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -74,6 +75,37 @@ class RetentionTest {
     var old = ObjectName.ofPoint(3, NOW - 900 * DAY);
     assertTrue(
         Retention.kept(List.of(old, ObjectName.ofPoint(0, NOW)), KEEPING, NOW).contains(old));
+  }
+
+  @Test
+  void aPointExpiresOnlyIfItIsOldByBothClocks() throws IOException {
+    var vault = new DirectoryVault(directory);
+    var older = ObjectName.ofPoint(0, NOW - 3 * DAY);
+    put(vault, older, "7");
+    put(vault, ObjectName.ofPoint(0, NOW), "9");
+    long later = NOW + 400 * DAY;
+    assertEquals(List.of(), expired(vault, later, NOW));
+    assertEquals(List.of(), expired(vault, NOW, later));
+    assertEquals(List.of(older), expired(vault, later, later));
+  }
+
+  private static List<ObjectName> expired(
+      DirectoryVault vault, long retentionSeconds, long calendarSeconds) throws IOException {
+    return Retention.look(
+            vault,
+            KEEPING,
+            new Lines(),
+            new BackupAges(retentionSeconds, calendarSeconds, (_, date) -> date))
+        .expiredPoints();
+  }
+
+  @Test
+  void periodsDependOnBothTheNumberAndTheDate() {
+    long date = NOW - 5 * DAY;
+    var period = KEEPING.period(date, date, 5 * DAY);
+    assertNotEquals(period, KEEPING.period(NOW, date, 5 * DAY), "a new point with an old date");
+    assertNotEquals(
+        period, KEEPING.period(date + 1, date + DAY, 4 * DAY), "numbers that only count");
   }
 
   /// A simplified object format. A restore point consists of its log index and the names of the

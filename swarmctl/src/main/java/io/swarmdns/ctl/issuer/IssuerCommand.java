@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
 public final class IssuerCommand extends CommandGroup {
   @Override
   public List<AnnotatedElement> commands() {
-    return List.of(Show.class, Replace.class);
+    return List.of(Show.class, Replace.class, IssuerRepairCommand.class);
   }
 
   @Command(
@@ -68,7 +68,11 @@ public final class IssuerCommand extends CommandGroup {
             .with("BEGINS", "begins", issuer -> Cells.time(issuer.getBeginMillis()))
             .with("ENDS", "ends", issuer -> Cells.time(issuer.getEndMillis()))
             .with("FORMER AT", "former_at", issuer -> List.copyOf(issuer.getFormerAtList()))
-            .with("UNKNOWN", "unknown", issuer -> List.copyOf(issuer.getUnknownList()));
+            .with("UNKNOWN", "unknown", issuer -> List.copyOf(issuer.getUnknownList()))
+            .with(
+                "BACKUP SIGNERS",
+                "backup_signers",
+                issuer -> List.copyOf(issuer.getBackupSignersList()));
 
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {

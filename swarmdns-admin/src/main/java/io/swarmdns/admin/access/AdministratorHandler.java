@@ -80,7 +80,7 @@ public record AdministratorHandler(AdminContext context) {
             .setIncludePrivate(request.getIncludePrivate())
             .setEnrolment(ByteString.fromHex(enrolment))
             .setKey(key(request.getSigningRequest()))
-            .setCreatedMillis(context.clock().millis());
+            .setCreatedMillis(context.clock().notBehind().millis());
     request.getZonesList().forEach(zone -> policy.addZones(Arguments.zone(zone).toString()));
     return policy;
   }

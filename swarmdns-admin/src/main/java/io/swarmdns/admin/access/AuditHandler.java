@@ -5,6 +5,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.HistoryAccess;
 import io.swarmdns.admin.rpc.ZoneVisibility;
 import io.swarmdns.cluster.audit.AuditReader;
+import io.swarmdns.cluster.audit.NewestEntries;
 import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.AuditReply;
 import io.swarmdns.proto.AuditRequest;
@@ -32,18 +33,30 @@ public record AuditHandler(AdminContext context, AuditReader reader) {
   /// the call. Blocks.
   public AuditReply get(AuditRequest request) throws IOException {
     int limit = Arguments.pageSize(request.getLimit(), LIMIT_DEFAULT, LIMIT_MAX);
-    var newest = new TreeSet<>(AuditReader.ORDER.reversed());
-    newest.addAll(
-        reader.newest(limit + 1, filter(request).and(visible()).and(withoutHiddenZones())));
+    var merged = new NewestEntries(limit + 1);
+    reader
+        .newest(limit + 1, nowMillis(), filter(request).and(visible()).and(withoutHiddenZones()))
+        .forEach(merged::add);
     boolean more = false;
     for (var reply : context.remoteGroups().callPeers(admin -> admin.getAudit(request))) {
-      newest.addAll(reply.getEntriesList());
+      reply.getEntriesList().forEach(merged::add);
       more |= reply.getMore();
     }
+    var newest = merged.list();
     return AuditReply.newBuilder()
         .addAllEntries(newest.stream().limit(limit).toList())
         .setMore(more || newest.size() > limit)
         .build();
+  }
+
+  private long nowMillis() {
+    return context.clock().notBehind().millis();
+  }
+
+  private static long earliestMillis(AuditEntry deletion) {
+    return deletion.getEarliestMillis() != 0
+        ? deletion.getEarliestMillis()
+        : Math.min(deletion.getTimeMillis(), NewestEntries.orderMillis(deletion));
   }
 
   /// Excludes the entries that are only about hidden zones, so that they do not count towards the
@@ -66,17 +79,19 @@ public record AuditHandler(AdminContext context, AuditReader reader) {
     }
     Predicate<AuditEntry> isHiddenDeletion =
         entry ->
-            entry.getTimeMillis() <= access.createdMillis()
+            earliestMillis(entry) <= access.createdMillis()
                 && entry.getZonesList().stream().anyMatch(AuditedZone::getDeleted);
     var deletedMillis = new HashMap<String, Long>();
-    for (var entry : reader.newest(DELETIONS_MAX, isHiddenDeletion)) {
+    for (var entry : reader.newest(DELETIONS_MAX, nowMillis(), isHiddenDeletion)) {
       entry.getZonesList().stream()
           .filter(AuditedZone::getDeleted)
-          .forEach(zone -> deletedMillis.merge(zone.getOrigin(), entry.getTimeMillis(), Math::max));
+          .forEach(zone ->
+              deletedMillis.merge(zone.getOrigin(), NewestEntries.orderMillis(entry), Math::max));
     }
     return entry ->
         zones(entry)
-            .noneMatch(zone -> entry.getTimeMillis() <= deletedMillis.getOrDefault(zone, -1L));
+            .noneMatch(
+                zone -> NewestEntries.orderMillis(entry) <= deletedMillis.getOrDefault(zone, -1L));
   }
 
   private static Predicate<AuditEntry> filter(AuditRequest request) {

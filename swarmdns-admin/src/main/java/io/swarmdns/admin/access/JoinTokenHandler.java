@@ -93,7 +93,7 @@ public record JoinTokenHandler(AdminContext context) {
               + " is already a member of the cluster; remove it first, or choose another name");
     }
     var all = now.all(Kind.TOKEN);
-    long longAgo = context.clock().millis() - RETENTION.toMillis();
+    long longAgo = context.clock().trustedMillis().orElse(0) - RETENTION.toMillis();
     var old =
         all.stream()
             .filter(other -> other.getToken().getExpiresMillis() < longAgo)

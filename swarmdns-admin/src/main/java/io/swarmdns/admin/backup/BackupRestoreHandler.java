@@ -14,6 +14,7 @@ import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.cluster.backup.BackupSigners;
 import io.swarmdns.cluster.backup.DrillProcess;
 import io.swarmdns.cluster.backup.ZoneBackupReader;
 import io.swarmdns.gossip.channel.ResponseStream;
@@ -106,7 +107,7 @@ public final class BackupRestoreHandler {
 
   private SignerKeys signer() {
     var own = context.nodeInfo().backupSigner().get();
-    return own.or(context.clusterSettings().backups()::backupSigner)
+    return BackupSigners.verificationKeys(own, context.clusterSettings())
         .orElseThrow(() -> Arguments.failedPrecondition("the cluster has no backups yet"));
   }
 

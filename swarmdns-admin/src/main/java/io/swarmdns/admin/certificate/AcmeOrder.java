@@ -3,6 +3,7 @@ package io.swarmdns.admin.certificate;
 import com.google.protobuf.ByteString;
 import io.swarmdns.proto.ManagedCertificate;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.NodeClock;
 import io.swarmdns.system.pki.TrustStore;
 import java.io.IOException;
 import java.net.URI;
@@ -10,7 +11,6 @@ import java.net.http.HttpClient;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -27,7 +27,7 @@ import org.shredzone.acme4j.provider.GenericAcmeProvider;
 
 /// Starts or continues an order at the CA (RFC 8555 §7.4), and saves the certificate. Blocks.
 record AcmeOrder(
-    OrderProgress progress, CertificateKeys keys, ChallengeRecords records, InstantSource clock) {
+    OrderProgress progress, CertificateKeys keys, ChallengeRecords records, NodeClock clock) {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration STEP_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration POLL = Duration.ofSeconds(1);
@@ -164,11 +164,11 @@ record AcmeOrder(
 
   private void awaitSecondaries(Map<String, Integer> serials)
       throws IOException, InterruptedException {
-    var deadline = clock.instant().plus(STEP_TIMEOUT);
+    var deadline = clock.monotonic().instant().plus(STEP_TIMEOUT);
     for (var lagging = records.laggingServers(serials);
         !lagging.isEmpty();
         lagging = records.laggingServers(serials)) {
-      if (clock.instant().isAfter(deadline)) {
+      if (clock.monotonic().instant().isAfter(deadline)) {
         throw new IOException(
             "these secondary servers have not transferred the challenge: "
                 + String.join(", ", lagging));

@@ -15,6 +15,7 @@ import java.security.spec.ECGenParameterSpec;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -31,6 +32,21 @@ public record CertificateKeys(ZoneKeyGenerator keys, Optional<Setting> seal) {
 
   public boolean areReadable() {
     return keys.sealer().secret(seal).isPresent();
+  }
+
+  /// Returns whether a sealing secret decrypts all keys of a certificate.
+  public static boolean canDecrypt(ManagedCertificate certificate, byte[] secret) {
+    return canDecrypt(secret, BINDING_CONTEXT, certificate.getSealedEabKey())
+        && Stream.of(
+                certificate.getAccountKey(),
+                certificate.getOrderKey(),
+                certificate.getIssued().getKey())
+            .allMatch(key -> canDecrypt(secret, key.getPublicKey(), key.getSealedPrivateKey()));
+  }
+
+  private static boolean canDecrypt(byte[] secret, ByteString context, ByteString sealed) {
+    return sealed.isEmpty()
+        || ZoneKeySealer.open(secret, context.toByteArray(), sealed.toByteArray()).isPresent();
   }
 
   ManagedCertificate.Key generate() throws GeneralSecurityException {

@@ -125,7 +125,7 @@ record KeyDeclarations(Draft draft) {
             .orElseGet(() ->
                 ApiKey.newBuilder()
                     .setCreatedBy(draft.actor.author())
-                    .setCreatedMillis(draft.context.clock().millis())
+                    .setCreatedMillis(draft.context.clock().notBehind().millis())
                     .build());
     if (old.getPurpose() != ApiKey.Purpose.PROGRAM
         || wanted.getKey().getPurpose() != ApiKey.Purpose.PROGRAM) {

@@ -69,13 +69,13 @@ final class ZoneCalls {
       throw Arguments.failedPrecondition(
           "not imported: the comparisons of the earlier zones have failed");
     }
-    var start = context.clock().instant();
+    var start = context.clock().monotonic().instant();
     var pieces = new ArrayList<PlanPiece>();
     try {
       admin.compareZone(request).forEachRemaining(pieces::add);
       wasted = Duration.ZERO;
     } catch (StatusRuntimeException e) {
-      wasted = wasted.plus(Duration.between(start, context.clock().instant()));
+      wasted = wasted.plus(Duration.between(start, context.clock().monotonic().instant()));
       throw Arguments.failedPrecondition(
           "not imported: "
               + e.getStatus().getDescription()

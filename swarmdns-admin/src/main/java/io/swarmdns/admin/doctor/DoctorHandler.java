@@ -215,9 +215,10 @@ public record DoctorHandler(AdminContext context, BindableService service) {
       ListZonesReply zones,
       NameServerCheck nameServers,
       Checklist list) {
-    var deadline = context.clock().instant().plus(ZONES_TIME_MAX);
+    var deadline = context.clock().monotonic().instant().plus(ZONES_TIME_MAX);
     int checked = 0;
-    while (checked < zones.getZonesCount() && context.clock().instant().isBefore(deadline)) {
+    while (checked < zones.getZonesCount()
+        && context.clock().monotonic().instant().isBefore(deadline)) {
       var zone = zones.getZones(checked++);
       var name = zone.getOrigin();
       var command = "swarmctl zone check " + name + (request.getExternal() ? " --external" : "");

@@ -68,7 +68,7 @@ public final class ApiKeyAuthenticator {
       throw new ApiException(
           429, "this API key has exceeded the rate limit (api.requests-per-second); retry later");
     }
-    if (cluster.clock().millis() - key.getUsedMillis() > USAGE_INTERVAL_MILLIS) {
+    if (Math.abs(cluster.clock().millis() - key.getUsedMillis()) > USAGE_INTERVAL_MILLIS) {
       recordUsage(key.getName());
     }
     return key;

@@ -9,17 +9,22 @@ import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.cluster.backup.BackupSigners;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.identity.Certificates;
+import io.swarmdns.gossip.identity.CertifiedSubject;
+import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.identity.Identity;
+import io.swarmdns.gossip.identity.IssuerKey;
 import io.swarmdns.proto.Issuer;
 import io.swarmdns.proto.IssuerStatus;
 import io.swarmdns.proto.ReplaceIssuerRequest;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.pki.Pkcs10Request;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
@@ -36,9 +41,9 @@ public record IssuerHandler(AdminContext context) {
     return current(context).getNotAfter().toInstant();
   }
 
-  private static X509Certificate current(AdminContext context) {
+  static X509Certificate current(AdminContext context) {
     var issuer = context.clusterSettings().issuer();
-    return issuer.map(IssuerHandler::certificate).orElseGet(context.issuerStore()::ownIssuer);
+    return issuer.map(Certificates::of).orElseGet(context.issuerStore()::ownIssuer);
   }
 
   public IssuerStatus show() {
@@ -49,6 +54,8 @@ public record IssuerHandler(AdminContext context) {
         .setName(name(certificate))
         .setBeginMillis(certificate.getNotBefore().toInstant().toEpochMilli())
         .setEndMillis(certificate.getNotAfter().toInstant().toEpochMilli())
+        .addAllBackupSigners(
+            BackupSigners.published(settings).stream().map(BackupSigners::text).toList())
         .addAllFormerAt(nodesWithOldIssuer(settings))
         .addAllUnknown(subjectsWithUnknownKey(settings).toList())
         .build();
@@ -81,9 +88,11 @@ public record IssuerHandler(AdminContext context) {
   public IssuerStatus replace(Actor actor, ReplaceIssuerRequest request)
       throws InterruptedException {
     var settings = context.clusterSettings();
-    var authority = context.authority().get();
-    SettingsWriter.requireLevel(settings, FeatureLevel.ISSUER_REPLACED);
-    if (authority.isEmpty()) {
+    // At a second replacement, an older node would discard the key that encrypts the DNSSEC keys.
+    SettingsWriter.requireLevel(
+        settings,
+        settings.issuer().isEmpty() ? FeatureLevel.ISSUER_REPLACED : FeatureLevel.FORMER_ISSUERS);
+    if (!context.issuerStore().hasKeys()) {
       throw Arguments.failedPrecondition(
           "node "
               + context.node()
@@ -98,14 +107,15 @@ public record IssuerHandler(AdminContext context) {
               + " node, and have each listed administrator run any swarmctl command. If you"
               + " use --force instead, they must be enrolled or created again");
     }
-    var issuing = issuing(request, authority.get().issuing());
+    var issuing = issuing(request);
     var name = name(issuing.certificate());
     if (name.equals(name(current(context)))) {
       throw Arguments.invalid(
           "the new issuing certificate must have a different subject name than the current one");
     }
     try {
-      context.issuerStore().install(issuing);
+      requireUsable(issuing);
+      context.issuerStore().addPending(issuing.key());
     } catch (GeneralSecurityException e) {
       throw Arguments.invalid(
           "the new issuing certificate is not signed by this cluster's root key: "
@@ -114,34 +124,61 @@ public record IssuerHandler(AdminContext context) {
       throw GrpcError.of(
           Status.INTERNAL, "cannot store the new issuing key on this node: " + ExceptionText.of(e));
     }
-    var issuer =
-        Issuer.newBuilder()
-            .setCertificate(Certificates.encoded(issuing.certificate()))
-            .setName(name)
-            .setSinceMillis(context.clock().millis());
-    var setting = SettingsChanges.setting(Kind.ISSUER, Settings.SINGLETON).setIssuer(issuer);
-    context.change(actor, now -> SettingsChanges.put(now, setting));
+    context.change(actor, now -> replacement(now, issuing.certificate()));
     return show();
   }
 
-  private static Identity.IssuerKey issuing(
-      ReplaceIssuerRequest request, Identity.IssuerKey former) {
+  private SettingsChange.Builder replacement(Settings now, X509Certificate certificate) {
+    long formerMillis =
+        Math.max(
+            Certificates.created(current(context)).toEpochMilli(),
+            now.issuer().map(Issuer::getSinceMillis).orElse(0L));
+    var issuer =
+        Issuer.newBuilder()
+            .setCertificate(Certificates.encoded(certificate))
+            .setName(name(certificate))
+            .setSinceMillis(Math.max(context.clock().millis(), formerMillis));
+    return SettingsChanges.put(
+        now, SettingsChanges.setting(Kind.ISSUER, Settings.SINGLETON).setIssuer(issuer));
+  }
+
+  /// Issues and validates a certificate, because an unusable issuer would lock out all nodes.
+  private void requireUsable(IssuerKey issuing) throws GeneralSecurityException, IOException {
+    var authority = new ClusterCa(context.rootCertificate(), issuing, context.clock());
+    var certificate = issuing.certificate();
+    if (!Certificates.isValidAt(certificate, context.clock().instant())) {
+      throw Arguments.invalid(
+          "the new issuing certificate is valid from %s until %s, but the time on %s is %s; check the clocks of both machines"
+              .formatted(
+                  certificate.getNotBefore().toInstant(),
+                  certificate.getNotAfter().toInstant(),
+                  context.node(),
+                  context.clock().instant()));
+    }
+    var pair = Pkcs10Request.newKeys();
+    var subject =
+        new CertifiedSubject(
+            authority.cluster(),
+            CertifiedSubject.Kind.NODE,
+            context.node(),
+            ClusterCa.newEnrolment());
     try {
-      return Identity.IssuerKey.of(
-          request.getCertificate(),
-          request.getIssuerKey(),
-          ByteString.copyFrom(former.signer().getEncoded()));
+      var _ =
+          new Identity(
+              pair.getPrivate(),
+              authority.certify(subject, Pkcs10Request.of(pair)),
+              Optional.empty());
     } catch (GeneralSecurityException e) {
-      throw Arguments.invalid("invalid issuing certificate or key: " + e.getMessage());
+      throw Arguments.invalid("the new certificate cannot issue certificates: " + e.getMessage());
     }
   }
 
-  private static X509Certificate certificate(Issuer issuer) {
+  private static IssuerKey issuing(ReplaceIssuerRequest request) {
     try {
-      return Certificates.read(issuer.getCertificate());
-    } catch (CertificateException e) {
-      throw new IllegalStateException(
-          "cannot parse the stored issuing certificate, although it was validated earlier", e);
+      return IssuerKey.of(
+          request.getCertificate(), request.getIssuerKey(), ByteString.EMPTY, List.of());
+    } catch (GeneralSecurityException e) {
+      throw Arguments.invalid("invalid issuing certificate or key: " + e.getMessage());
     }
   }
 

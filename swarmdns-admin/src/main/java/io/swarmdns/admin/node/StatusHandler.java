@@ -36,7 +36,8 @@ public final class StatusHandler {
 
   public StatusHandler(AdminContext context, GroupHandlerRegistry groups) {
     this.context = context;
-    report = new StatusReport(context, context.nodes(), groups, context.clock().millis());
+    report =
+        new StatusReport(context, context.nodes(), groups, context.clock().monotonic().millis());
   }
 
   public SwarmStatus get() {

@@ -144,7 +144,7 @@ record StatusReport(
         .setRole(enrolled.getRole())
         .setDraining(enrolled.getDraining())
         .setLiveness(isAlive ? NodeStatus.Liveness.ALIVE_NODE : NodeStatus.Liveness.SILENT)
-        .setLastHeardMillisAgo(Math.max(0, context.clock().millis() - lastHeard))
+        .setLastHeardMillisAgo(Math.max(0, context.clock().monotonic().millis() - lastHeard))
         .setVote(name.equals(leader) ? NodeStatus.Vote.LEADER : vote(name, metadata, log))
         .setAppliedIndex(Math.max(0, context.progress().index(name)))
         .setDigestDiffers(context.progress().hasDiverged(name))

@@ -11,6 +11,7 @@ import io.swarmdns.authority.guard.GuardWarnings;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.gossip.identity.Certificates;
 import io.swarmdns.gossip.identity.ClockSkew;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.proto.EnrolledNode;
@@ -42,6 +43,7 @@ final class StatusWarnings {
   /// The notice period is long, because the root key may have to be retrieved from offline storage.
   static final Duration ISSUER_EXPIRY_NOTICE = Duration.ofDays(365);
 
+  private static final Duration ROOT_EXPIRY_NOTICE = ISSUER_EXPIRY_NOTICE.multipliedBy(2);
   private static final int COUNT_MAX = 100;
 
   private final List<StatusWarning> warnings = new ArrayList<>();
@@ -269,15 +271,33 @@ final class StatusWarnings {
         });
   }
 
+  /// A standalone node presents no certificates, and `swarmdnsd init` renews its issuer.
   private void checkIssuer() {
+    if (isStandalone) {
+      return;
+    }
+    var rootExpiry = context.rootCertificate().getNotAfter().toInstant();
+    if (rootExpiry.isBefore(now.plus(ROOT_EXPIRY_NOTICE))) {
+      add(
+          "root-expiry",
+          "the cluster's root certificate ends on %s, and no certificate can outlast it; restore a backup into a new cluster with swarmdnsd restore, and join the nodes to that cluster"
+              .formatted(LocalDate.ofInstant(rootExpiry, ZoneOffset.UTC)));
+    }
     var issuerExpiry = IssuerHandler.expiry(context);
-    if (Duration.between(now, issuerExpiry).compareTo(ISSUER_EXPIRY_NOTICE) < 0) {
+    var date = LocalDate.ofInstant(issuerExpiry, ZoneOffset.UTC);
+    if (!issuerExpiry.isBefore(rootExpiry)) {
+      return; // A replacement would end at the same time.
+    }
+    if (!Certificates.isValidAt(IssuerHandler.current(context), now)) {
       add(
           "issuer-expiry",
-          "the cluster's issuing certificate expires on "
-              + LocalDate.ofInstant(issuerExpiry, ZoneOffset.UTC)
-              + ", after which the nodes can no longer authenticate each other; replace"
-              + " it with swarmctl issuer replace, which requires the root key");
+          "the cluster's issuing certificate, which ends on %s, is not valid now; check the clock, run swarmdnsd renew-issuer on each primary node, and then run swarmctl issuer replace. Both commands require the root key"
+              .formatted(date));
+    } else if (issuerExpiry.isBefore(now.plus(ISSUER_EXPIRY_NOTICE))) {
+      add(
+          "issuer-expiry",
+          "the cluster's issuing certificate expires on %s, after which the nodes can no longer authenticate each other; replace it with swarmctl issuer replace, which requires the root key"
+              .formatted(date));
     }
   }
 

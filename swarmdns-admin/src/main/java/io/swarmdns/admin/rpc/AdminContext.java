@@ -20,11 +20,11 @@ import io.swarmdns.cluster.backup.ReachableVaults;
 import io.swarmdns.cluster.stats.StatisticsPeers;
 import io.swarmdns.gossip.identity.ClockSkew;
 import io.swarmdns.gossip.identity.ClusterCa;
-import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.gossip.relay.PeerPheromone;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.system.NodeClock;
 import io.swarmdns.system.SharedTimer;
 import io.swarmdns.system.Sleeper;
 import io.swarmdns.zone.check.ZoneTextLoader;
@@ -34,9 +34,9 @@ import io.swarmdns.zone.store.ZoneStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -102,7 +102,7 @@ public record AdminContext(
     ServedZones served,
     Executor workers,
     SharedTimer timer,
-    InstantSource clock,
+    NodeClock clock,
     Sleeper sleeper,
     SecureRandom random) {
   /// The zones of placement group 0. Only the group's state machine modifies this store.
@@ -191,9 +191,11 @@ public record AdminContext(
     /// Returns the issuing certificate that signed this node's own certificate.
     X509Certificate ownIssuer();
 
-    /// Stores a new issuing certificate with its key, and uses it for all further certificates.
-    ///
-    /// @throws GeneralSecurityException if the certificate is not signed by this cluster's root key
-    void install(Identity.IssuerKey issuing) throws IOException, GeneralSecurityException;
+    /// Returns whether this node stores issuing keys, even if it lacks the current one.
+    boolean hasKeys();
+
+    /// Stores a new issuing key. The node activates the key when its certificate has been
+    /// committed.
+    void addPending(PrivateKey key) throws IOException, GeneralSecurityException;
   }
 }

@@ -18,12 +18,12 @@ import io.swarmdns.proto.PageLink;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.system.NodeClock;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 /// Creates, finds and revokes the credentials of the HTTP API: API keys for programs, and sign-in
 /// links and sessions for browsers. All are stored in the replicated settings, so they are valid on
 /// every node. A secret has 166 random bits, so storing an unsalted SHA-256 hash is safe. Blocks.
-public record ApiKeys(SettingsWriter settings, SecureRandom random, InstantSource clock) {
+public record ApiKeys(SettingsWriter settings, SecureRandom random, NodeClock clock) {
 
   /// The format of a secret. Home routers accept passwords of up to 32 characters, and some accept
   /// only letters and digits.
@@ -201,7 +201,8 @@ public record ApiKeys(SettingsWriter settings, SecureRandom random, InstantSourc
   /// @param link a sign-in link to delete in the same settings change
   NewApiKey add(ApiKey.Builder wanted, Optional<ApiKey> link) throws InterruptedException {
     var secret = "swk" + randomText(28);
-    var key = wanted.setSecretHash(hash(secret)).setCreatedMillis(clock.millis()).build();
+    var key =
+        wanted.setSecretHash(hash(secret)).setCreatedMillis(clock.notBehind().millis()).build();
     boolean isInvitation = link.isEmpty() && !key.getInvitedBy().isEmpty();
     settings.change(
         isInvitation ? key.getInvitedBy() : key.getCreatedBy(),
@@ -239,7 +240,7 @@ public record ApiKeys(SettingsWriter settings, SecureRandom random, InstantSourc
   private Stream<ApiKey> staleSessions(Collection<ApiKey> all, String person) {
     var sessions = all.stream().filter(key -> key.getPurpose() != ApiKey.Purpose.PROGRAM).toList();
     return Stream.concat(
-        sessions.stream().filter(this::isExpiredOrRevoked),
+        sessions.stream().filter(key -> !clock.isInDoubt() && isExpiredOrRevoked(key)),
         sessions.stream()
             .filter(key -> key.getCreatedBy().equals(person))
             .sorted(Comparator.comparingLong(ApiKey::getCreatedMillis).reversed())

@@ -71,9 +71,14 @@ public record HistoryAccess(long createdMillis, ZoneScope scope) {
         .orElse(own);
   }
 
-  /// Whether the record is a deletion that the caller cannot see, like all older records.
+  /// Whether the record is a deletion that the caller cannot see, like all older records. A clock
+  /// that was ahead must not make the deletion appear later than the credential.
   public boolean hides(HistoryRecord record) {
-    return record.getDeleted() && record.getTimeMillis() <= createdMillis;
+    long millis =
+        record.hasDeletionTime()
+            ? record.getDeletionTime().getEarliestMillis()
+            : record.getTimeMillis();
+    return record.getDeleted() && millis <= createdMillis;
   }
 
   private boolean hides(ZoneId zone, HistoryRecord record) {

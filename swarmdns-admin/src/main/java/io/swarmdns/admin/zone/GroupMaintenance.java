@@ -48,7 +48,7 @@ public final class GroupMaintenance {
       for (var group : groups) {
         cleaners
             .computeIfAbsent(group.store(), _ -> cleaner(group))
-            .cleanUp(context.clock().millis());
+            .cleanUp(context.clock().monotonic().millis());
         if (group.log().status().isLeader()) {
           moves.reuniteOverlays(context.node(), group);
         }

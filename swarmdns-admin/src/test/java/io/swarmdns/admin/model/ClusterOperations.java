@@ -1,5 +1,9 @@
 package io.swarmdns.admin.model;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.swarmdns.authority.settings.RetentionTime;
+import io.swarmdns.authority.submit.DeletedZoneExpiry;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
 import io.swarmdns.proto.ApiKey;
@@ -16,6 +20,7 @@ import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SigningPolicySetting;
 import io.swarmdns.proto.ZoneRequest;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -210,6 +215,24 @@ final class ClusterOperations {
   static void cleanUp(Step step) {
     step.at.cleanUp();
     step.at.cleanUp();
+  }
+
+  /// Confirms a jump of the time beyond the retention of all deleted zones.
+  static void expireDeleted(Step step) throws InterruptedException {
+    var node = step.cluster.holder().node;
+    long nowMillis = node.context.clock().millis();
+    long laterMillis = nowMillis + Duration.ofDays(31).toMillis();
+    var expiry =
+        new DeletedZoneExpiry(
+            RetentionTime.start(nowMillis, nowMillis).confirm(laterMillis), laterMillis);
+    for (int number : node.groups.keySet()) {
+      var group = node.context.groups().apply(number).orElseThrow();
+      node.context
+          .settings(group)
+          .change("test", _ -> Optional.of(DeletedZoneExpiry.removal(expiry.zones(group.state()))));
+      assertEquals(List.of(), group.state().deletedZones());
+    }
+    step.model.deleted.clear();
   }
 
   /// Releases a zone and edits it at once, while the other node's copy of group 0 lags.

@@ -54,6 +54,7 @@ enum ModelOperation {
   RESTART(2, ClusterOperations::restart),
   CHANGE_LEADER(2, ClusterOperations::changeLeader),
   CLEAN_UP(1, ClusterOperations::cleanUp),
+  EXPIRE_DELETED(1, ClusterOperations::expireDeleted),
   RELEASE_WITH_LAG(1, ClusterOperations::releaseWithLag),
   BACK_UP(3, RestoreOperations::backUp),
   RESTORE_ZONE(4, RestoreOperations::restoreZone),

@@ -55,6 +55,9 @@ final class SettingSamples {
           PRIVATE_ZONE ->
           Optional.empty();
       case SWARM -> sample(kind, "", "swarm {hmac_md5_allowed: true}", Restored.AS_SAVED);
+      case CLUSTER_TIME ->
+          sample(
+              kind, "", "cluster_time {calendar_millis: 1 retention_millis: 1}", Restored.AS_SAVED);
       case LOST_ZONE -> sample(kind, "lost.", "lost_group: 1", Restored.AS_SAVED);
       case COOKIE_SECRETS ->
           sample(kind, "", "cookie_secrets {secrets: '0123456789abcdef'}", Restored.AS_SAVED);

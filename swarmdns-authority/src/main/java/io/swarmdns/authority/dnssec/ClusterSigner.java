@@ -155,6 +155,18 @@ public final class ClusterSigner implements ZoneSigner {
     return new DnssecValidator(verifier, clock.instant(), VERIFIED_MAX);
   }
 
+  /// The clock by which signatures are dated.
+  public InstantSource clock() {
+    return clock;
+  }
+
+  /// Removes the decrypted keys of a zone from the cache.
+  public void forget(ZoneId zone) {
+    synchronized (opened) {
+      opened.remove(zone);
+    }
+  }
+
   private EditSigner.ChainSource chainSource(ZoneId zone) {
     return cluster.get().signedZone(zone).filter(SignedZone::getImportedChain).isPresent()
         ? EditSigner.ChainSource.IMPORTED
@@ -273,9 +285,7 @@ public final class ClusterSigner implements ZoneSigner {
             .secret(seal)
             .orElseThrow(() ->
                 new IllegalStateException(
-                    "cannot decrypt the DNSSEC keys of "
-                        + zone
-                        + ": only primary nodes have access to them"));
+                    "cannot decrypt the DNSSEC keys of " + zone + ": " + sealer.failure()));
     var signers = new HashMap<SigningKey, ZoneKey>(); // A CSK is opened once for both roles.
     Function<SigningKey, ZoneKey> open =
         key -> signers.computeIfAbsent(key, _ -> keys.open(zone, key, secret));

@@ -33,6 +33,10 @@ public final class KeyRollover {
 
   private final SigningPolicy policy;
   private final Inputs inputs;
+
+  /// The time up to which waiting periods count as over.
+  private final long passedMillis;
+
   private SignedZone zone;
 
   /// The inputs to a rollover step that are not stored in the settings.
@@ -49,7 +53,8 @@ public final class KeyRollover {
     }
   }
 
-  private KeyRollover(SignedZone zone, SigningPolicy policy, Inputs inputs) {
+  private KeyRollover(SignedZone zone, SigningPolicy policy, Inputs inputs, long passedMillis) {
+    this.passedMillis = passedMillis;
     this.zone = zone;
     this.policy = policy;
     this.inputs = inputs;
@@ -187,7 +192,18 @@ public final class KeyRollover {
   /// Returns the signing state after all transitions that are due. Keys do not change state while
   /// the zone is being unsigned.
   public static SignedZone next(SignedZone zone, SigningPolicy policy, Inputs inputs) {
-    var rollover = new KeyRollover(zone, policy, inputs);
+    return next(zone, policy, inputs, inputs.nowMillis());
+  }
+
+  /// Like [#next], but no waiting period ends, because the clock is in doubt. An expedited rollover
+  /// does not wait, and therefore proceeds.
+  public static SignedZone nextWithoutWaits(SignedZone zone, SigningPolicy policy, Inputs inputs) {
+    return zone.getManual() || zone.hasOffline() ? zone : next(zone, policy, inputs, 0);
+  }
+
+  private static SignedZone next(
+      SignedZone zone, SigningPolicy policy, Inputs inputs, long passedMillis) {
+    var rollover = new KeyRollover(zone, policy, inputs, passedMillis);
     rollover.recordTtls();
     if (zone.getEnding()) {
       return rollover.stripIfSafe();
@@ -232,7 +248,7 @@ public final class KeyRollover {
   }
 
   private boolean hasPassed(long atMillis) {
-    return inputs.nowMillis() >= atMillis;
+    return passedMillis >= atMillis;
   }
 
   private RolloverTiming timing() {

@@ -6,10 +6,10 @@ import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningPolicy;
+import io.swarmdns.system.NodeClock;
 import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ public final class ParentDsMonitor {
 
   private final Supplier<Settings> cluster;
   private final ParentZones parents;
-  private final InstantSource clock;
+  private final NodeClock clock;
   private final Map<ZoneId, LastLookup> lastLookups = new ConcurrentHashMap<>();
 
   /// @param inputs a hash of the keys and the servers; new keys, as after a restore, need a new
@@ -38,7 +38,7 @@ public final class ParentDsMonitor {
   /// @param failures the failures of the lookup, so that each is logged only once
   private record LastLookup(Instant time, int inputs, List<String> failures) {}
 
-  public ParentDsMonitor(Supplier<Settings> cluster, ParentZones parents, InstantSource clock) {
+  public ParentDsMonitor(Supplier<Settings> cluster, ParentZones parents, NodeClock clock) {
     this.cluster = cluster;
     this.parents = parents;
     this.clock = clock;
@@ -53,7 +53,7 @@ public final class ParentDsMonitor {
     if (!waits
         && last != null
         && last.inputs() == inputs
-        && last.time().plus(INTERVAL).isAfter(clock.instant())) {
+        && last.time().plus(INTERVAL).isAfter(clock.monotonic().instant())) {
       return setting;
     }
     var lookup = parents.ds(zone, policy.getParentsList());
@@ -75,9 +75,17 @@ public final class ParentDsMonitor {
           String.join("; ", lookup.failures()));
     }
     // A change still has to be committed, so the next run must not skip the lookup.
-    var time = next.equals(setting) ? clock.instant() : Instant.MIN;
+    var time = next.equals(setting) ? clock.monotonic().instant() : Instant.MIN;
     lastLookups.put(zone, new LastLookup(time, inputs, lookup.failures()));
+    if (cluster.get().zoneKeys(zone).isEmpty()) {
+      forget(zone); // The zone was deleted during the lookup.
+    }
     return next;
+  }
+
+  /// Forgets a zone that this node no longer signs.
+  public void forget(ZoneId zone) {
+    lastLookups.remove(zone);
   }
 
   /// The absence of a DS record that was never expected is not recorded, because the time of a

@@ -17,11 +17,11 @@ import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningKey.Duty;
 import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.SigningPolicy;
+import io.swarmdns.system.NodeClock;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.KeyData;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -35,10 +35,16 @@ import java.util.stream.Collectors;
 ///
 /// @param cluster supplies the cluster's settings, which contain the encrypted sealing secret
 public record ZoneKeyGenerator(
-    Supplier<Settings> cluster, ZoneKeySealer sealer, InstantSource clock, SecureRandom random) {
+    Supplier<Settings> cluster, ZoneKeySealer sealer, NodeClock clock, SecureRandom random) {
 
   public Optional<Setting> seal() {
     return cluster.get().get(Kind.KEY_SEAL, Settings.SINGLETON);
+  }
+
+  /// Returns false if the cluster has private keys that this node cannot decrypt.
+  public boolean isSealReadable() {
+    var seal = seal();
+    return seal.isEmpty() || sealer.secret(seal).isPresent();
   }
 
   /// Returns the key seal. If the cluster has none yet, adds a new seal to the change.
@@ -57,8 +63,13 @@ public record ZoneKeyGenerator(
   /// @param seal the cluster's key seal setting, or a new one that is about to be stored
   /// @throws IllegalStateException if this node is not a primary node
   SignedZone initialKeys(ZoneId zone, String policy, Optional<Setting> seal) {
-    var signingPolicy = cluster.get().signingPolicy(policy);
-    var signed = SignedZone.newBuilder().setPolicy(policy);
+    return withInitialKeys(zone, SignedZone.newBuilder().setPolicy(policy), seal);
+  }
+
+  /// Adds the first keys to a signing state that has none.
+  public SignedZone withInitialKeys(
+      ZoneId zone, SignedZone.Builder signed, Optional<Setting> seal) {
+    var signingPolicy = cluster.get().signingPolicy(signed.build());
     if (signingPolicy.getTwoKeys()) {
       signed.addKeys(generate(zone, signed, signingPolicy, KeyRole.KSK, seal, Stage.COMING));
       signed.addKeys(generate(zone, signed, signingPolicy, KeyRole.ZSK, seal, Stage.ACTIVE));
@@ -116,11 +127,7 @@ public record ZoneKeyGenerator(
   }
 
   public byte[] secret(Optional<Setting> seal) {
-    return sealer
-        .secret(seal)
-        .orElseThrow(() ->
-            new IllegalStateException(
-                "only primary nodes can access private DNSSEC keys; connect to a primary node"));
+    return sealer.secret(seal).orElseThrow(() -> new IllegalStateException(sealer.failure()));
   }
 
   /// Generates a key with a tag that the zone does not use yet, because DS and RRSIG records

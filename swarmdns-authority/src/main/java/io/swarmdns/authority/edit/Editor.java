@@ -3,6 +3,7 @@ package io.swarmdns.authority.edit;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.swarmdns.authority.edit.EditQueue.Task;
+import io.swarmdns.authority.settings.RetentionTime;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.gossip.log.LogListener;
@@ -435,6 +436,10 @@ public final class Editor {
 
   private void propose(Batch batch) {
     lastTimeMillis = nextTimeMillis();
+    if (deletesZone(batch.entry.getChangesets())) {
+      RetentionTime.of(state.clusterSettings())
+          .ifPresent(time -> batch.entry.setDeletionTime(time.deletionAt(lastTimeMillis)));
+    }
     byte[] bytes =
         batch
             .entry
@@ -459,6 +464,17 @@ public final class Editor {
               entriesInFlight.remove(batch);
               onProposalDone(batch, index, failure);
             }));
+  }
+
+  private static boolean deletesZone(ChangesetBatch changesets) {
+    for (var changeset : changesets.getChangesetsList()) {
+      for (var zone : changeset.getZonesList()) {
+        if (!zone.hasAfter()) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private CompletableFuture<Long> append(byte[] entry) {

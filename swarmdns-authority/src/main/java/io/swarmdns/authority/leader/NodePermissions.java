@@ -98,6 +98,8 @@ public final class NodePermissions {
   static Optional<Refused> rejection(Settings cluster, String node, SettingsChange change) {
     boolean isOwn =
         !change.getStartsSpan()
+            && !change.getTimesOnly()
+            && change.getExpiredZonesCount() == 0
             && change.getSetList().stream().allMatch(setting -> maySet(node, setting, change))
             && change.getRemoveList().stream().allMatch(key -> mayRemove(node, key, change));
     return isOwn ? Optional.empty() : rejectIfRestricted(cluster, node);

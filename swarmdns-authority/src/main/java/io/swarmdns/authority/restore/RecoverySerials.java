@@ -41,9 +41,10 @@ public record RecoverySerials(Settings cluster, Instant now) {
   private static final int ENTRY_BYTES = 256 << 10;
 
   /// Returns an increase that exceeds the serials published during a period without records. These
-  /// serials are assumed to have grown by at most one per second, plus 1,000.
+  /// serials are assumed to have grown by at most one per second, plus 1,000. A negative period
+  /// comes from a wrong clock, and hides the real one.
   public static int step(long unknownMillis) {
-    return (int) Math.clamp(MARGIN + unknownMillis / 1_000, MARGIN, STEP_MAX);
+    return (int) Math.clamp(MARGIN + Math.abs(unknownMillis) / 1_000, MARGIN, STEP_MAX);
   }
 
   /// Returns the serialized log entries that raise the serials.

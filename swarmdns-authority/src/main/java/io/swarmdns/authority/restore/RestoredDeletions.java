@@ -1,5 +1,6 @@
 package io.swarmdns.authority.restore;
 
+import io.swarmdns.authority.settings.RetentionTime;
 import io.swarmdns.authority.state.DeletedZone;
 import io.swarmdns.authority.state.DeletedZoneSerials;
 import io.swarmdns.authority.state.DeletedZoneStore;
@@ -44,7 +45,10 @@ public final class RestoredDeletions implements AutoCloseable {
       }
       merged.add(zone.getKey(), zone.getValue());
     }
-    merged.expire(nowMillis);
+    // With a retention time, the downtime before the restore counts as one day.
+    if (groups.stream().allMatch(group -> RetentionTime.of(group.settings()).isEmpty())) {
+      merged.expire(nowMillis);
+    }
   }
 
   /// The number of deleted zones that are restored.

@@ -61,6 +61,8 @@ public record DeletedZoneKeys(Settings cluster, ZoneId zone) {
 
   /// Returns a setting of the given kind with the same name and value.
   public static Setting.Builder as(Kind kind, Setting setting) {
-    return setting.toBuilder().setKey(Settings.key(kind, setting.getKey().getName()));
+    return setting.toBuilder()
+        .clearRetainedSinceMillis()
+        .setKey(Settings.key(kind, setting.getKey().getName()));
   }
 }

@@ -87,8 +87,15 @@ public final class FeatureLevel {
   /// From this level on, the cluster records the internal zones of a lost placement group.
   public static final int LOST_ZONES = 11;
 
+  /// From this level on, all primary nodes keep their former issuing keys, and agree on the backup
+  /// signer.
+  public static final int FORMER_ISSUERS = 12;
+
+  /// From this level on, data expires by the retention time, and the leader logs each expiry.
+  public static final int RETENTION_TIME = 12;
+
   /// The highest feature level that this build supports.
-  public static final int CURRENT = 11;
+  public static final int CURRENT = 12;
 
   private FeatureLevel() {}
 

@@ -11,6 +11,7 @@ import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.ViewMatch;
 import io.swarmdns.zone.name.ZoneId;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -110,6 +111,16 @@ public final class SettingKinds {
       case FEATURE_LEVEL ->
           new SettingKind(Restore.AS_SAVED, FeatureLevel.FIRST)
               .audit((_, now) -> "feature level " + now.getFeatureLevel(), "")
+              .notExported(STATUS);
+      // The restored deleted zones have stamps of this time.
+      case CLUSTER_TIME ->
+          new SettingKind(Restore.AS_SAVED, FeatureLevel.RETENTION_TIME)
+              .audit(
+                  (_, now) ->
+                      "the time %s was confirmed"
+                          .formatted(
+                              Instant.ofEpochMilli(now.getClusterTime().getCalendarMillis())),
+                  "")
               .notExported(STATUS);
       case COOKIE_SECRETS ->
           new SettingKind(Restore.AS_SAVED, FeatureLevel.FIRST)
@@ -263,7 +274,10 @@ public final class SettingKinds {
               .affects(Effect.EDITS)
               .audit("policy %s for signing set", "policy %s for signing removed")
               .exported(SettingExports::signingPolicy);
-      case KEY_SEAL -> new SettingKind(Restore.NEWEST, FeatureLevel.SIGNING).notExported(GENERATED);
+      case KEY_SEAL ->
+          new SettingKind(Restore.NEWEST, FeatureLevel.SIGNING)
+              .audit(SettingTexts::seal, "")
+              .notExported(GENERATED);
       // A server in maintenance stays there, whatever the restored point in time.
       case TARGET_DRAIN ->
           new SettingKind(Restore.NEWEST, FeatureLevel.DRAINS)

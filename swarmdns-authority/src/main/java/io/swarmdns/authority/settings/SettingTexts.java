@@ -290,8 +290,17 @@ final class SettingTexts {
 
   static String backupSigner(Optional<Setting> before, Setting now) {
     return before
-        .filter(old -> !old.getBackupSigner().equals(now.getBackupSigner()))
+        .filter(
+            old -> !old.getBackupSigner().getEd25519().equals(now.getBackupSigner().getEd25519()))
         .map(_ -> "backups are signed by another key")
+        .orElse("");
+  }
+
+  static String seal(Optional<Setting> before, Setting now) {
+    return before
+        .filter(
+            old -> !old.getKeySeal().getForPrimaries().equals(now.getKeySeal().getForPrimaries()))
+        .map(_ -> "the secret that encrypts private keys was replaced")
         .orElse("");
   }
 }

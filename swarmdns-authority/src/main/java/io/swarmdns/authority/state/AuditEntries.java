@@ -7,6 +7,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.AuditedZone;
 import io.swarmdns.proto.FinishedChangeset;
+import io.swarmdns.proto.HistoryRecord.Source;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
@@ -19,11 +20,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /// Builds audit log entries from committed changesets and settings changes.
 final class AuditEntries {
+  private static final Set<Source> ROUTINE =
+      Set.of(Source.SIGNER, Source.DERIVATION, Source.PRIMARY_SERVER, Source.CATALOG);
+
   private AuditEntries() {}
 
   static AuditEntry.Builder of(long index, LogEntry entry, FinishedChangeset changeset) {
@@ -36,6 +41,11 @@ final class AuditEntries {
             .setComment(changeset.getComment())
             .setRequestId(changeset.getRequestId());
     changeset.getZonesList().forEach(zone -> audited.addZones(zone(zone)));
+    if (entry.getFormat() >= FeatureLevel.RETENTION_TIME) {
+      audited
+          .setRoutine(isRoutine(changeset))
+          .setEarliestMillis(entry.getDeletionTime().getEarliestMillis());
+    }
     return audited;
   }
 
@@ -48,6 +58,11 @@ final class AuditEntries {
         .setCreated(!result.hasBefore())
         .setDeleted(!result.hasAfter())
         .build();
+  }
+
+  private static boolean isRoutine(FinishedChangeset changeset) {
+    return ROUTINE.contains(changeset.getSource())
+        && changeset.getZonesList().stream().allMatch(zone -> zone.hasBefore() && zone.hasAfter());
   }
 
   /// Builds the audit entry for a settings change. Returns empty for internal bookkeeping, such as

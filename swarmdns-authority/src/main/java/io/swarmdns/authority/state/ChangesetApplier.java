@@ -2,6 +2,7 @@ package io.swarmdns.authority.state;
 
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.proto.DeletionTime;
 import io.swarmdns.proto.FinishedChangeset;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.LogEntry;
@@ -56,6 +57,7 @@ final class ChangesetApplier {
   /// The private zone versions that the current log entry changes or deletes.
   private final Set<VersionStamp> privateVersions = ConcurrentHashMap.newKeySet();
 
+  private DeletionTime deletionTime = DeletionTime.getDefaultInstance();
   private boolean keepsDeleted;
   private boolean recordsSummaries;
 
@@ -81,11 +83,16 @@ final class ChangesetApplier {
     historyReceiver = receiver;
   }
 
-  /// Starts applying a log entry of any kind. Uploads and deleted zones expire by the entry's
-  /// timestamp, so that all nodes drop them at the same entry.
+  /// Starts applying a log entry of any kind. Uploads expire by the entry's timestamp, so that all
+  /// nodes drop them at the same entry. In older entries, so do deleted zones.
   void begin(LogEntry entry) {
     uploads.expire(entry.getTimeMillis());
-    zones.expire(entry.getTimeMillis());
+    if (entry.getFormat() < FeatureLevel.RETENTION_TIME) {
+      zones.expire(entry.getTimeMillis());
+    } else {
+      uploads.limitTimes(entry.getTimeMillis());
+    }
+    deletionTime = entry.getDeletionTime();
     end(); // clean up, in case the previous entry failed
     keepsDeleted = entry.getFormat() >= FeatureLevel.DELETED_ZONES_KEPT;
     recordsSummaries = entry.getFormat() >= FeatureLevel.ZONE_FACTS;
@@ -329,6 +336,9 @@ final class ChangesetApplier {
       record.setWasPrivate(privateVersions.contains(ZoneMessages.stamp(result.getBefore())));
     }
     if (!result.hasAfter()) {
+      if (deletionTime.getRetentionMillis() != 0) {
+        record.setDeletionTime(deletionTime);
+      }
       return record
           .setAfter(result.getBefore())
           .setChanges(RRsetChanges.getDefaultInstance())

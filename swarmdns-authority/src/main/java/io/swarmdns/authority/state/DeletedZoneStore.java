@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// be undeleted.
 ///
 /// All nodes must keep the same data regardless of their memory size. The limits are therefore
-/// fixed numbers of zones, records and bytes, and expiry uses the timestamps of log entries. Not
-/// thread-safe.
+/// fixed numbers of zones, records and bytes, and only log entries expire zones. Not thread-safe.
 public final class DeletedZoneStore {
   /// The maximum number of deleted zones that are kept.
   static final int ZONES_MAX = 1_000;
@@ -29,7 +28,7 @@ public final class DeletedZoneStore {
   /// The maximum total size of the histories of deleted zones: eight histories of the maximum size.
   static final long HISTORY_BYTES_MAX = 8 * ZoneHistory.BYTES_MAX;
 
-  static final long RETENTION_MILLIS = Duration.ofDays(30).toMillis();
+  public static final long RETENTION_MILLIS = Duration.ofDays(30).toMillis();
 
   private final Map<ZoneId, Tombstone> zones = new LinkedHashMap<>();
   private long records;

@@ -380,7 +380,8 @@ public final class GroupState extends GroupContents implements LogStateMachine {
       var refused = ZoneMessages.refused(Refused.Kind.PRECONDITION, "", rejection.get(), "");
       result = new ApplyResult.Denied(index, refused);
     } else {
-      if (audit.isPresent()) {
+      change.getExpiredZonesList().forEach(zones::expire);
+      if (audit.isPresent() && !change.getTimesOnly()) {
         AuditEntries.of(index, entry, change, settings).ifPresent(audited::add);
       }
       setSettings(

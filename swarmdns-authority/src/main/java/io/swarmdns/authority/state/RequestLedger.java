@@ -82,7 +82,10 @@ public final class RequestLedger {
         return;
       }
       oldestFirst.remove();
-      forgottenUntilMillis = Math.max(forgottenUntilMillis, outcome.timeMillis());
+      // A time from a clock that was ahead would disable the check for old requests until that
+      // date.
+      boolean isFuture = forgottenUntilMillis > nowMillis + RETENTION_MILLIS;
+      forgottenUntilMillis = Math.max(isFuture ? 0 : forgottenUntilMillis, outcome.timeMillis());
     }
   }
 

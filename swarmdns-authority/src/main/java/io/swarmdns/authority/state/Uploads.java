@@ -72,6 +72,13 @@ final class Uploads {
     }
   }
 
+  /// Restarts the retention of uploads that are dated in the future.
+  synchronized void limitTimes(long nowMillis) {
+    for (var upload : uploads.values()) {
+      upload.newestMillis = Math.min(upload.newestMillis, nowMillis);
+    }
+  }
+
   /// Stores one part of an upload, or discards the upload if the part is marked as abandoning it.
   /// The upload is also discarded if the part is out of order or exceeds the size limit. A
   /// changeset that refers to a discarded upload is rejected.

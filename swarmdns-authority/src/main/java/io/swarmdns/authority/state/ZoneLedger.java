@@ -5,6 +5,7 @@ import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.RRsetChange;
 import io.swarmdns.proto.RRsetChanges;
 import io.swarmdns.proto.ReplacedTtl;
+import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.zone.memory.Epochs;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.ZoneId;
@@ -172,6 +173,17 @@ public final class ZoneLedger {
   /// @param nowMillis the timestamp of the newest log entry
   synchronized void expire(long nowMillis) {
     deleted.expire(nowMillis);
+  }
+
+  /// Discards the tombstone of one deletion.
+  synchronized void expire(SettingsChange.ExpiredZone expired) {
+    var zone = ZoneMessages.zone(expired.getOrigin());
+    if (deleted
+        .get(zone)
+        .filter(left -> left.deletion().getRequestId().equals(expired.getRequestId()))
+        .isPresent()) {
+      forget(zone);
+    }
   }
 
   /// Returns the history of an existing or deleted zone, newest record first.

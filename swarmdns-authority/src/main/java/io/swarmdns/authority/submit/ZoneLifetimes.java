@@ -126,6 +126,7 @@ public record ZoneLifetimes(GroupContext rootGroup, SettingsWriter settings) {
             .addExpected(setting)
             .addSetBuilder()
             .mergeFrom(setting)
+            .clearRetainedSinceMillis()
             .getSteeringBuilder()
             .setLifetime(to);
       }

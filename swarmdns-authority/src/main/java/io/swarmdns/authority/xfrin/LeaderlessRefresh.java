@@ -55,9 +55,9 @@ final class LeaderlessRefresh {
       own = null;
     }
     var last = own == null ? stored : own;
-    long dueMillis = last.getConfirmedMillis() + timers.refreshDelay(last).toMillis();
+    long ageMillis = Math.abs(shared.client().clock().millis() - last.getConfirmedMillis());
     boolean isDue =
-        (own == null && !isStoredValid) || shared.client().clock().millis() >= dueMillis;
+        (own == null && !isStoredValid) || ageMillis >= timers.refreshDelay(last).toMillis();
     if (isDue && isLeaderless(group)) {
       queries.schedule(zone, Duration.ZERO);
     }

@@ -8,6 +8,7 @@ import io.swarmdns.authority.client.TargetServer;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.zone.name.DomainName;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
@@ -37,10 +38,16 @@ final class PrimaryProxies {
   private final Supplier<Map<String, Channel>> nodes;
   private final ExecutorService workers;
   private final DnsClient client;
+  private final InstantSource monotonic;
   private final Map<ServerAddress, Proxy> proxies = new ConcurrentHashMap<>();
 
   /// @param nodes supplies the other live nodes that are allowed to act as a proxy, by name
-  PrimaryProxies(Supplier<Map<String, Channel>> nodes, ExecutorService workers, DnsClient client) {
+  PrimaryProxies(
+      Supplier<Map<String, Channel>> nodes,
+      ExecutorService workers,
+      DnsClient client,
+      InstantSource monotonic) {
+    this.monotonic = monotonic;
     this.nodes = nodes;
     this.workers = workers;
     this.client = client;
@@ -50,7 +57,7 @@ final class PrimaryProxies {
   /// argument unchanged if no proxy is in use for that server.
   TargetServer withLastRoute(TargetServer primary) {
     return Optional.ofNullable(proxies.get(primary.address()))
-        .filter(proxy -> client.clock().millis() < proxy.untilMillis())
+        .filter(proxy -> monotonic.millis() < proxy.untilMillis())
         .map(proxy -> nodes.get().get(proxy.node()))
         .map(primary::via)
         .orElse(primary);
@@ -93,7 +100,7 @@ final class PrimaryProxies {
     }
     try {
       var first = workers.invokeAny(attempts);
-      var proxy = new Proxy(first.getKey(), client.clock().millis() + PROXY_TTL_MILLIS);
+      var proxy = new Proxy(first.getKey(), monotonic.millis() + PROXY_TTL_MILLIS);
       if (proxies.put(primary.address(), proxy) == null) {
         LOG.warn(
             "{}; using node {} as a proxy, because it can reach that primary server",

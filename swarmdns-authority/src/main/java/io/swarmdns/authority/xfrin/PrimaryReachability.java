@@ -43,7 +43,7 @@ final class PrimaryReachability {
   }
 
   boolean isSkipped(ServerAddress primary) {
-    return clock.millis() < skippedUntil.getOrDefault(primary, 0L);
+    return clock.millis() < skippedUntil.getOrDefault(primary, Long.MIN_VALUE);
   }
 
   void markReachable(ServerAddress primary) {
@@ -57,7 +57,8 @@ final class PrimaryReachability {
   /// is reachable.
   void clearHoldDown(ServerAddress primary) {
     skippedUntil.remove(primary);
-    unreachable.computeIfPresent(primary, (_, holdDown) -> new HoldDown(holdDown.reason(), 0));
+    unreachable.computeIfPresent(
+        primary, (_, holdDown) -> new HoldDown(holdDown.reason(), Long.MIN_VALUE));
   }
 
   /// Returns the failure because of which queries to a primary server are suspended; empty if they

@@ -153,7 +153,7 @@ record RefreshJob(
       return 0;
     }
     long end = nowMillis + 1_000 * current.expireSeconds().getAsLong();
-    return current.result() == RefreshResult.UP_TO_DATE
+    return current.result() == RefreshResult.UP_TO_DATE && before.getConfirmedMillis() <= nowMillis
         ? Math.max(end, zones.timers(zone).expiryMillis(before))
         : end;
   }

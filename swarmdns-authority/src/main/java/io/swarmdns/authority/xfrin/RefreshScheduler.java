@@ -22,6 +22,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.ZoneId;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,6 +65,7 @@ public final class RefreshScheduler implements GroupEvents.Listener {
   // Guarded by this.
   private final DeadlineQueue<ZoneId> schedule = new DeadlineQueue<>();
   private final SoaQueryLimiter limiter;
+  private long polledMillis;
 
   /// Zones that became due again while their refresh was in progress.
   private final Set<ZoneId> rerun = new HashSet<>();
@@ -88,10 +90,11 @@ public final class RefreshScheduler implements GroupEvents.Listener {
     clock = client.clock();
     zones = new SecondaryZones(context, clock);
     contacts = new PrimaryContactTracker("node " + context.node(), context.settings());
-    reachability = new PrimaryReachability(clock);
+    InstantSource monotonic = () -> Instant.ofEpochMilli(context.scheduler().nowMillis());
+    reachability = new PrimaryReachability(monotonic);
     limiter = new SoaQueryLimiter(reachability::isFast);
     var scheduler = context.scheduler();
-    var proxies = new PrimaryProxies(this::proxyCandidates, scheduler.workers(), client);
+    var proxies = new PrimaryProxies(this::proxyCandidates, scheduler.workers(), client, monotonic);
     refresh = new RefreshJob(context, client, proxies, reachability);
     expiry =
         new SoaExpiryMonitor(
@@ -215,6 +218,13 @@ public final class RefreshScheduler implements GroupEvents.Listener {
   /// clock, so that they remain valid for a new leader. The timers are therefore checked here and
   /// not by the job scheduler, which uses a monotonic clock.
   private synchronized Duration poll() {
+    long now = clock.millis();
+    if (now
+        < polledMillis
+            - POLL_INTERVAL.toMillis()) { // The clock was set back, so all deadlines are too late.
+      changed.addAll(context.zonesWith(Kind.PRIMARY_SOURCE));
+    }
+    polledMillis = now;
     for (var zone : List.copyOf(changed)) {
       changed.remove(zone);
       if (!limiter.isInFlight(zone)) {
@@ -222,10 +232,9 @@ public final class RefreshScheduler implements GroupEvents.Listener {
       }
       expiry.changed(zone);
     }
-    expiry.check(context.cluster(), clock.millis());
+    expiry.check(context.cluster(), now);
     processNotifies();
     retryRecovered();
-    long now = clock.millis();
     for (var due = schedule.next(now); due.isPresent(); due = schedule.next(now)) {
       enqueue(due.get());
     }
@@ -267,7 +276,7 @@ public final class RefreshScheduler implements GroupEvents.Listener {
             != contact.getAnswered();
     schedule.put(
         zone,
-        isRequested ? 0 : isInherited ? clock.millis() : zones.nextRefreshMillis(zone, contact));
+        isRequested ? 0 : isInherited ? polledMillis : zones.nextRefreshMillis(zone, contact));
   }
 
   /// Handles the zones for which a NOTIFY has arrived. If this node leads a zone's placement group,

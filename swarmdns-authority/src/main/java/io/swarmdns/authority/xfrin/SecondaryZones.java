@@ -42,7 +42,7 @@ record SecondaryZones(JobContext context, InstantSource clock) {
     var times = timers(zone);
     long now = clock.millis();
     return contact.getFailure().isEmpty()
-        ? contact.getConfirmedMillis()
+        ? Math.min(now, contact.getConfirmedMillis())
             + SoaTimers.jittered(times.refreshDelay(contact), context.random())
         : now + SoaTimers.jittered(times.retryDelay(contact, now), context.random());
   }
@@ -62,7 +62,7 @@ record SecondaryZones(JobContext context, InstantSource clock) {
     long timerMillis = times.expiryMillis(before) - before.getConfirmedMillis();
     long intervalMillis = Math.min(SAVE_INTERVAL.toMillis(), timerMillis / 4);
     long extensionMillis = times.expiryMillis(after) - times.expiryMillis(before);
-    return after.getConfirmedMillis() - before.getConfirmedMillis() > intervalMillis
+    return Math.abs(after.getConfirmedMillis() - before.getConfirmedMillis()) > intervalMillis
         || extensionMillis < 0
         || extensionMillis > intervalMillis
         || !withoutTimes(after).equals(withoutTimes(before));

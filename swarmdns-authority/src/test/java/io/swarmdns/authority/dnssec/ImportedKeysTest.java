@@ -22,6 +22,7 @@ import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.proto.ZoneKeyPair;
+import io.swarmdns.system.NodeClock;
 import io.swarmdns.zone.check.ZoneChecks;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
@@ -49,7 +50,6 @@ import java.security.KeyPair;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +71,7 @@ class ImportedKeysTest {
       "$TTL 300\n@ SOA ns.test. host.test. 1 7200 3600 604800 300\n@ NS ns.test.\nwww A 192.0.2.1\n";
 
   private long nowMillis = Instant.parse("2027-01-01T00:00:00Z").toEpochMilli();
-  private final InstantSource clock = () -> Instant.ofEpochMilli(nowMillis);
+  private final NodeClock clock = () -> Instant.ofEpochMilli(nowMillis);
   private final NameHash hasher = NameHash.random();
   private final ZoneKeySealer sealer =
       new ZoneKeySealer(() -> Optional.of(new byte[32]), new SecureRandom());

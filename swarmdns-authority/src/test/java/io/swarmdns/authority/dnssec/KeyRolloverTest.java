@@ -8,15 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.authority.dnssec.DnssecOperations.KeyRole;
 import io.swarmdns.authority.dnssec.keys.ZoneKeySealer;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
+import io.swarmdns.authority.settings.FutureTimes;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.TestSettings;
+import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningPolicy;
+import io.swarmdns.system.NodeClock;
 import io.swarmdns.zone.name.ZoneId;
 import java.security.SecureRandom;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +36,7 @@ class KeyRolloverTest {
   private static final int PROPAGATION = 10 * MINUTE;
 
   private long nowMillis = Instant.parse("2027-01-01T00:00:00Z").toEpochMilli();
-  private final InstantSource clock = () -> Instant.ofEpochMilli(nowMillis);
+  private final NodeClock clock = () -> Instant.ofEpochMilli(nowMillis);
   private final ZoneKeySealer sealer =
       new ZoneKeySealer(() -> Optional.of(new byte[32]), new SecureRandom());
   private final Settings settings = TestSettings.of(List.of(sealer.newSeal().orElseThrow()));
@@ -113,6 +115,35 @@ class KeyRolloverTest {
     assertEquals("- REPLACED, ACTIVE ACTIVE", states());
     advance(HOUR + PROPAGATION);
     assertEquals("ACTIVE ACTIVE", states());
+  }
+
+  @Test
+  void whileTheClockIsInDoubtOnlyAnExpeditedRolloverProceeds() {
+    establish();
+    roll(KeyRole.ALL, false);
+    var farAhead = new KeyRollover.Inputs(nowMillis + 400_000L * DAY, zoneTtl, Set.of());
+    zone = KeyRollover.nextWithoutWaits(zone, policy, farAhead);
+    assertEquals("ACTIVE ACTIVE, COMING COMING", states());
+    zone =
+        KeyRollover.expedite(zone, generator.startRollover(ZONE, zone, policy, KeyRole.ALL, true));
+    zone = KeyRollover.nextWithoutWaits(zone, policy, farAhead);
+    assertEquals("REPLACED REPLACED, ACTIVE WANTED", states());
+  }
+
+  @Test
+  void aRolloverThatIsDatedInTheFutureWaitsItsNormalTime() {
+    establish();
+    nowMillis += 200_000L * DAY;
+    roll(KeyRole.ALL, false);
+    nowMillis -= 200_000L * DAY;
+    zone =
+        new FutureTimes(nowMillis)
+            .corrected(Setting.newBuilder().setSignedZone(zone).build())
+            .getSignedZone();
+    advance(HOUR + PROPAGATION - 1);
+    assertEquals("ACTIVE ACTIVE, COMING COMING", states());
+    advance(1);
+    assertEquals("REPLACED REPLACED, ACTIVE WANTED", states());
   }
 
   /// Resolvers have cached the old DNSKEY RRset with the old TTL.

@@ -15,6 +15,7 @@ import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.SigningPolicy;
+import io.swarmdns.system.NodeClock;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.offline.KeyRequest;
 import io.swarmdns.zone.offline.KeyResponse;
@@ -26,7 +27,6 @@ import io.swarmdns.zone.sign.ZoneKey;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +49,7 @@ class OfflineKskRolloverTest {
       SigningPolicy.newBuilder().setZoneKeyDays(30).setKeyTtlSeconds(7_200).build();
 
   private long nowMillis = Instant.parse("2027-01-01T00:00:00Z").toEpochMilli();
-  private final InstantSource clock = () -> Instant.ofEpochMilli(nowMillis);
+  private final NodeClock clock = () -> Instant.ofEpochMilli(nowMillis);
   private final ZoneKeySealer sealer =
       new ZoneKeySealer(() -> Optional.of(new byte[32]), new SecureRandom());
   private final Settings settings = TestSettings.of(List.of(sealer.newSeal().orElseThrow()));

@@ -35,11 +35,11 @@ import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneSigning;
 import io.swarmdns.proto.ZoneText;
+import io.swarmdns.system.NodeClock;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,7 +66,7 @@ final class RolloverSimCluster {
 
   RolloverSimCluster(RandomGenerator numbers, ClientSockets parents) {
     random = new SimRandom(numbers);
-    InstantSource clock = () -> Instant.ofEpochMilli(nowMillis);
+    NodeClock clock = () -> Instant.ofEpochMilli(nowMillis);
     var hasher = new NameHash(numbers.nextLong());
     group = SingleNodeGroup.create(hasher, clock, numbers.nextLong());
     settings = new SettingsWriter(group.leader(), group.state(), group.log(), random);

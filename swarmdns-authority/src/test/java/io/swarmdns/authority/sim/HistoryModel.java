@@ -152,6 +152,7 @@ final class HistoryModel {
           ZONE_PROTECTION,
           GUARD_EVENT,
           TLS_CERTIFICATE,
+          CLUSTER_TIME,
           LOST_GROUP,
           GRANT,
           SECONDARY,

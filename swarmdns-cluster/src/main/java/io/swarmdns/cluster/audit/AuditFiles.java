@@ -11,7 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +35,15 @@ public final class AuditFiles {
 
   private static final int FRAME_BYTES = 2 * Integer.BYTES;
 
+  private static final String ROUTINE = ".routine";
+  private static final int ROUTINE_FILES_MAX = 4;
+
   private final Path directory;
+
+  /// The times of the stored entries that are later than the last entry's, by index; null until
+  /// needed.
+  private @Nullable Map<Long, Long> laterTimes;
+
   private @Nullable Tail tail;
 
   /// The file that is currently being written, and the index and time of its last entry.
@@ -50,6 +60,11 @@ public final class AuditFiles {
     return AuditReader.of(dataDirectory).files(group + "." + founding);
   }
 
+  /// Returns the files for the group's routine changes, which rotate separately.
+  AuditFiles routine() {
+    return new AuditFiles(directory.resolveSibling(directory.getFileName() + ROUTINE));
+  }
+
   /// Appends the audit entries for one entry of the replicated log.
   ///
   /// @return false if the entries were already stored
@@ -57,12 +72,28 @@ public final class AuditFiles {
     var last = tail == null ? open() : tail;
     var first = changes.getFirst();
     // A replicated log that lost its tail reuses indexes, but with later timestamps.
-    if (first.getIndex() <= last.index() && first.getTimeMillis() <= last.timeMillis()) {
+    if (first.getIndex() <= last.index()
+        && (first.getTimeMillis() <= last.timeMillis() || isStored(first, last))) {
       tail = last;
       return false;
     }
+    laterTimes = null;
     write(last, changes);
     return true;
+  }
+
+  /// Recognizes a replayed entry from a clock that was ahead.
+  private boolean isStored(AuditEntry entry, Tail last) throws IOException {
+    if (laterTimes == null) {
+      var found = new HashMap<Long, Long>();
+      read(stored -> {
+        if (stored.getTimeMillis() > last.timeMillis()) {
+          found.put(stored.getIndex(), stored.getTimeMillis());
+        }
+      });
+      laterTimes = found;
+    }
+    return laterTimes.getOrDefault(entry.getIndex(), -1L) == entry.getTimeMillis();
   }
 
   /// Appends entries from a backup. Unlike [#append], this method does not check for duplicates.
@@ -77,7 +108,10 @@ public final class AuditFiles {
     var first = changes.getFirst();
     if (last.bytes() >= FILE_BYTES_MAX) {
       last = new Tail(last.number() + 1, 0, last.index(), last.timeMillis());
-      Files.deleteIfExists(file(last.number() - FILES_MAX));
+      Files.deleteIfExists(
+          file(
+              last.number()
+                  - (directory.toString().endsWith(ROUTINE) ? ROUTINE_FILES_MAX : FILES_MAX)));
     }
     tail = null; // after a failed write, reopen and check the file
     var bytes = new ByteArrayOutputStream();

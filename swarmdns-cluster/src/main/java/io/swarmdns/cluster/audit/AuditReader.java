@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.time.Duration;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /// Reads a node's audit log for all placement groups, including groups that the node no longer
@@ -15,12 +15,7 @@ import java.util.function.Predicate;
 ///
 /// @param directory contains one subdirectory of [AuditFiles] for each group
 public record AuditReader(Path directory) {
-  /// Orders audit entries chronologically, within the accuracy of the nodes' clocks.
-  public static final Comparator<AuditEntry> ORDER =
-      Comparator.comparingLong(AuditEntry::getTimeMillis)
-          .thenComparingInt(AuditEntry::getGroup)
-          .thenComparingLong(AuditEntry::getIndex)
-          .thenComparingInt(AuditEntry::getNumber);
+  private static final Duration SKEW_MAX = Duration.ofMinutes(10);
 
   /// Returns a reader for the audit log in a node's data directory.
   public static AuditReader of(Path dataDirectory) {
@@ -28,20 +23,26 @@ public record AuditReader(Path directory) {
   }
 
   /// Returns up to `count` of the newest entries that match a predicate, newest first.
-  public List<AuditEntry> newest(int count, Predicate<AuditEntry> wanted) throws IOException {
-    var newest = new TreeSet<AuditEntry>(ORDER); // restored files may repeat entries
+  ///
+  /// The entries of one log keep their order, whatever their dates. An entry that is dated in the
+  /// future, or before its predecessor, is sorted at its predecessor's time.
+  public List<AuditEntry> newest(int count, long nowMillis, Predicate<AuditEntry> wanted)
+      throws IOException {
+    var newest = new NewestEntries(count);
+    long limitMillis = nowMillis + SKEW_MAX.toMillis();
     for (var name : names()) {
+      var reached = new AtomicLong(1);
       files(name)
-          .read(entry -> {
+          .read(stored -> {
+            long millis = stored.getTimeMillis();
+            long order = reached.accumulateAndGet(millis > limitMillis ? 0 : millis, Math::max);
+            var entry = order == millis ? stored : stored.toBuilder().setOrderMillis(order).build();
             if (wanted.test(entry)) {
               newest.add(entry);
-              if (newest.size() > count) {
-                newest.removeFirst();
-              }
             }
           });
     }
-    return List.copyOf(newest.reversed());
+    return newest.list();
   }
 
   /// Returns the audit files in the named subdirectory.

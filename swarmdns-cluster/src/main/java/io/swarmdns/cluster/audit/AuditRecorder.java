@@ -23,6 +23,7 @@ public final class AuditRecorder implements GroupState.AuditListener {
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
 
   private final AuditFiles files;
+  private final AuditFiles routineFiles;
   private final int group;
   private final Predicate<String> logsAuditFor;
   private final AuditLogger logger;
@@ -39,6 +40,7 @@ public final class AuditRecorder implements GroupState.AuditListener {
   public AuditRecorder(
       AuditFiles files, int group, Predicate<String> logsAuditFor, AuditLogger logger) {
     this.files = files;
+    routineFiles = files.routine();
     this.group = group;
     this.logsAuditFor = logsAuditFor;
     this.logger = logger;
@@ -46,13 +48,23 @@ public final class AuditRecorder implements GroupState.AuditListener {
 
   @Override
   public void onChanges(List<AuditEntry.Builder> changes) {
-    var numbered = new ArrayList<AuditEntry>(changes.size());
-    for (var change : changes) {
-      numbered.add(change.setGroup(group).setNumber(numbered.size()).build());
+    var requested = new ArrayList<AuditEntry>(changes.size());
+    var routine = new ArrayList<AuditEntry>();
+    for (int number = 0; number < changes.size(); number++) {
+      var change = changes.get(number).setGroup(group).setNumber(number).build();
+      (change.getRoutine() ? routine : requested).add(change);
+    }
+    record(requested, files);
+    record(routine, routineFiles);
+  }
+
+  private void record(List<AuditEntry> numbered, AuditFiles to) {
+    if (numbered.isEmpty()) {
+      return;
     }
     if (!failing || System.nanoTime() - retryNanos > 0) {
       try {
-        if (!files.append(numbered)) {
+        if (!to.append(numbered)) {
           return; // the node is replaying its log
         }
         failing = false;

@@ -74,7 +74,7 @@ final class AuditLogBackup {
           archive.begin(STREAM + name);
           log.files(name)
               .read(entry -> {
-                if (wanted.test(entry)) {
+                if (!name.startsWith(group + ".") || wanted.test(entry)) {
                   write(entry, archive);
                 }
               });
@@ -193,7 +193,12 @@ final class AuditLogBackup {
   private static long merge(
       List<InputStream> copies, AuditFiles files, Consumer<IOException> damaged)
       throws IOException {
-    var heads = new PriorityQueue<Head>(Comparator.comparing(Head::entry, AuditReader.ORDER));
+    var heads =
+        new PriorityQueue<Head>(
+            Comparator.comparing(
+                Head::entry,
+                Comparator.comparingLong(AuditEntry::getIndex)
+                    .thenComparingInt(AuditEntry::getNumber)));
     Consumer<InputStream> advance =
         in -> {
           try {

@@ -90,9 +90,7 @@ public final class BackupCopyReconciler {
       return;
     }
     try {
-      if (isLeader(0) && context.trust().identity().issuerKey().isPresent()) {
-        publishSigner(signer.get());
-      }
+
       for (var saved : context.state().settings().backups().savedGroups().entrySet()) {
         if (isLeader(saved.getKey())) {
           reconcile(saved.getKey(), saved.getValue(), signer.get());
@@ -109,22 +107,6 @@ public final class BackupCopyReconciler {
     return context.groups().apply(group).filter(held -> held.log().status().isLeader()).isPresent();
   }
 
-  /// Adds the verification keys for backup signatures to the cluster's settings, because nodes
-  /// without the issuing key cannot derive the verification keys.
-  private void publishSigner(SignerKeys signer) throws InterruptedException {
-    var key = Settings.key(Kind.BACKUP_SIGNER, Settings.SINGLETON);
-    var _ =
-        settings.tryChange(
-            author(),
-            now ->
-                now.backups().savedGroups().isEmpty()
-                        || now.backups().backupSigner().equals(Optional.of(signer))
-                    ? Optional.empty()
-                    : Optional.of(
-                        SettingsChange.newBuilder()
-                            .addSet(Setting.newBuilder().setKey(key).setBackupSigner(signer))));
-  }
-
   private String author() {
     return "node " + context.name();
   }
@@ -132,7 +114,7 @@ public final class BackupCopyReconciler {
   private void reconcile(int group, SavedGroup saved, SignerKeys signer)
       throws IOException, InterruptedException {
     Collection<NodePlacement> places = context.peers().placementNodes();
-    var now = context.clock().instant();
+    var now = context.clock().monotonic().instant();
     var before = lastChecks.get(group);
     if (before != null && before.isCurrent(saved, Set.copyOf(places), now)) {
       return;

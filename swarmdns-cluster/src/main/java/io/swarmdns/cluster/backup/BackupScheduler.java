@@ -72,7 +72,7 @@ public final class BackupScheduler {
     this.holders = holders;
     this.options = options;
     settings = context.settingsWriter();
-    spaceMonitor = new VaultSpaceMonitor(vault, context.peers(), context.clock());
+    spaceMonitor = new VaultSpaceMonitor(vault, context.peers(), context.clock().monotonic());
     failures = new BackupFailureTracker(context, settings, spaceMonitor);
     forks = new ForkMonitor(context, holders);
     epochs = new EpochKeyRotation(vault, context.clock(), context.random());
@@ -110,6 +110,7 @@ public final class BackupScheduler {
     if (!now.all(Kind.BACKUP_RECIPIENT).isEmpty()) {
       var numbers = new TreeSet<>(now.groups().keySet());
       numbers.add(0);
+      var renewal = renewal();
       for (int number : numbers) {
         context
             .groups()
@@ -117,47 +118,38 @@ public final class BackupScheduler {
             .filter(group -> group.log().status().isLeader())
             .filter(group -> group.state().position().index() >= 0) // skip empty groups
             .filter(_ -> !failures.isBackingOff(number))
-            .filter(group -> isDue(group) || forks.isCheckDue(group))
+            .filter(group -> isDue(group, renewal) || forks.isCheckDue(group))
             .ifPresent(due::add);
       }
     }
     return due;
   }
 
-  private boolean isDue(GroupContext group) {
-    return isDue(context.state().settings(), group.number()) || forks.needsBackup(group);
-  }
-
-  private boolean isDue(Settings now, int group) {
-    var saved = now.backups().savedGroup(group);
+  private boolean isDue(GroupContext group, BackupRenewal renewal) {
+    var progress = renewal.cluster().backups();
+    var saved = progress.savedGroup(group.number());
     return saved.isEmpty()
-        || now.backups().unsavedGroup(group).isPresent()
-        || saved.get().getAsked() < now.backupsRequested()
-        // a new recipient cannot decrypt the last backup
-        || saved.get().getTimeMillis() < lastRecipientMillis(now)
-        || journals.of(group).filter(GroupJournal::needsBackup).isPresent()
+        || progress.unsavedGroup(group.number()).isPresent()
+        || renewal.isDue(saved.get())
+        || journals.of(group.number()).filter(GroupJournal::needsBackup).isPresent()
         // if there is no journal, the group has not changed since its last backup
-        || (now.backups().savedJournal(group).isPresent()
-            // A time far in the future comes from a leader with a wrong clock.
-            && Math.abs(context.clock().millis() - saved.get().getTimeMillis())
-                >= options.every().toMillis());
+        || (progress.savedJournal(group.number()).isPresent() && renewal.isOld(saved.get()))
+        || forks.needsBackup(group);
   }
 
-  /// Returns the time at which the newest recipient was added, according to the clock of the node
-  /// that handled the request.
-  static long lastRecipientMillis(Settings now) {
-    return now.all(Kind.BACKUP_RECIPIENT).stream()
-        .mapToLong(setting -> setting.getBackupRecipient().getAddedMillis())
-        .max()
-        .orElse(0);
+  private BackupRenewal renewal() {
+    return BackupRenewal.of(context, holders, options.every());
   }
 
   private void saveDue() {
     try {
-      var signer = BackupSigners.of(context.trust().identity());
-      if (signer.isPresent()) { // a node without the issuing key leads only briefly
+      if (context
+          .trust()
+          .identity()
+          .issuerKey()
+          .isPresent()) { // a node without the issuing key leads only briefly
         for (var group : dueGroups()) {
-          saveDue(group, signer.get());
+          saveDue(group);
         }
       }
     } catch (InterruptedException e) {
@@ -169,13 +161,16 @@ public final class BackupScheduler {
 
   /// Backs up one group if necessary. A failure is recorded, and does not prevent the backup of
   /// other groups.
-  private void saveDue(GroupContext group, PointSigner signer) throws InterruptedException {
+  private void saveDue(GroupContext group) throws InterruptedException {
     try {
-      var check = forks.check(group, signer.keys());
-      if (!isDue(group)) {
+      var check = forks.check(group, BackupSigners.verificationKeys(context).orElseThrow());
+      // This is read before the keys, so that a concurrent change of them causes another backup.
+      var renewal = renewal();
+      if (!isDue(group, renewal)) {
         return;
       }
-      save(group, check, epoch(signer), signer);
+      var signer = BackupSigners.of(context.trust().identity()).orElseThrow();
+      save(group, check, renewal, epoch(signer), signer);
       failures.onSuccess(group.number());
       journals
           .of(group.number())
@@ -201,18 +196,16 @@ public final class BackupScheduler {
     }
   }
 
-  private void save(GroupContext group, ForkMonitor.Check check, Epoch epoch, PointSigner signer)
+  private void save(
+      GroupContext group,
+      ForkMonitor.Check check,
+      BackupRenewal renewal,
+      Epoch epoch,
+      PointSigner signer)
       throws IOException, InterruptedException {
     var cluster = context.state().settings();
-    long startMillis = Math.max(context.clock().millis(), lastRecipientMillis(cluster));
     var last = cluster.backups().savedGroup(group.number());
-    var state =
-        SavedGroup.newBuilder().setTimeMillis(startMillis).setAsked(cluster.backupsRequested());
-    state.setNextMillis(startMillis + options.every().toMillis());
-    // Derive the sequence number from the time, to avoid a collision with a backup that was never
-    // recorded in the cluster's settings.
-    state.setSequence(
-        Math.max(last.map(SavedGroup::getSequence).orElse(0L) + 1, startMillis / 1000));
+    var state = renewal.next(last);
     state.setSequence(Math.max(state.getSequence(), check.sequenceMin()));
     if (check.fork().getFoundMillis() > 0) {
       state.setFork(check.fork());
@@ -247,7 +240,8 @@ public final class BackupScheduler {
         state.setFounding(cluster.group(group.number()).getFounding());
       }
       state.setBytes(written.bytes());
-      state.setPoint(Points.add(vault, epoch, point, header.getLineage(), written, signer));
+      state.setPoint(
+          Points.add(vault, epoch, point, header.getLineage(), renewal.dates(), written, signer));
       objects = new ArrayList<>(written.objects());
     }
     objects.addFirst(ObjectName.ofKey(epoch.id()));

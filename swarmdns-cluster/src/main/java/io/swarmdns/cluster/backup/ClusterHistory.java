@@ -117,14 +117,13 @@ final class ClusterHistory {
             .reduce(branch.recovery().getTimeMillis(), Math::max);
     if (!branch.equals(root.branches().getFirst())
         || createdMillis < forkMillis - CLOCK_TOLERANCE_MILLIS
-        || createdMillis < branch.writtenMillis() - VaultService.CLOCK_SKEW_MAX.toMillis()) {
+        || createdMillis < branch.endMillis() - VaultService.CLOCK_SKEW_MAX.toMillis()) {
       return true;
     }
     boolean isUncertain =
         root.others().stream()
             .anyMatch(other ->
-                createdMillis
-                    < Math.max(forkMillis, other.writtenMillis()) + CLOCK_TOLERANCE_MILLIS);
+                createdMillis < Math.max(forkMillis, other.endMillis()) + CLOCK_TOLERANCE_MILLIS);
     if (isUncertain && root.selection().isEmpty()) {
       throw new AmbiguousHistoryException(
           unlisted.group(),
@@ -176,7 +175,7 @@ final class ClusterHistory {
 
   private static boolean mayBeAbandoned(GroupHistory history, Branch.Revert revert) {
     return revert.contains(history.branch().tip().getTimeMillis())
-        && revert.contains(history.branch().writtenMillis())
+        && revert.contains(history.branch().endMillis())
         && reverts(history).stream()
             .noneMatch(own -> own.beforeMillis() > revert.abandonedMillis());
   }

@@ -31,9 +31,15 @@ record CommittedEdits(
     long firstMillis,
     long lastMillis) {
   /// Settings that only describe backups. A change to these settings must not trigger a journal
-  /// segment, because each segment would cause another such change.
+  /// segment, because each segment would cause another such change. The retention time advances
+  /// even in an idle cluster.
   private static final Set<Kind> BACKUP_METADATA =
-      EnumSet.of(Kind.SAVED_GROUP, Kind.SAVED_JOURNAL, Kind.BACKUP_DRILL, Kind.SAVED_FILES);
+      EnumSet.of(
+          Kind.SAVED_GROUP,
+          Kind.SAVED_JOURNAL,
+          Kind.BACKUP_DRILL,
+          Kind.SAVED_FILES,
+          Kind.CLUSTER_TIME);
 
   static CommittedEdits of(CommittedEntries committed) {
     var entries = new ArrayList<JournalEntry>();
@@ -95,7 +101,7 @@ record CommittedEdits(
     return switch (entry.getBodyCase()) {
       case SETTINGS ->
           !settings.getStartsSpan()
-              && settings.getRemoveCount() == 0
+              && settings.getRemoveCount() + settings.getExpiredZonesCount() == 0
               && settings.getSetList().stream()
                   .allMatch(setting -> BACKUP_METADATA.contains(setting.getKey().getKind()));
       case CHANGESETS, UPLOAD -> false;

@@ -7,6 +7,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.Recipient;
+import io.swarmdns.backup.keys.SealEscrow;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.cluster.replica.Peers;
 import io.swarmdns.gossip.log.LogListener;
@@ -15,12 +16,12 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.WrappedKey;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,18 +30,28 @@ import org.slf4j.LoggerFactory;
 /// restored cluster can continue signing. After the issuing key has been replaced and all live
 /// primary nodes have the new issuing key, this class also rotates the secret that encrypts the
 /// DNSSEC keys. Only the leader of group 0 makes these changes.
-public record DnssecKeyEscrow(ClusterContext context, SettingsWriter settings) {
+public final class DnssecKeyEscrow {
   private static final Logger LOG = LoggerFactory.getLogger(DnssecKeyEscrow.class);
-  private static final byte[] CONTEXT = "zone keys".getBytes(StandardCharsets.US_ASCII);
+
   private static final Set<Kind> RELEVANT_SETTINGS =
       Set.of(Kind.KEY_SEAL, Kind.BACKUP_RECIPIENT, Kind.ISSUER, Kind.FEATURE_LEVEL);
 
   /// The retry interval while waiting for nodes to obtain the new issuing key, which takes up to a
   /// minute.
-  private static final int RETRY_SECONDS = 5;
+  private static final Duration RETRY = Duration.ofSeconds(5);
+
+  private final ClusterContext context;
+  private final SettingsWriter settings;
+  private final AtomicBoolean isRetryDue = new AtomicBoolean();
+
+  public DnssecKeyEscrow(ClusterContext context) {
+    this.context = context;
+    settings = context.settingsWriter();
+  }
 
   /// Starts watching for changes of the relevant settings and of leadership.
   public void start() {
+    context.timer().repeat(RETRY, RETRY, this::retry);
     context
         .state()
         .subscribeSettings((_, keys) -> {
@@ -67,11 +78,9 @@ public record DnssecKeyEscrow(ClusterContext context, SettingsWriter settings) {
     }
   }
 
-  private void scheduleRetry() {
-    try {
-      var _ = context.timer().schedule(this::trigger, RETRY_SECONDS, TimeUnit.SECONDS);
-    } catch (RejectedExecutionException e) {
-      LOG.debug("not retrying the escrow of DNSSEC keys: the node is shutting down");
+  private void retry() {
+    if (isRetryDue.getAndSet(false)) {
+      trigger();
     }
   }
 
@@ -80,7 +89,11 @@ public record DnssecKeyEscrow(ClusterContext context, SettingsWriter settings) {
       return;
     }
     try {
-      var _ = settings.tryChange("node " + context.name(), this::change);
+      var outcome = settings.tryChange("node " + context.name(), this::change);
+      if (outcome instanceof SettingsWriter.Outcome.Failed
+          || !context.zoneKeys().isSealReadable()) {
+        isRetryDue.set(true);
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the node is shutting down
     }
@@ -97,16 +110,21 @@ public record DnssecKeyEscrow(ClusterContext context, SettingsWriter settings) {
         && ids(seal.get().getKeySeal().getRecipientsList()).equals(recipientIds(wanted))) {
       return Optional.empty();
     }
-    return context
-        .zoneKeys()
-        .sealer()
-        .newestSecret(newest)
+    return newest
+        .flatMap(next -> escrowed(next, now, context.zoneKeys().sealer()))
+        .map(next -> SettingsChange.newBuilder().addExpected(seal.get()).addSet(next));
+  }
+
+  /// Wraps the secret of a seal for the current backup recipients. Empty if it cannot be decrypted.
+  public static Optional<Setting> escrowed(Setting seal, Settings now, ZoneKeySealer sealer) {
+    return sealer
+        .newestSecret(Optional.of(seal))
         .map(secret -> {
-          var next = newest.orElseThrow().toBuilder();
-          next.getKeySealBuilder().clearRecipients();
-          wanted.forEach(
-              each -> next.getKeySealBuilder().addRecipients(each.wrap(secret, CONTEXT)));
-          return SettingsChange.newBuilder().addExpected(seal.get()).addSet(next);
+          var next = seal.toBuilder();
+          next.getKeySealBuilder()
+              .clearRecipients()
+              .addAllRecipients(SealEscrow.wrap(secret, EpochKeyRotation.recipients(now)));
+          return next.build();
         });
   }
 
@@ -118,11 +136,11 @@ public record DnssecKeyEscrow(ClusterContext context, SettingsWriter settings) {
     if (now.issuer().isEmpty() || now.featureLevel() < FeatureLevel.EXTERNAL_KEYS) {
       return Optional.of(seal);
     }
-    if (!allHaveIssuer(now, now.issuer().get().getName())) {
-      scheduleRetry();
+    if (context.authority().get().isEmpty() || !allHaveIssuer(now, now.issuer().get().getName())) {
+      isRetryDue.set(true);
       return Optional.of(seal);
     }
-    if (!vault.isOutdated(seal)) {
+    if (!vault.isOutdated(seal) || !context.zoneKeys().isSealReadable()) {
       return Optional.of(seal);
     }
     LOG.info(
@@ -157,16 +175,8 @@ public record DnssecKeyEscrow(ClusterContext context, SettingsWriter settings) {
     if (!setting.hasKeySeal()) {
       return setting;
     }
-    return identity
-        .unwrap(setting.getKeySeal().getRecipientsList(), CONTEXT)
-        .flatMap(vault::sealSecret)
-        .map(next -> {
-          var both = next.toBuilder();
-          both.getKeySealBuilder()
-              .addAllRecipients(setting.getKeySeal().getRecipientsList())
-              .addAllFormer(setting.getKeySeal().getFormerList());
-          return both.build();
-        })
+    return SealEscrow.unwrap(setting.getKeySeal().getRecipientsList(), identity)
+        .flatMap(secret -> vault.reseal(setting, secret))
         .orElse(setting);
   }
 }

@@ -7,6 +7,7 @@ import io.swarmdns.backup.keys.Recipient;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SignerKeys;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -16,7 +17,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Provides the key with which this node encrypts backups. A new key is generated every hour and
-/// whenever the recipients change. The unencrypted key exists only in memory. Thread-safe.
+/// whenever the recipients or the signer change. The unencrypted key exists only in memory.
+/// Thread-safe.
 final class EpochKeyRotation {
   private static final Duration AGE_MAX = Duration.ofHours(1);
 
@@ -25,7 +27,8 @@ final class EpochKeyRotation {
   private final SecureRandom random;
   private @Nullable Current current;
 
-  private record Current(Epoch epoch, List<Setting> recipients, Instant created) {}
+  private record Current(
+      Epoch epoch, SignerKeys signer, List<Setting> recipients, Instant created) {}
 
   /// @param vault stores the keys, wrapped for each recipient
   EpochKeyRotation(Vault vault, InstantSource clock, SecureRandom random) {
@@ -46,11 +49,11 @@ final class EpochKeyRotation {
   /// @param settings the cluster's settings, which must contain at least one recipient
   synchronized Epoch currentEpoch(Settings settings, PointSigner signer) throws IOException {
     var recipients = settings.all(Kind.BACKUP_RECIPIENT);
-    var cluster = signer.keys().getSwarm();
+    var keys = signer.keys();
     var now = clock.instant();
     var last = current;
     if (last != null
-        && last.epoch.swarm().equals(cluster)
+        && last.signer.equals(keys)
         && last.recipients.equals(recipients)
         && Duration.between(last.created, now).abs().compareTo(AGE_MAX) < 0) {
       return last.epoch;
@@ -58,7 +61,7 @@ final class EpochKeyRotation {
     var epoch =
         Epoch.begin(
             vault, signer, recipients(settings), settings.backups().backupSuccessions(), random);
-    current = new Current(epoch, recipients, now);
+    current = new Current(epoch, keys, recipients, now);
     return epoch;
   }
 }

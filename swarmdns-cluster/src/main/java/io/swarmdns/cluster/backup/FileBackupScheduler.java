@@ -81,21 +81,23 @@ public final class FileBackupScheduler {
   }
 
   private boolean isDue(Settings now) {
-    long millis = context.clock().millis();
-    var saved = now.backups().savedFiles(context.name());
-    return !now.all(Kind.BACKUP_RECIPIENT).isEmpty()
-        && (millis >= notBeforeMillis || now.backupsRequested() > failedRequest)
-        && (saved.isEmpty()
-            || saved.get().getAsked() < now.backupsRequested()
-            || saved.get().getTimeMillis() < BackupScheduler.lastRecipientMillis(now)
-            || millis - saved.get().getTimeMillis() >= options.every().toMillis());
+    if (now.all(Kind.BACKUP_RECIPIENT).isEmpty()
+        || (context.clock().monotonic().millis() < notBeforeMillis
+            && now.backupsRequested() <= failedRequest)) {
+      return false;
+    }
+    var renewal = BackupRenewal.of(context, holders, options.every());
+    return now.backups()
+        .savedFiles(context.name())
+        .map(saved -> renewal.isDue(saved) || renewal.isOld(saved))
+        .orElse(true);
   }
 
   private void save() {
     try {
       var signer = BackupSigners.verificationKeys(context);
       if (signer.isPresent()) { // otherwise wait for the cluster's first backup
-        save(context.state().settings(), signer.get());
+        save(BackupRenewal.of(context, holders, options.every()), signer.get());
       }
     } catch (IOException | RuntimeException e) {
       onFailure(e);
@@ -111,7 +113,7 @@ public final class FileBackupScheduler {
   private void onFailure(Exception failure) {
     var now = context.state().settings();
     failedRequest = now.backupsRequested();
-    notBeforeMillis = context.clock().millis() + RETRY_INTERVAL.toMillis();
+    notBeforeMillis = context.clock().monotonic().millis() + RETRY_INTERVAL.toMillis();
     var why = ExceptionText.of(failure);
     var last = now.backups().savedFiles(context.name()).orElse(SavedGroup.getDefaultInstance());
     var unsaved = updateFailures(last, List.of(new Omission("the configured set of files", why)));
@@ -145,12 +147,15 @@ public final class FileBackupScheduler {
     return now;
   }
 
-  private void save(Settings now, SignerKeys signer) throws IOException, InterruptedException {
-    long startMillis = Math.max(context.clock().millis(), BackupScheduler.lastRecipientMillis(now));
+  private void save(BackupRenewal renewal, SignerKeys signer)
+      throws IOException, InterruptedException {
+    var now = renewal.cluster();
+    var state = renewal.next(now.backups().savedFiles(context.name())).clearNextMillis();
+    // A backup is not recorded while there is no leader, and its number may be in the future.
     long sequence =
-        Math.max(
-            now.backups().savedFiles(context.name()).map(SavedGroup::getSequence).orElse(0L) + 1,
-            startMillis / 1000);
+        vault.list(ObjectName.files(context.name())).stream()
+            .mapToLong(stored -> stored.sequence() + 1)
+            .reduce(state.getSequence(), Math::max);
     var recipients = EpochKeyRotation.recipients(now);
     var epoch = FilePoints.begin(signer.getSwarm(), context.random());
     ArchiveWriter.Archive written;
@@ -159,17 +164,14 @@ public final class FileBackupScheduler {
       omissions = new FileSaver(archive).save(options.included());
       written = archive.finish();
     }
-    var point = FilePoints.describe(context.name(), sequence, epoch, recipients, written);
+    var point =
+        FilePoints.describe(context.name(), sequence, epoch, recipients, written).toBuilder()
+            .setTimeMillis(renewal.nowMillis());
     var name = ObjectName.ofFiles(context.name(), sequence);
-    vault.put(name, sign(point).toByteArray());
+    vault.put(name, sign(renewal.dates().addTo(point).build()).toByteArray());
     var objects = new ArrayList<>(written.objects());
     objects.add(name);
-    var state =
-        SavedGroup.newBuilder()
-            .setSequence(sequence)
-            .setTimeMillis(startMillis)
-            .setBytes(written.bytes())
-            .setAsked(now.backupsRequested());
+    state.setSequence(sequence).setBytes(written.bytes());
     var copies = holders.fileReplicator(options.copies());
     copies.recordHolders(copies.replicate(vault, objects, List.of(context.name())), state);
     var last = now.backups().savedFiles(context.name()).orElse(SavedGroup.getDefaultInstance());

@@ -77,14 +77,7 @@ record ForkDetector(Supplier<Lineage> lineage, SpanStarter spans, InstantSource 
   }
 
   /// Returns the lowest sequence number with which a backup is later than everything in the vaults.
-  /// Times that no vault would accept are ignored.
   long sequenceMin(List<Branch> branches) {
-    long limitMillis = clock.millis() + VaultService.CLOCK_SKEW_MAX.toMillis() / 2;
-    return branches.stream()
-        .mapToLong(Branch::writtenMillis)
-        .filter(millis -> millis < limitMillis)
-        .map(millis -> millis / 1000 + 1)
-        .max()
-        .orElse(0);
+    return branches.stream().mapToLong(branch -> branch.writtenMillis() / 1000 + 1).max().orElse(0);
   }
 }

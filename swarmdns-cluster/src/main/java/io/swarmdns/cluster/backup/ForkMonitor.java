@@ -95,7 +95,8 @@ final class ForkMonitor {
     return context.state().settings().backups().savedGroups().entrySet().stream()
         .filter(other -> other.getKey() != group)
         .mapToLong(other -> other.getValue().getFork().getFoundMillis() / 1000)
-        .anyMatch(foundSeconds -> saved.getSequence() <= foundSeconds && foundSeconds < nowSeconds);
+        .anyMatch(foundSeconds ->
+            saved.getTimeMillis() / 1000 <= foundSeconds && foundSeconds < nowSeconds);
   }
 
   /// Compares a group's history with all reachable vaults. Blocks.

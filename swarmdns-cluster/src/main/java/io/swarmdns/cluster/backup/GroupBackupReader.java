@@ -59,7 +59,7 @@ record GroupBackupReader(
     }
   }
 
-  /// @param limitMillis the first entry after this time is excluded, and so are all later entries
+  /// @param limitMillis see [io.swarmdns.backup.archive.TimeLimit]
   /// @param serials receives the serials that the group's zones have had
   /// @throws IOException if none of the points can be opened
   static GroupBackupReader open(
@@ -123,10 +123,10 @@ record GroupBackupReader(
     try (var archive = Points.open(from.vault, newest, from.keys)) {
       serials.published(
           saved(newest, archive).serials(zone -> from.onlyZone.map(zone::equals).orElse(true)));
-      var survey = new JournalScan(Long.MAX_VALUE, newest.getIndex());
+      var survey = new JournalScan(Long.MAX_VALUE, newest);
       from.readJournal(history, newest, survey);
       serials.published(survey.serials());
-      serials.knownUntil(Math.max(newest.getTimeMillis(), survey.newestMillis()));
+      serials.knownUntil(survey.newestMillis());
     } catch (IOException e) {
       from.problems.add(
           "the zone serials in backup "
@@ -144,10 +144,15 @@ record GroupBackupReader(
       long limitMillis,
       RestoreSerials serials)
       throws IOException {
-    var survey = new JournalScan(limitMillis, point.getIndex());
+    var survey = new JournalScan(limitMillis, point);
     long reached = from.readJournal(history, point, survey);
     serials.published(survey.serials());
-    serials.knownUntil(Math.max(point.getTimeMillis(), survey.newestMillis()));
+    serials.knownUntil(survey.newestMillis());
+    if (survey.isAmbiguous()) {
+      from.problems.add(
+          "another state of placement group %d for the same time, because its clock was set back; check the restored zones"
+              .formatted(point.getGroup()));
+    }
     // Edits of zones that are not loaded are rejected and have no effect.
     var touched = from.onlyZone.map(survey::relatedZones).orElseGet(survey::touched);
     var extent = from.onlyZone.isEmpty() ? Extent.EVERYTHING : Extent.ZONES;
@@ -169,7 +174,10 @@ record GroupBackupReader(
       if (state.mismatchMillis().isPresent()) {
         UnlinkedHistory.checkMismatch(history, point, state.mismatchMillis().getAsLong());
       }
-      long untilMillis = Math.max(point.getTimeMillis(), state.position().timeMillis());
+      long untilMillis =
+          survey.lastIndex() > point.getIndex()
+              ? state.position().timeMillis()
+              : point.getTimeMillis();
       long newestIndex = newestIndex(history, reached, untilMillis);
       return new GroupBackupReader(
           history, point, archive, state, untilMillis, reached, newestIndex, survey.isPastLimit());

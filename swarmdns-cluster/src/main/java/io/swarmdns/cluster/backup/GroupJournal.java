@@ -140,7 +140,7 @@ final class GroupJournal {
     } catch (IOException | RuntimeException e) {
       tools.failures.increment();
       if (failingSinceMillis == 0) { // log only once: the save is retried every two seconds
-        failingSinceMillis = context.clock().millis();
+        failingSinceMillis = context.clock().monotonic().millis();
         LOG.warn(
             "cannot save the latest changes of placement group"
                 + " {} in the backup journal, retrying: {}",
@@ -211,13 +211,13 @@ final class GroupJournal {
   private boolean isStalled(JournalSession now) {
     return now.hasIncompleteCopy()
         && now.notDurableSinceMillis()
-            .filter(since -> context.clock().millis() - since > FAILING_MILLIS_MAX)
+            .filter(since -> Math.abs(context.clock().millis() - since) > FAILING_MILLIS_MAX)
             .isPresent();
   }
 
   private boolean isFailing() {
     long since = failingSinceMillis;
-    return since > 0 && context.clock().millis() - since > FAILING_MILLIS_MAX;
+    return since > 0 && context.clock().monotonic().millis() - since > FAILING_MILLIS_MAX;
   }
 
   private static long bytesMax(SavedGroup point) {

@@ -61,7 +61,6 @@ final class GroupJournals {
             .flatMap(journal -> journal.notDurableSinceMillis().stream())
             .min(Comparator.naturalOrder())
             .orElse(now);
-    return new JournalSummary(
-        Math.max(0, now - oldest), tools.bytes().sum(), tools.failures().sum());
+    return new JournalSummary(Math.abs(now - oldest), tools.bytes().sum(), tools.failures().sum());
   }
 }

@@ -45,7 +45,7 @@ final class JournalReporter {
   /// Schedules a report, unless a report is already pending.
   void schedule() {
     if (due.compareAndSet(false, true)) {
-      long wait = reportedMillis + INTERVAL_MILLIS - context.clock().millis();
+      long wait = reportedMillis + INTERVAL_MILLIS - context.clock().monotonic().millis();
       var _ =
           context
               .timer()
@@ -58,7 +58,7 @@ final class JournalReporter {
 
   private void report() {
     due.set(false);
-    reportedMillis = context.clock().millis();
+    reportedMillis = context.clock().monotonic().millis();
     try {
       if (settings.tryChange("node " + context.name(), this::change)
           instanceof SettingsWriter.Outcome.Failed(var _, var why)) {

@@ -3,6 +3,8 @@ package io.swarmdns.cluster.backup;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.backup.archive.Journal;
+import io.swarmdns.backup.archive.TimeLimit;
+import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.JournalEntry;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.zone.name.ZoneId;
@@ -19,7 +21,12 @@ import java.util.Set;
 /// within the restore's time limit. It also finds the highest zone serials in the whole journal,
 /// including the entries after the limit.
 final class JournalScan implements Journal.Sink {
-  private final long limitMillis;
+  private final TimeLimit limit;
+
+  /// The zones of each changeset after the limit, which a later entry can still bring within the
+  /// limit.
+  private final Set<Set<ZoneId>> pending = new HashSet<>();
+
   private final Set<ZoneId> touched = new HashSet<>();
 
   /// Maps each zone to the zones that were changed in the same changeset.
@@ -30,17 +37,19 @@ final class JournalScan implements Journal.Sink {
   private long lastIndex;
   private long newestMillis;
 
-  /// @param limitMillis the first entry after this time is excluded, and so are all later entries
-  /// @param begin the log index before the first entry of the journal
-  JournalScan(long limitMillis, long begin) {
-    this.limitMillis = limitMillis;
-    lastIndex = begin;
+  /// @param limitMillis see [TimeLimit]
+  /// @param begin the backup that the journal continues
+  JournalScan(long limitMillis, BackupPoint begin) {
+    limit = new TimeLimit(limitMillis);
+    var _ = limit.includes(begin.getTimeMillis());
+    lastIndex = begin.getIndex();
+    newestMillis = begin.getTimeMillis();
   }
 
   @Override
   public void take(JournalEntry entry) throws IOException {
-    pastLimit |= entry.getTimeMillis() > limitMillis;
-    newestMillis = Math.max(newestMillis, entry.getTimeMillis());
+    pastLimit = !limit.includes(entry.getTimeMillis());
+    newestMillis = entry.getTimeMillis();
     if (!pastLimit) {
       lastIndex = entry.getIndex();
     }
@@ -51,21 +60,32 @@ final class JournalScan implements Journal.Sink {
         for (var zone : changeset.getZonesList()) {
           var id = ZoneMessages.zone(zone.getOrigin());
           zones.add(id);
-          if (!pastLimit) {
-            touched.add(id);
-          }
+
           if (zone.hasAfter()) {
             serials.merge(id, zone.getAfter().getSerial(), SerialArithmetic::higher);
           }
         }
-        if (!pastLimit && zones.size() > 1) {
-          zones.forEach(
-              one -> changedTogether.computeIfAbsent(one, _ -> new HashSet<>()).addAll(zones));
-        }
+        pending.add(zones);
       }
     } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
       // The nodes also ignored this malformed entry when they applied the log.
     }
+    if (!pastLimit) {
+      pending.forEach(this::include);
+      pending.clear();
+    }
+  }
+
+  private void include(Set<ZoneId> zones) {
+    touched.addAll(zones);
+    if (zones.size() > 1) {
+      zones.forEach(
+          one -> changedTogether.computeIfAbsent(one, _ -> new HashSet<>()).addAll(zones));
+    }
+  }
+
+  boolean isAmbiguous() {
+    return limit.isAmbiguous();
   }
 
   Set<ZoneId> touched() {

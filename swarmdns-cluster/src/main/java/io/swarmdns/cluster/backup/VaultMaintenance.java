@@ -1,18 +1,25 @@
 package io.swarmdns.cluster.backup;
 
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.RetentionTime;
 import io.swarmdns.backup.archive.StoredContents;
 import io.swarmdns.backup.care.Completion;
 import io.swarmdns.backup.care.Pace;
 import io.swarmdns.backup.care.Scrub;
+import io.swarmdns.backup.vault.BackupAges;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.Keeping;
+import io.swarmdns.backup.vault.OwnVault;
 import io.swarmdns.backup.vault.Retention;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +32,9 @@ public final class VaultMaintenance {
   /// Limits maintenance I/O, to leave disk and network capacity for queries and edits.
   private static final Pace RATE_LIMIT = new Pace(20 << 20);
 
-  private static final long INITIAL_DELAY_MINUTES = 2;
+  private static final Duration INITIAL_DELAY = Duration.ofMinutes(2);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
+  private static final Duration LOCK_INTERVAL = Duration.ofHours(1);
 
   /// External vaults are pruned rarely, because object stores charge per request.
   private static final Duration EXTERNAL_PRUNE_INTERVAL = Duration.ofDays(1);
@@ -35,7 +44,11 @@ public final class VaultMaintenance {
   private final VaultRegistry holders;
   private final Options options;
 
-  private Instant externalPruned = Instant.EPOCH; // accessed by one thread at a time
+  // Accessed by one thread at a time. The seconds are on the scale of BackupAges.
+  private long nextRunMillis;
+  private long prunedSeconds;
+  private long externalPrunedSeconds;
+
   private volatile VaultHealth health = VaultHealth.UNKNOWN;
 
   /// @param retention how long this node keeps backups
@@ -54,9 +67,41 @@ public final class VaultMaintenance {
 
   /// Starts periodic maintenance, until the node shuts down.
   public void start() {
-    long minutes = Math.clamp(options.scrubEvery().toMinutes(), 1, 60);
-    var delay = Duration.ofMinutes(Math.min(INITIAL_DELAY_MINUTES, minutes));
-    context.timer().repeatOn(context.workers(), delay, Duration.ofMinutes(minutes), this::maintain);
+    nextRunMillis =
+        context.clock().monotonic().millis()
+            + Math.min(INITIAL_DELAY.toMillis(), interval().toMillis());
+    prunedSeconds =
+        RetentionTime.of(context.state().settings())
+                .map(time -> time.state().getRetentionMillis())
+                .orElseGet(context.clock()::millis)
+            / 1000;
+    context.timer().repeatOn(context.workers(), POLL_INTERVAL, POLL_INTERVAL, this::poll);
+    context
+        .timer()
+        .repeatOn(context.workers(), Duration.ZERO, LOCK_INTERVAL, holders::refreshLocks);
+  }
+
+  private Duration interval() {
+    return Duration.ofMinutes(Math.clamp(options.scrubEvery().toMinutes(), 1, 60));
+  }
+
+  /// Also runs early after a confirmed jump of the time.
+  private void poll() {
+    long now = context.clock().monotonic().millis();
+    var ages = ages();
+    if (now >= nextRunMillis
+        || ages.filter(it -> it.nowSeconds() - prunedSeconds > EXTERNAL_PRUNE_INTERVAL.toSeconds())
+            .isPresent()) {
+      nextRunMillis = now + interval().toMillis();
+      maintain(ages);
+    }
+  }
+
+  /// Returns the longest time for which this node's vault or a bucket keeps a backup that is not
+  /// the newest.
+  public Duration longestRetention() {
+    return holders.locks().stream()
+        .reduce(options.retention().longest(), BinaryOperator.maxBy(Comparator.naturalOrder()));
   }
 
   /// Returns the result of the last maintenance run.
@@ -64,15 +109,17 @@ public final class VaultMaintenance {
     return health;
   }
 
-  private void maintain() {
-
+  private void maintain(Optional<BackupAges> ages) {
     try {
-      prune();
-      pruneExternal();
+      if (ages.isPresent()) {
+        prunedSeconds = ages.get().nowSeconds();
+        prune(context.name(), vault, ages.get());
+        pruneExternal(ages.get());
+      }
       var signer = BackupSigners.verificationKeys(context);
       if (signer.isPresent()) {
         scrub(signer.get());
-        repair(signer.get());
+        repair(signer.get(), ages);
       }
     } catch (IOException | RuntimeException e) {
       LOG.warn("maintenance of this node's backup vault failed: {}", ExceptionText.of(e));
@@ -81,40 +128,56 @@ public final class VaultMaintenance {
     }
   }
 
-  private long nowSeconds() {
-    return context.clock().instant().getEpochSecond();
+  /// Returns an empty result while nothing may be deleted.
+  private Optional<BackupAges> ages() {
+    var cluster = context.state().settings();
+    var now = context.clock().trustedMillis();
+    if (now.isEmpty() || cluster.nodes().isEmpty()) {
+      return Optional.empty();
+    }
+    if (cluster.featureLevel() < FeatureLevel.RETENTION_TIME) {
+      return Optional.of(BackupAges.byCalendar(now.getAsLong() / 1000));
+    }
+    return RetentionTime.of(cluster)
+        .map(time ->
+            new BackupAges(
+                time.at(now.getAsLong()) / 1000, now.getAsLong() / 1000, time::createdMillis));
   }
 
-  private void prune() throws IOException {
-    var contents = new StoredContents();
-    int deleted = Retention.look(vault, options.retention(), contents, nowSeconds()).apply();
-    LOG.debug("deleted {} objects of expired backups", deleted);
+  private void prune(String name, OwnVault from, BackupAges ages) throws IOException {
+    var retention = Retention.look(from, options.retention(), new StoredContents(), ages);
+    retention
+        .expiredPoints()
+        .forEach(point -> LOG.info("retention has ended for backup {} in vault {}", point, name));
+    int deleted = retention.apply();
+    if (deleted > 0) {
+      LOG.info("deleted {} expired or unused backup objects from vault {}", deleted, name);
+    }
   }
 
   /// Deletes expired backups from the external vaults. No node owns these vaults, so the leader of
   /// group 0 prunes them. If the cluster has no permission to delete, retention is left to the
   /// vault's operator.
-  private void pruneExternal() {
-    var now = context.clock().instant();
-    boolean isLeader =
-        context.groups().apply(0).filter(group -> group.log().status().isLeader()).isPresent();
-    if (!isLeader || Duration.between(externalPruned, now).compareTo(EXTERNAL_PRUNE_INTERVAL) < 0) {
+  private void pruneExternal(BackupAges ages) {
+    if (!context.log().status().isLeader()
+        || ages.nowSeconds() - externalPrunedSeconds < EXTERNAL_PRUNE_INTERVAL.toSeconds()) {
       return;
     }
-    externalPruned = now;
-    for (var external : holders.externalVaults()) {
-      try {
-        var contents = new StoredContents();
-        Retention.look(external, options.retention(), contents, nowSeconds()).apply();
-      } catch (IOException e) {
-        LOG.info("cannot delete expired backups from an external vault: {}", ExceptionText.of(e));
-      }
-    }
+    externalPrunedSeconds = ages.nowSeconds();
+    holders
+        .externalVaults()
+        .forEach((name, external) -> {
+          try {
+            prune(name, external, ages);
+          } catch (IOException e) {
+            LOG.info("cannot delete expired backups from vault {}: {}", name, ExceptionText.of(e));
+          }
+        });
   }
 
   private void scrub(SignerKeys signer) throws IOException, InterruptedException {
     var since = Duration.between(Scrub.last(vault), context.clock().instant());
-    if (since.compareTo(options.scrubEvery()) < 0) {
+    if (since.abs().compareTo(options.scrubEvery()) < 0) {
       return;
     }
     var outcome = Scrub.run(vault, signer, RATE_LIMIT);
@@ -131,13 +194,17 @@ public final class VaultMaintenance {
 
   /// Fetches missing objects from other vaults. If this node holds a group's newest backup, the
   /// group's older backups are fetched too.
-  private void repair(SignerKeys signer) throws IOException, InterruptedException {
-    var completion = new Completion(vault, holders.others(), signer, RATE_LIMIT);
+  private void repair(SignerKeys signer, Optional<BackupAges> ages)
+      throws IOException, InterruptedException {
+    // A node with a wrong signer has quarantined intact objects.
+    var sources = new ArrayList<>(holders.others());
+    sources.add(vault.quarantine());
+    var completion = new Completion(vault, sources, signer, RATE_LIMIT);
     var missing = completion.mend();
     int inherited = 0;
     for (var saved : context.state().settings().backups().savedGroups().entrySet()) {
-      if (saved.getValue().getNodesList().contains(context.name())) {
-        inherited += completion.inherit(saved.getKey(), options.retention(), nowSeconds());
+      if (ages.isPresent() && saved.getValue().getNodesList().contains(context.name())) {
+        inherited += completion.inherit(saved.getKey(), options.retention(), ages.get());
       }
     }
     if (inherited > 0) {

@@ -11,6 +11,7 @@ import io.swarmdns.proto.Role;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.RateLimitedLogger;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ public final class VaultRegistry {
   private final DirectoryVault vault;
   private final Map<String, VaultPlace> external;
   private final Map<String, OwnVault> opened = new ConcurrentHashMap<>();
+  private final Map<String, Duration> locks = new ConcurrentHashMap<>();
 
   /// @param vault this node's vault
   /// @param external the external vaults, which receive every backup
@@ -42,6 +44,11 @@ public final class VaultRegistry {
     this.external =
         external.stream()
             .collect(Collectors.toMap(VaultPlace::toString, Function.identity(), (a, _) -> a));
+    for (var place : external) {
+      if (place instanceof VaultPlace.Bucket bucket && bucket.lockDays() > 0) {
+        locks.put(place.toString(), Duration.ofDays(bucket.lockDays()));
+      }
+    }
   }
 
   /// Returns the vault of a holder, or empty while there is no way to connect to the holder.
@@ -83,9 +90,34 @@ public final class VaultRegistry {
     }
   }
 
-  /// Returns the external vaults that are currently available.
-  List<OwnVault> externalVaults() {
-    return external.keySet().stream().flatMap(name -> externalVault(name).stream()).toList();
+  /// Returns the external vaults that are currently available, by name.
+  Map<String, OwnVault> externalVaults() {
+    var available = new TreeMap<String, OwnVault>();
+    external
+        .keySet()
+        .forEach(name -> externalVault(name).ifPresent(found -> available.put(name, found)));
+    return available;
+  }
+
+  /// Queries the buckets for their default retention. Blocks.
+  void refreshLocks() {
+    externalVaults()
+        .forEach((name, bucket) -> {
+          try {
+            long seconds = bucket.lockSeconds();
+            if (seconds > 0) {
+              locks.put(name, Duration.ofSeconds(seconds));
+            }
+          } catch (IOException e) {
+            LOG.warn(
+                "cannot read the Object Lock configuration of {}: {}", name, ExceptionText.of(e));
+          }
+        });
+  }
+
+  /// Returns the periods for which the buckets lock new objects, shortest first.
+  List<Duration> locks() {
+    return locks.values().stream().sorted().toList();
   }
 
   /// Returns the reachable vaults of other nodes and the reachable external vaults.

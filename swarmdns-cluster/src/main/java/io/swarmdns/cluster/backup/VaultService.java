@@ -7,6 +7,7 @@ import io.swarmdns.backup.archive.StoredContents;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.NotTheSameException;
 import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.backup.vault.PointDates;
 import io.swarmdns.backup.vault.VaultFullException;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.channel.GrpcError;
@@ -171,19 +172,26 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
     }
   }
 
-  /// Rejects a backup point that is dated in the future or is older than the newest stored point.
-  /// Otherwise a sender could present an old state as the newest backup, and undo later changes.
+  /// Rejects a backup point that is older than the newest stored point. Otherwise a sender could
+  /// present an old state as the newest backup, and undo later changes.
   private void requireNewest(ObjectName point) throws IOException {
-    if (point.sequence() > clock.instant().plus(CLOCK_SKEW_MAX).getEpochSecond()) {
-      throw GrpcError.of(
-          Status.FAILED_PRECONDITION,
-          "backup " + point + " is dated in the future; check the clocks of the nodes");
-    }
     var newest = vault.list(point.siblings());
     if (!newest.isEmpty() && newest.getLast().compareTo(point) > 0) {
       throw GrpcError.of(
           Status.FAILED_PRECONDITION,
           "backup rejected: the vault already has the newer backup " + newest.getLast());
+    }
+  }
+
+  /// In a point of an earlier release, the sequence number is also the date. Newer points are
+  /// accepted with any date, because their order and age do not depend on it.
+  private void requireNotInFuture(ObjectName point, DirectoryVault.Draft written)
+      throws IOException {
+    if (point.sequence() > clock.instant().plus(CLOCK_SKEW_MAX).getEpochSecond()
+        && new StoredContents().dates(written.content()).equals(PointDates.NONE)) {
+      throw GrpcError.of(
+          Status.FAILED_PRECONDITION,
+          "backup " + point + " is dated in the future; check the clocks of the nodes");
     }
   }
 
@@ -261,6 +269,9 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
           throw GrpcError.of(Status.INVALID_ARGUMENT, "the upload contained no backup object");
         }
         requireSigned(draft, name);
+        if (name.isPoint()) {
+          requireNotInFuture(name, draft);
+        }
         boolean first = draft.keepAs(name); // on disk now, from this or an earlier upload
         end();
         observer.onNext(Kept.newBuilder().setFirst(first).build());

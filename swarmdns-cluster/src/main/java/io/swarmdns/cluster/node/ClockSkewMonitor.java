@@ -4,6 +4,7 @@ import io.swarmdns.cluster.recovery.RecoveryMonitor;
 import io.swarmdns.gossip.identity.ClockSkew;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.NodeStatusClient;
+import io.swarmdns.system.SharedTimer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -11,9 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -28,7 +27,7 @@ public final class ClockSkewMonitor {
 
   /// Polling is more frequent during a warning, so that the warning ends soon after the clock is
   /// corrected.
-  private static final Duration SKEWED_POLL_INTERVAL = Duration.ofSeconds(30);
+  private static final Duration SKEWED_POLL_INTERVAL = Duration.ofSeconds(10);
 
   /// Enough nodes to expect a majority with correct clocks.
   private static final int POLLED_NODES_MAX = 16;
@@ -39,6 +38,7 @@ public final class ClockSkewMonitor {
   private final Supplier<List<HostPort>> controlPorts;
   private final Function<HostPort, Optional<NodeStatusClient.ClockOffset>> query;
   private final Executor workers;
+  private final AtomicLong nextPollMillis = new AtomicLong();
   private volatile ClockSkew last = new ClockSkew(Map.of());
 
   /// @param name this node's name
@@ -65,7 +65,7 @@ public final class ClockSkewMonitor {
         context.name(), () -> controlPorts(context), standing::clock, context.workers());
   }
 
-  private static List<HostPort> controlPorts(ClusterContext context) {
+  static List<HostPort> controlPorts(ClusterContext context) {
     if (context.options().isStandalone()) {
       return List.of();
     }
@@ -103,21 +103,21 @@ public final class ClockSkewMonitor {
     return now;
   }
 
-  /// Starts polling periodically, until the timer is shut down.
-  public void schedule(ScheduledExecutorService timer) {
-    schedule(timer, INITIAL_DELAY);
-  }
-
-  private void schedule(ScheduledExecutorService timer, Duration pause) {
-    try {
-      var _ =
-          timer.schedule(
-              () -> workers.execute(() -> schedule(timer, pollAndGetDelay())),
-              pause.toMillis(),
-              TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      LOG.debug("stopping clock comparisons: the node is shutting down");
-    }
+  /// Polls periodically and after each step of the clock, until the timer is shut down.
+  public void start(SharedTimer timer, ClockMonitor clock) {
+    clock.onStep(() -> nextPollMillis.set(0));
+    timer.repeatOn(
+        workers,
+        INITIAL_DELAY,
+        INITIAL_DELAY,
+        () -> {
+          long dueMillis = nextPollMillis.get();
+          if (clock.monotonic().millis() >= dueMillis) {
+            var delay = pollAndGetDelay();
+            clock.setAgreement(last.agreementOf(name));
+            nextPollMillis.compareAndSet(dueMillis, clock.monotonic().millis() + delay.toMillis());
+          }
+        });
   }
 
   private Duration pollAndGetDelay() {

@@ -16,7 +16,6 @@ import io.swarmdns.gossip.relay.PeerPheromone;
 import io.swarmdns.system.SharedTimer;
 import io.swarmdns.zone.store.ZoneStore;
 import java.security.SecureRandom;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -52,7 +51,7 @@ public record ClusterContext(
     Supplier<List<PeerPheromone>> pheromones,
     ExecutorService workers,
     SharedTimer timer,
-    InstantSource clock,
+    ClockMonitor clock,
     SecureRandom random) {
   /// Returns the zones of group 0. Only [#state] may change them.
   public ZoneStore store() {

@@ -138,7 +138,14 @@ public final class ClusterFounder {
       int awaitedFounders)
       throws IOException, GeneralSecurityException {
     requireAbsent(rootKey, adminIdentity);
-    var identity = files.identity().load();
+    // A standalone node renews no certificates, however long it runs.
+    var identity =
+        files
+            .identity()
+            .renewIssuer(
+                IdentityDirectory.readRootKey(files.rootKey()),
+                ClusterCa.ISSUER_VALIDITY,
+                InstantSource.system());
     var authority = identity.authority(InstantSource.system()).orElseThrow();
     var admin = writeAdministrator(adminIdentity, authority);
     try (var log = new StandaloneLog(files, options, NameHash.random())) {

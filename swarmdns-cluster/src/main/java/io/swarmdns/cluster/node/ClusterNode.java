@@ -55,7 +55,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -88,7 +87,7 @@ public final class ClusterNode implements AutoCloseable {
 
   private final ClusterFiles files;
   private final ClusterOptions options;
-  private final InstantSource clock = InstantSource.system();
+  private final ClockMonitor clock;
   private final SecureRandom random = new SecureRandom();
   private final ClusterTrust trust;
   private final Admission admission;
@@ -124,11 +123,13 @@ public final class ClusterNode implements AutoCloseable {
       ClusterOptions options,
       ZoneStores zones,
       SharedTimer nodeTimer,
+      ClockMonitor clock,
       Consumer<NodeState> stateListener,
       Runnable onEvicted)
       throws IOException {
     RemovalHandler.requireNotRemoved(files);
     this.files = files;
+    this.clock = clock;
     this.options = options;
     timer = nodeTimer.child();
     ticker = new AdaptivePoller(timer, TICK_INTERVALS);
@@ -306,12 +307,12 @@ public final class ClusterNode implements AutoCloseable {
             ? Optional.<ClusterPorts>empty()
             : Optional.of(
                 new ClusterPorts(
-                    options, trust, channels, self, peerServices(nodeServices), clock));
+                    options, trust, channels, self, peerServices(nodeServices), clock.monotonic()));
     var membership =
         ports
             .<Membership>map(ClusterPorts::membership)
             .orElseGet(() -> new StandaloneMembership(self.self()));
-    var peers = new Peers(membership, channels, this::settings, clock);
+    var peers = new Peers(membership, channels, this::settings, clock.monotonic());
     peersLater.set(peers);
     var gossip = new GossipPublisher(membership, rootGroup, groups, signing.hsmMonitor(), trust);
     var settingsWriter = new SettingsWriter(leader(), state(), rootGroup.group().log(), random);

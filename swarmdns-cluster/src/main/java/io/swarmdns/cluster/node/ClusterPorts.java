@@ -10,6 +10,7 @@ import io.swarmdns.gossip.identity.CertificateRenewal;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.identity.EnrolmentHandler;
 import io.swarmdns.gossip.identity.EnrolmentService;
+import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.membership.DropReason;
 import io.swarmdns.gossip.membership.GossipService;
 import io.swarmdns.gossip.membership.MembershipSettings;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class ClusterPorts implements AutoCloseable {
   private final ClusterOptions options;
   private final ClusterTrust trust;
+  private final List<HostPort> seeds;
   private final ClusterServer peers;
   private final SwimMembership membership;
   private volatile @Nullable ClusterServer control;
@@ -48,6 +50,7 @@ final class ClusterPorts implements AutoCloseable {
       throws IOException {
     this.options = options;
     this.trust = trust;
+    seeds = settings.seeds();
     var receiver = new GossipService();
     var services = new ArrayList<>(peerServices);
     services.add(receiver.definition());
@@ -76,18 +79,19 @@ final class ClusterPorts implements AutoCloseable {
             trust.identity().root(),
             context.authority(),
             handler,
-            enrolled -> state.settings().isRevoked(enrolled),
+            trust.enrolments(),
             recovery::describe,
             System::nanoTime);
     var services = new ArrayList<>(adminServices);
     services.add(enrolment.definition());
     control = ClusterServer.control(options.controlAddress(), trust, services);
-    var source = new NodeCertificateSource(context);
+    var source = new NodeCertificateSource(context, seeds);
     var started =
         new CertificateRenewal(
             trust, context.files().identity(), source, context.timer(), context.clock());
     renewal = started;
     started.start();
+    context.clock().onStep(started::checkNow);
     state.subscribeSettings((_, changed) -> {
       if (changed.contains(Settings.key(SettingKey.Kind.ISSUER, Settings.SINGLETON))) {
         started.checkNow();

@@ -12,6 +12,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import java.security.cert.CertificateParsingException;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
@@ -58,6 +59,15 @@ final class EnrolledKeys implements Enrolments {
   @Override
   public boolean isReplaced(String issuer) {
     return settings.get().issuer().filter(now -> !now.getName().equals(issuer)).isPresent();
+  }
+
+  @Override
+  public boolean isSuccessor(Instant created) {
+    return settings
+        .get()
+        .issuer()
+        .filter(now -> created.toEpochMilli() > now.getSinceMillis())
+        .isPresent();
   }
 
   @Override

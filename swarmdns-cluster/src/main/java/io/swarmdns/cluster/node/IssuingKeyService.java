@@ -1,7 +1,9 @@
 package io.swarmdns.cluster.node;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Channel;
 import io.grpc.Status;
+import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.gossip.channel.Caller;
@@ -9,8 +11,7 @@ import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.identity.Certificates;
 import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.identity.ClusterTrust;
-import io.swarmdns.gossip.identity.Identity;
-import io.swarmdns.proto.Issuer;
+import io.swarmdns.gossip.identity.IssuerKey;
 import io.swarmdns.proto.IssuingGrpc;
 import io.swarmdns.proto.IssuingKeyReply;
 import io.swarmdns.proto.IssuingKeyRequest;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /// Distributes a new issuing key from the primary node that received the key to the other primary
 /// nodes. A certificate that was forged with the former issuing key cannot be used to obtain the
 /// new key, because [EnrolledKeys] rejects such a caller first.
-final class IssuingKeyService extends IssuingGrpc.IssuingImplBase {
+public final class IssuingKeyService extends IssuingGrpc.IssuingImplBase {
   private static final Logger LOG = LoggerFactory.getLogger(IssuingKeyService.class);
   private static final long TIMEOUT_SECONDS = 10;
 
@@ -44,11 +45,11 @@ final class IssuingKeyService extends IssuingGrpc.IssuingImplBase {
     var now = settings.get();
     var caller =
         Caller.currentNode().flatMap(node -> Optional.ofNullable(now.nodes().get(node.name())));
-    var issuing = trust.identity().issuerKey();
+    var issuing = trust.identity().issuerKey().flatMap(own -> current(now, own));
     if (caller.isEmpty() || caller.get().getRole() != Role.PRIMARY) {
       observer.onError(
           GrpcError.of(Status.PERMISSION_DENIED, "only primary nodes may request the issuing key"));
-    } else if (issuing.isEmpty() || !isCurrent(now, issuing.get())) {
+    } else if (issuing.isEmpty()) {
       observer.onError(
           GrpcError.of(
               Status.FAILED_PRECONDITION, "this node does not have the current issuing key"));
@@ -58,6 +59,7 @@ final class IssuingKeyService extends IssuingGrpc.IssuingImplBase {
               .setCertificate(Certificates.encoded(issuing.get().certificate()))
               .setIssuerKey(ByteString.copyFrom(issuing.get().key().getEncoded()))
               .setSignerKey(ByteString.copyFrom(issuing.get().signer().getEncoded()))
+              .addAllInactiveKeys(issuing.get().encodedInactive())
               .build());
       observer.onCompleted();
     }
@@ -78,15 +80,18 @@ final class IssuingKeyService extends IssuingGrpc.IssuingImplBase {
   }
 
   /// Returns whether the given key is the cluster's current issuing key.
-  static boolean isCurrent(Settings now, Identity.IssuerKey issuing) {
-    return now.issuer()
-        .map(Issuer::getCertificate)
-        .filter(certificate -> !certificate.equals(Certificates.encoded(issuing.certificate())))
-        .isEmpty();
+  static boolean isCurrent(Settings now, IssuerKey issuing) {
+    return now.issuer().map(Certificates::of).map(issuing::isActive).orElse(true);
+  }
+
+  private static Optional<IssuerKey> current(Settings now, IssuerKey own) {
+    return isCurrent(now, own)
+        ? Optional.of(own)
+        : now.issuer().map(Certificates::of).flatMap(own::activate);
   }
 
   /// Returns whether this node has an issuing key that has since been replaced.
-  static boolean isMissingAt(ClusterContext context) {
+  public static boolean isMissingAt(ClusterContext context) {
     return context
         .trust()
         .identity()
@@ -95,24 +100,38 @@ final class IssuingKeyService extends IssuingGrpc.IssuingImplBase {
         .isPresent();
   }
 
-  /// Fetches the current issuing key from another primary node if this node's issuing key has been
-  /// replaced. Blocks.
-  static Optional<Identity.IssuerKey> fetchIfMissing(ClusterContext context) throws IOException {
-    if (!isMissingAt(context)) {
-      return Optional.empty();
+  /// Activates the committed issuing key. Unless the key is pending on this node, it is fetched
+  /// from another primary node. Blocks.
+  static void activateCurrent(ClusterContext context) throws IOException, GeneralSecurityException {
+    var now = context.state().settings();
+    var trust = context.trust();
+    var directory = context.files().identity();
+    if (trust.identity().issuerKey().flatMap(own -> current(now, own)).isPresent()) {
+      trust.updateIssuerKey(own -> current(now, own).orElse(own), directory);
+      return;
     }
-    return Optional.of(
+    var fetched =
         context
             .peers()
             .callAnyPrimary(
                 "the cluster's new issuing key",
-                primary -> {
-                  var reply =
-                      IssuingGrpc.newBlockingV2Stub(primary)
-                          .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                          .issuingKey(IssuingKeyRequest.getDefaultInstance());
-                  return Identity.IssuerKey.of(
-                      reply.getCertificate(), reply.getIssuerKey(), reply.getSignerKey());
-                }));
+                primary ->
+                    current(now, fetch(primary))
+                        .orElseThrow(
+                            () -> new GeneralSecurityException("it has a different issuing key")));
+    trust.updateIssuerKey(
+        own -> own.keeping(fetched.all()).activate(fetched.certificate()).orElseThrow(), directory);
+  }
+
+  public static IssuerKey fetch(Channel primary) throws StatusException, GeneralSecurityException {
+    var reply =
+        IssuingGrpc.newBlockingV2Stub(primary)
+            .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+            .issuingKey(IssuingKeyRequest.getDefaultInstance());
+    return IssuerKey.of(
+        reply.getCertificate(),
+        reply.getIssuerKey(),
+        reply.getSignerKey(),
+        reply.getInactiveKeysList());
   }
 }

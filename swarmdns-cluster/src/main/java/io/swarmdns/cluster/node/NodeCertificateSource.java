@@ -3,14 +3,16 @@ package io.swarmdns.cluster.node;
 import com.google.protobuf.ByteString;
 import io.swarmdns.gossip.identity.CertificateRenewal;
 import io.swarmdns.gossip.identity.Certificates;
-import io.swarmdns.gossip.identity.Identity;
+import io.swarmdns.gossip.identity.EnrolmentClient;
+import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.RenewRequest;
 import java.io.IOException;
+import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /// Obtains a new certificate for this node. A node with the issuing key issues its own certificate;
@@ -25,10 +27,13 @@ final class NodeCertificateSource implements CertificateRenewal.Source {
   private static final Duration CLOCK_CHECK_TIMEOUT = Duration.ofMinutes(2);
 
   private final ClusterContext context;
+  private final List<HostPort> seeds;
   private final ClockSkewMonitor clocks;
   private final long startNanos = System.nanoTime();
 
-  NodeCertificateSource(ClusterContext context) {
+  /// @param seeds the peer addresses of nodes that the local log may not list
+  NodeCertificateSource(ClusterContext context, List<HostPort> seeds) {
+    this.seeds = seeds;
     this.context = context;
     clocks = ClockSkewMonitor.of(context);
   }
@@ -39,12 +44,32 @@ final class NodeCertificateSource implements CertificateRenewal.Source {
   }
 
   @Override
-  public Optional<Identity.IssuerKey> fetchIssuerKey() throws IOException {
-    return IssuingKeyService.fetchIfMissing(context);
+  public void fetchIssuerKey() throws IOException, GeneralSecurityException {
+    IssuingKeyService.activateCurrent(context);
   }
 
   @Override
   public List<X509Certificate> request(byte[] signingRequest) throws IOException {
+    try {
+      return requestAsMember(signingRequest);
+    } catch (IOException e) {
+      var addresses = new LinkedHashSet<>(ClockSkewMonitor.controlPorts(context));
+      addresses.addAll(RemovalHandler.controlPorts(seeds));
+      addresses.remove(new HostPort(context.options().host(), context.options().controlPort()));
+      var identity = context.trust().identity();
+      if (addresses.isEmpty()
+          || Certificates.isValidAt(identity.certificate(), context.clock().instant())) {
+        throw e;
+      }
+      try {
+        return new EnrolmentClient(context.clock()).renew(identity, addresses);
+      } catch (IOException second) {
+        throw new IOException(e.getMessage() + "; " + second.getMessage(), second);
+      }
+    }
+  }
+
+  private List<X509Certificate> requestAsMember(byte[] signingRequest) throws IOException {
     var issuer = context.authority().get();
     if (issuer.isPresent()) {
       compareClocks();

@@ -38,7 +38,7 @@ record NodeSigning(
             shared.random(),
             new Hsm(options.hsm()));
     return new NodeSigning(
-        new ZoneKeyGenerator(settings, sealer, shared.clock(), shared.random()),
+        new ZoneKeyGenerator(settings, sealer, shared.clock().notBehind(), shared.random()),
         new ClusterSigner(settings, sealer, served.hasher(), shared.clock()),
         new HsmMonitor(settings, sealer.hsm(), shared.timer(), shared.workers()),
         settings);

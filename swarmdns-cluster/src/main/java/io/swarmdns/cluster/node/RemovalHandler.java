@@ -87,7 +87,7 @@ final class RemovalHandler {
   }
 
   /// A node's control port is one below its peer port.
-  private static List<HostPort> controlPorts(List<HostPort> peers) {
+  static List<HostPort> controlPorts(List<HostPort> peers) {
     return peers.stream()
         .filter(peer -> peer.port() > 1)
         .map(peer -> new HostPort(peer.host(), peer.port() - 1))

@@ -267,7 +267,7 @@ final class SettingsReconciler {
   }
 
   private Optional<SettingsChange> expiredTokens(Settings settings) {
-    long before = context.clock().millis() - TOKEN_RETENTION.toMillis();
+    long before = context.clock().trustedMillis().orElse(0) - TOKEN_RETENTION.toMillis();
     var expired =
         settings.all(Kind.TOKEN).stream()
             .filter(setting -> setting.getToken().getExpiresMillis() < before)

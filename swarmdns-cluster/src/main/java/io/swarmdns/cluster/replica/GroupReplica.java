@@ -34,13 +34,13 @@ import io.swarmdns.proto.AppliedReport;
 import io.swarmdns.proto.BranchPoint;
 import io.swarmdns.proto.CheckReplicaReply;
 import io.swarmdns.proto.PeerGrpc;
+import io.swarmdns.system.NodeClock;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.ZoneStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -133,7 +133,7 @@ public final class GroupReplica implements AutoCloseable {
   ///   seen in relayed answers, or -1 if unknown
   public record SharedContext(
       String name,
-      InstantSource clock,
+      NodeClock clock,
       SecureRandom random,
       ScheduledExecutorService timer,
       ExecutorService workers,
@@ -395,7 +395,7 @@ public final class GroupReplica implements AutoCloseable {
         () -> GroupRoster.of(settings.get(), number),
         () -> peers.alive(number),
         peerId(),
-        shared.clock());
+        shared.clock().monotonic());
   }
 
   /// Resets the tracked progress after this node has received a new peer ID. Edits do not wait for

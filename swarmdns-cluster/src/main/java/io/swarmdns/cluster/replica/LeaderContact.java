@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -37,6 +39,7 @@ public final class LeaderContact {
   private final Path file;
   private final InstantSource clock;
   private final LongSupplier nanoTime;
+  private final Instant started;
   private Silence previous;
   private long sinceNanos;
   private boolean failing;
@@ -60,6 +63,7 @@ public final class LeaderContact {
     this.file = file;
     this.clock = clock;
     this.nanoTime = nanoTime;
+    started = clock.instant();
     previous = read();
     sinceNanos = nanoTime.getAsLong();
   }
@@ -102,6 +106,18 @@ public final class LeaderContact {
     return Silence.NONE;
   }
 
+  /// Returns the time at which the file was last written, or empty if it cannot be read.
+  public static OptionalLong savedMillis(Path file) {
+    try {
+      var content = CONTENT.matcher(PrivateFiles.read(file).strip());
+      return content.matches()
+          ? OptionalLong.of(Long.parseLong(content.group(2)))
+          : OptionalLong.empty();
+    } catch (IOException _) {
+      return OptionalLong.empty();
+    }
+  }
+
   /// Records that this node is in contact with a leader and has caught up with that leader.
   synchronized void recordContact() {
     previous = Silence.NONE;
@@ -113,7 +129,11 @@ public final class LeaderContact {
   }
 
   private synchronized Silence currentSilence() {
-    return previous.plus(Duration.ofNanos(nanoTime.getAsLong() - sinceNanos));
+    var running = Duration.ofNanos(nanoTime.getAsLong() - sinceNanos);
+    // A clock that was ahead at the start has overstated the downtime.
+    boolean isCorrected = clock.instant().plus(CLOCK_STEP_MAX).isBefore(started);
+    return (isCorrected ? new Silence(previous.measured(), previous.measured()) : previous)
+        .plus(running);
   }
 
   /// Saves the time without contact. Blocks until the file is on disk.

@@ -62,7 +62,7 @@ public final class Peers {
 
   /// The last metadata that a node published, and the time at which the node was last alive.
   ///
-  /// @param lastAliveMillis the time by this node's clock
+  /// @param lastAliveMillis the time by this node's monotonic clock
   public record PeerStatus(NodeMetadata metadata, boolean alive, long lastAliveMillis) {}
 
   public Peers(

@@ -1,6 +1,7 @@
 package io.swarmdns.cluster.stats;
 
 import io.swarmdns.proto.UsageChunk;
+import io.swarmdns.system.NodeClock;
 import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.RRset;
 import io.swarmdns.zone.store.ServedZones;
@@ -9,7 +10,6 @@ import io.swarmdns.zone.usage.TrafficSink;
 import io.swarmdns.zone.usage.UsageKeys;
 import io.swarmdns.zone.usage.UsageTable;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +31,7 @@ final class LastQueryTimes implements AutoCloseable {
   /// The number of entries that are kept for RRsets that were deleted or have moved to other nodes.
   private static final int ABSENT_MAX = 500_000;
 
+  private static final int SKEW_MAX_SECONDS = 60;
   private static final int CHUNK_ENTRIES = 250_000;
   private static final Duration BASE_AGE = Resolution.RETENTION.plusDays(50);
   private static final Duration BASE_DRIFT_MAX = Duration.ofDays(40);
@@ -38,12 +39,12 @@ final class LastQueryTimes implements AutoCloseable {
   private final TrafficSink sink;
   private final ServedZones served;
   private final ObservationTracker observation;
-  private final InstantSource clock;
+  private final NodeClock clock;
   private final AtomicLong records = new AtomicLong();
   private long recordsPeak;
 
   LastQueryTimes(
-      TrafficSink sink, ServedZones served, ObservationTracker observation, InstantSource clock) {
+      TrafficSink sink, ServedZones served, ObservationTracker observation, NodeClock clock) {
     this.sink = sink;
     this.served = served;
     this.observation = observation;
@@ -63,8 +64,15 @@ final class LastQueryTimes implements AutoCloseable {
     return new UsageTable((long) ((entries + headroom()) * SLOTS_PER_ENTRY), baseSeconds());
   }
 
+  /// Earlier times are lost when the base moves, so it stays while the clock is in doubt.
   private long baseSeconds() {
-    return clock.instant().minus(BASE_AGE).getEpochSecond();
+    var table = sink.usage;
+    long wanted = clock.instant().minus(BASE_AGE).getEpochSecond();
+    if (table == null || !clock.isInDoubt()) {
+      return wanted;
+    }
+    // Beyond this distance, the table could not store the current time.
+    return wanted - table.baseSeconds() < BASE_AGE.toSeconds() ? table.baseSeconds() : wanted;
   }
 
   private long headroom() {
@@ -88,6 +96,23 @@ final class LastQueryTimes implements AutoCloseable {
       old.entries()
           .forEach(entry ->
               next.merge(UsageTable.key(entry), UsageTable.seconds(entry, old.baseSeconds())));
+      old.release();
+    }
+  }
+
+  /// Moves the times that are in the future to the present.
+  synchronized void limitTimes(long nowMillis) {
+    var old = table();
+    long nowSeconds = TimeUnit.MILLISECONDS.toSeconds(nowMillis);
+    if (old.entries()
+        .anyMatch(entry ->
+            UsageTable.seconds(entry, old.baseSeconds()) > nowSeconds + SKEW_MAX_SECONDS)) {
+      var next = replace(old.size());
+      old.entries()
+          .forEach(entry ->
+              next.merge(
+                  UsageTable.key(entry),
+                  Math.min(nowSeconds + 1, UsageTable.seconds(entry, old.baseSeconds()))));
       old.release();
     }
   }

@@ -7,6 +7,7 @@ import io.swarmdns.proto.NodeReportRequest;
 import io.swarmdns.proto.RRsetUsage;
 import io.swarmdns.proto.StatisticsFrame;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.NodeClock;
 import io.swarmdns.zone.limit.Network;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
@@ -19,7 +20,7 @@ import io.swarmdns.zone.usage.TrafficSink;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
-import java.time.InstantSource;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -34,9 +35,11 @@ public final class NodeStatistics {
   private static final Logger LOG = LoggerFactory.getLogger(NodeStatistics.class);
   private static final int COMPACTION_INTERVAL_MINUTES = 60;
 
+  private static final Duration SKEW_MAX = Duration.ofMinutes(2);
+
   private final ServedZones served;
   private final StatisticsFile file;
-  private final InstantSource clock;
+  private final NodeClock clock;
   private final TrafficSink sink;
   private final TrafficHistory history = new TrafficHistory();
   private final TopLists lists;
@@ -50,9 +53,13 @@ public final class NodeStatistics {
   private volatile boolean isLoaded;
   private int compactedMinute;
 
+  /// No stored time is later than this. The times from the file are unknown until the first
+  /// correction.
+  private long latestMillis = Long.MAX_VALUE;
+
   /// Nothing is recorded before [#open].
   public NodeStatistics(
-      ServedZones served, StatisticsFile file, StatisticsOptions options, InstantSource clock) {
+      ServedZones served, StatisticsFile file, StatisticsOptions options, NodeClock clock) {
     this.served = served;
     this.file = file;
     this.options = options;
@@ -60,10 +67,10 @@ public final class NodeStatistics {
     sink = new TrafficSink(file.keys());
     lists = new TopLists(served, history);
     counts = new CountCollector(sink, served, history, clock.millis());
-    rates = new UsageRates(clock.millis());
+    rates = new UsageRates(clock.monotonic().millis());
     tails = new TailSessions(sink, served.epochs());
-    observation = new ObservationTracker(clock.millis());
-    times = new LastQueryTimes(sink, served, observation, clock);
+    observation = new ObservationTracker(clock.notBehind().millis());
+    times = new LastQueryTimes(sink, served, observation, clock.notBehind());
     aliases = new AliasCredits(served, sink.keys, times, rates);
     configure(options);
   }
@@ -143,11 +150,17 @@ public final class NodeStatistics {
 
   /// Must be called about once a second.
   public synchronized void collectSamples() {
-    long nowMillis = clock.millis();
+    long nowMillis = clock.notBehind().millis();
+    latestMillis = Math.max(latestMillis, nowMillis);
     times.makeRoom(0);
+    if (nowMillis - clock.millis()
+        > NodeClock.STEP_MAX
+            .toMillis()) { // The query path records times that are too old to count.
+      observation.skip(nowMillis);
+    }
     observation.extend(nowMillis);
-    tails.expire(nowMillis);
-    rates.decay(nowMillis);
+    tails.expire(clock.monotonic().millis());
+    rates.decay(clock.monotonic().millis());
     sink.drainSamples(sample -> {
       lists.add(sample, Resolution.minute(nowMillis));
       for (int i = 0; i < sample.keyCount; i++) {
@@ -161,7 +174,7 @@ public final class NodeStatistics {
     if (served.knowsAllZones()) {
       sink.countPostponed();
     }
-    counts.collect(clock.millis(), isNeeded, options.metricZones());
+    counts.collect(clock.notBehind().millis(), isNeeded, options.metricZones());
   }
 
   private synchronized void collectAll(Predicate<ZoneId> isNeeded) {
@@ -181,7 +194,9 @@ public final class NodeStatistics {
     if (hasAllZones) {
       times.dropAbsent();
     }
-    int minute = Resolution.minute(clock.millis());
+    var trusted = clock.trustedMillis();
+    trusted.ifPresent(this::correctFutureTimes);
+    int minute = trusted.isPresent() ? Resolution.minute(trusted.getAsLong()) : compactedMinute;
     if (Math.abs(minute - compactedMinute) >= COMPACTION_INTERVAL_MINUTES) {
       compactedMinute = minute;
       history.compact(minute, options.historyBytesMax());
@@ -192,6 +207,16 @@ public final class NodeStatistics {
         zone -> hasAllZones && served.current().get(zone) == null);
   }
 
+  private synchronized void correctFutureTimes(long nowMillis) {
+    if (latestMillis > nowMillis + SKEW_MAX.toMillis()) {
+      collectAll(_ -> true);
+      latestMillis = nowMillis;
+      times.limitTimes(nowMillis);
+      observation.limitTimes(nowMillis);
+      history.limitTimes(nowMillis);
+    }
+  }
+
   /// Whether statistics are enabled, and the saved ones have been read.
   public boolean isAvailable() {
     return isLoaded && sink.usage != null;
@@ -200,7 +225,7 @@ public final class NodeStatistics {
   NodeReport.Builder report(NodeReportRequest request) {
     var report = NodeReport.newBuilder();
     if (request.hasTail()) {
-      return report.setTail(tails.poll(request.getTail(), clock.millis()));
+      return report.setTail(tails.poll(request.getTail(), clock.monotonic().millis()));
     }
     if (request.hasTraffic()) {
       var zone = request.getTraffic().getZone();
@@ -221,7 +246,7 @@ public final class NodeStatistics {
           RRsetUsage.newBuilder()
               .setLastQueryMillis(
                   Math.min(nowMillis, TimeUnit.SECONDS.toMillis(times.lastSeconds(key))))
-              .setQueriesPerMinute(rates.perMinute(key, nowMillis)));
+              .setQueriesPerMinute(rates.perMinute(key, clock.monotonic().millis())));
     }
     return report
         .setObservation(observation.get())

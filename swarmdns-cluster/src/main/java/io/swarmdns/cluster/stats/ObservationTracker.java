@@ -45,6 +45,26 @@ final class ObservationTracker {
     observation.setUntilMillis(nowMillis);
   }
 
+  /// Extends the observation by a period in which queries were not recorded.
+  synchronized void skip(long nowMillis) {
+    var gaps = observation.getGapsBuilderList();
+    if (!gaps.isEmpty() && gaps.getLast().getUntilMillis() == observation.getUntilMillis()) {
+      gaps.getLast().setUntilMillis(nowMillis);
+    } else {
+      addGap(observation.getUntilMillis(), nowMillis);
+    }
+    observation.setUntilMillis(nowMillis);
+  }
+
+  /// Moves the times that are in the future to the present.
+  synchronized void limitTimes(long nowMillis) {
+    observation.setSinceMillis(Math.min(nowMillis, observation.getSinceMillis()));
+    for (var gap : observation.getGapsBuilderList()) {
+      gap.setFromMillis(Math.min(nowMillis, gap.getFromMillis()))
+          .setUntilMillis(Math.min(nowMillis, gap.getUntilMillis()));
+    }
+  }
+
   synchronized void addGap(long fromMillis, long untilMillis) {
     var gap =
         Observation.Gap.newBuilder().setFromMillis(fromMillis).setUntilMillis(untilMillis).build();

@@ -73,6 +73,25 @@ final class Timeline {
     current = EMPTY;
   }
 
+  /// Moves the buckets that start in the future to the present.
+  void limitTimes(int nowMinute) {
+    var buckets = since(Integer.MIN_VALUE);
+    if (buckets.stream().anyMatch(bucket -> bucket.getStartMinute() > nowMinute)) {
+      closed =
+          encode(
+              buckets.stream()
+                  .map(bucket ->
+                      bucket.toBuilder()
+                          .setStartMinute(
+                              Math.min(
+                                  bucket.getStartMinute(),
+                                  Resolution.floor(nowMinute, bucket.getMinutes())))
+                          .build())
+                  .toList());
+      current = EMPTY;
+    }
+  }
+
   /// Returns the buckets that may have traffic from this minute on.
   List<TrafficBucket> since(int minute) {
     return Stream.of(closed, current)

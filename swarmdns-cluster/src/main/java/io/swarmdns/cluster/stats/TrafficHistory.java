@@ -95,6 +95,20 @@ final class TrafficHistory {
         zone, traffic -> traffic.privateUntilMillis = Math.max(traffic.privateUntilMillis, millis));
   }
 
+  /// Moves the traffic that is dated in the future to the present.
+  void limitTimes(long nowMillis) {
+    for (var zone : quietestFirst()) {
+      change(
+          zone,
+          traffic -> {
+            traffic.firstQueryMillis = Math.min(nowMillis, traffic.firstQueryMillis);
+            traffic.privateUntilMillis = Math.min(nowMillis, traffic.privateUntilMillis);
+            traffic.counts.limitTimes(Resolution.minute(nowMillis));
+            traffic.lists.limitTimes(Resolution.minute(nowMillis));
+          });
+    }
+  }
+
   synchronized long firstQueryMillis(String zone) {
     var traffic = zones.get(zone);
     return traffic == null ? 0 : traffic.firstQueryMillis;

@@ -8,9 +8,11 @@ import io.swarmdns.proto.AuditEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.Executors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,6 +63,44 @@ class AuditFilesTest {
     assertTrue(storedIndexes().getFirst() > 0);
   }
 
+  @Test
+  void wrongDatesNeitherReorderNorRepeatEntries() throws IOException {
+    long day = Duration.ofDays(1).toMillis();
+    long[] days = {100, 500, 101, 0, 102};
+    for (int start = 0; start < 2; start++) {
+      var files = AuditFiles.of(directory, 0, 0);
+      for (int i = 0; i < days.length; i++) {
+        assertEquals(
+            start == 0,
+            files.append(List.of(entry(i).toBuilder().setTimeMillis(days[i] * day).build())));
+      }
+    }
+    for (long today : List.of(0, 103, 600)) {
+      var newest = AuditReader.of(directory).newest(10, today * day, _ -> true);
+      assertEquals(List.of(4L, 3L, 2L, 1L, 0L), newest.stream().map(AuditEntry::getIndex).toList());
+    }
+  }
+
+  @Test
+  void routineChangesDisplaceOnlyEachOther() throws IOException {
+    try (var timer = Executors.newSingleThreadScheduledExecutor()) {
+      var recorder =
+          new AuditRecorder(
+              AuditFiles.of(directory, 0, 0),
+              0,
+              _ -> false,
+              new AuditLogger(timer, System::nanoTime));
+      recorder.onChanges(List.of(entry(0).toBuilder()));
+      for (int i = 1; i <= 5 * AuditFiles.FILES_MAX; i++) {
+        recorder.onChanges(
+            List.of(entry(i).toBuilder().setRoutine(true).setComment("x".repeat(1 << 20))));
+      }
+    }
+    var kept = AuditReader.of(directory).newest(100, 0, _ -> true);
+    assertEquals(entry(0), kept.getLast());
+    assertEquals(17, kept.size());
+  }
+
   /// A crash, a power failure or a disk fault can truncate or corrupt the file.
   @Test
   void appendingResumesAfterADamagedTail() throws IOException {
@@ -90,10 +130,11 @@ class AuditFilesTest {
         files.append(List.of(entry(index)));
       }
     }
-    var newest = AuditReader.of(directory).newest(5, entry -> entry.getIndex() != 28);
+    var newest = AuditReader.of(directory).newest(5, 0, entry -> entry.getIndex() != 28);
     assertEquals(
         LongStream.of(29, 27, 26, 25, 24).boxed().toList(),
         newest.stream().map(AuditEntry::getIndex).toList());
-    assertEquals(List.of(), AuditReader.of(directory.resolve("nothing")).newest(5, entry -> true));
+    assertEquals(
+        List.of(), AuditReader.of(directory.resolve("nothing")).newest(5, 0, entry -> true));
   }
 }

@@ -611,7 +611,7 @@ class ClusterRestoreTest {
   }
 
   private static List<AuditEntry> audit(Path dataDirectory) throws IOException {
-    return AuditReader.of(dataDirectory).newest(100, _ -> true);
+    return AuditReader.of(dataDirectory).newest(100, System.currentTimeMillis(), _ -> true);
   }
 
   @Test

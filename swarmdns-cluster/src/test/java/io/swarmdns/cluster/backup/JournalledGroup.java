@@ -14,6 +14,7 @@ import io.swarmdns.backup.archive.Points;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.Lineages;
+import io.swarmdns.backup.vault.PointDates;
 import io.swarmdns.cluster.audit.AuditFiles;
 import io.swarmdns.cluster.audit.AuditLogger;
 import io.swarmdns.cluster.audit.AuditReader;
@@ -242,7 +243,8 @@ final class JournalledGroup implements AutoCloseable {
       var point =
           new Points.State(
               number, ++sequence, ByteString.EMPTY, last(), term, header.getTimeMillis());
-      Points.add(vault, epoch, point, header.getLineage(), archive.finish(), signer);
+      Points.add(
+          vault, epoch, point, header.getLineage(), PointDates.NONE, archive.finish(), signer);
     }
   }
 

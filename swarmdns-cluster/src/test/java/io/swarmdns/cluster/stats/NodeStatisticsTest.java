@@ -11,6 +11,7 @@ import io.swarmdns.proto.NodeReport;
 import io.swarmdns.proto.NodeReportRequest;
 import io.swarmdns.proto.RRsetUsage;
 import io.swarmdns.proto.TrafficStatistics;
+import io.swarmdns.system.NodeClock;
 import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.answer.QueryCounters;
@@ -35,7 +36,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Arrays;
@@ -57,7 +57,7 @@ class NodeStatisticsTest {
   private static final ZoneId ZONE = ZoneId.parse("a.test.");
 
   private final AtomicLong aheadMillis = new AtomicLong();
-  private final InstantSource clock = () -> Instant.now().plusMillis(aheadMillis.get());
+  private final NodeClock clock = () -> Instant.now().plusMillis(aheadMillis.get());
   private final AtomicLong reserveBytes = new AtomicLong();
   @TempDir private Path directory;
   private NodeStatistics statistics;
@@ -185,6 +185,22 @@ class NodeStatisticsTest {
     start(33_000);
     IntStream.range(0, 33_000).forEach(this::query);
     assertEquals(1, traffic().getObservation().getGapsCount());
+  }
+
+  @Test
+  void aQueryThatIsDatedInTheFutureAgesFromTheCorrection() {
+    start(1);
+    query(0);
+    assertEquals(1, queries());
+    aheadMillis.set(-Duration.ofDays(200).toMillis());
+    long correctedMillis = clock.millis();
+    statistics.maintain();
+    aheadMillis.addAndGet(Duration.ofDays(30).toMillis());
+    assertEquals((double) correctedMillis, (double) usage(0).getLastQueryMillis(), 60_000);
+    assertTrue(traffic().getCounts(0).getStartMinute() <= Resolution.minute(correctedMillis) + 1);
+    assertTrue(
+        traffic().getObservation().getGapsList().stream()
+            .allMatch(gap -> gap.getUntilMillis() <= clock.millis()));
   }
 
   @Test

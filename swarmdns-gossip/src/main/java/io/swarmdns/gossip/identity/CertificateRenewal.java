@@ -1,19 +1,19 @@
 package io.swarmdns.gossip.identity;
 
 import io.swarmdns.system.ExceptionText;
-import io.swarmdns.system.pki.Pkcs10Request;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,9 +21,8 @@ import org.slf4j.LoggerFactory;
 /// the same, so only one file is written and a crash cannot leave a key without its certificate. A
 /// failed renewal is retried with exponential backoff, from one minute to one hour.
 ///
-/// Renewal is immediate in two cases:
-/// - The certificate is not yet valid, so peers reject it. This happens if the issuer's clock was
-///   ahead.
+/// Renewal is immediate in two cases, and is then retried within seconds:
+/// - The certificate has expired or is not yet valid, so peers reject it.
 /// - The cluster's issuing key has been replaced. A node that itself issues certificates fetches
 ///   the new issuing key before renewing.
 public final class CertificateRenewal implements AutoCloseable {
@@ -36,11 +35,8 @@ public final class CertificateRenewal implements AutoCloseable {
       return false;
     }
 
-    /// Fetches the new issuing certificate and its private key. Returns empty if the issuing key
-    /// was not replaced or this node does not issue certificates. Can block for up to one minute.
-    default Optional<Identity.IssuerKey> fetchIssuerKey() throws IOException {
-      return Optional.empty();
-    }
+    /// Obtains and activates the cluster's new issuing key. Can block for up to one minute.
+    default void fetchIssuerKey() throws IOException, GeneralSecurityException {}
 
     /// @param signingRequest a PKCS #10 certificate signing request
     /// @return the new certificate, the issuing certificate and the root certificate
@@ -51,6 +47,9 @@ public final class CertificateRenewal implements AutoCloseable {
   private static final int RENEWAL_DIVISOR = 3;
   private static final Duration RETRY_DELAY_MIN = Duration.ofMinutes(1);
   private static final Duration RETRY_DELAY_MAX = Duration.ofHours(1);
+  private static final Duration URGENT_DELAY_MIN = Duration.ofSeconds(1);
+  private static final Duration URGENT_DELAY_MAX = Duration.ofSeconds(30);
+  private static final int DOUBLINGS_MAX = 10;
 
   /// The maximum interval between checks of the wall clock. JVM timers stop while the machine is
   /// suspended, and do not follow clock adjustments.
@@ -61,7 +60,8 @@ public final class CertificateRenewal implements AutoCloseable {
   private final Source source;
   private final ScheduledExecutorService executor;
   private final InstantSource clock;
-  private Duration retryDelay = RETRY_DELAY_MIN;
+  private int failures;
+  private @Nullable Future<?> nextCheck;
   private volatile boolean closed;
 
   /// @param executor used only as a timer; renewal attempts may block and run on virtual threads
@@ -90,26 +90,30 @@ public final class CertificateRenewal implements AutoCloseable {
     schedule(Duration.ZERO);
   }
 
-  private void schedule(Duration delay) {
+  private synchronized void check() {
+    schedule(renewIfDue());
+  }
+
+  private synchronized void schedule(Duration delay) {
+    if (nextCheck != null) {
+      nextCheck.cancel(false);
+    }
     if (closed) {
       return;
     }
     try {
-      var unused =
-          executor.schedule(
-              () -> Thread.startVirtualThread(() -> schedule(renewIfDue())),
-              Math.max(delay.toMillis(), 1),
-              TimeUnit.MILLISECONDS);
+      nextCheck =
+          executor.schedule(this::checkNow, Math.max(delay.toMillis(), 1), TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException e) {
       LOG.debug("certificate renewal stopped: its executor has shut down");
     }
   }
 
   /// Checks immediately whether renewal is due. Called when the cluster's issuing key has been
-  /// replaced.
+  /// replaced, and when the clock has been set.
   public void checkNow() {
     if (!closed) {
-      Thread.startVirtualThread(this::renewIfDue);
+      Thread.startVirtualThread(this::check);
     }
   }
 
@@ -119,38 +123,54 @@ public final class CertificateRenewal implements AutoCloseable {
   synchronized Duration renewIfDue() {
     Instant now = clock.instant();
     Instant due = renewalTime();
-    boolean hasBegun = !now.isBefore(trust.identity().certificate().getNotBefore().toInstant());
-    if (hasBegun && now.isBefore(due) && !trust.isIssuerReplaced() && !source.needsIssuerKey()) {
+    boolean isUrgent = !isValid() || trust.isIssuerReplaced() || source.needsIssuerKey();
+    if (now.isBefore(due) && !isUrgent) {
+      failures = 0;
       Duration left = Duration.between(now, due);
       return left.compareTo(CHECK_INTERVAL_MAX) < 0 ? left : CHECK_INTERVAL_MAX;
     }
     try {
-      renewNow(now);
-      retryDelay = RETRY_DELAY_MIN;
-      return CHECK_INTERVAL_MAX;
+      renewNow();
+      failures = 0;
+      return source.needsIssuerKey() ? URGENT_DELAY_MIN : CHECK_INTERVAL_MAX;
     } catch (IOException | GeneralSecurityException | RuntimeException e) {
+      Duration retryDelay =
+          isUrgent
+              ? backOff(URGENT_DELAY_MIN, URGENT_DELAY_MAX)
+              : backOff(RETRY_DELAY_MIN, RETRY_DELAY_MAX);
       LOG.warn(
           "cannot renew this node's certificate (valid from {} until {}): {}; retrying in {}",
           trust.identity().certificate().getNotBefore().toInstant(),
           trust.identity().certificate().getNotAfter().toInstant(),
           ExceptionText.of(e),
           retryDelay);
-      Duration wait = retryDelay;
-      Duration doubled = retryDelay.multipliedBy(2);
-      retryDelay = doubled.compareTo(RETRY_DELAY_MAX) < 0 ? doubled : RETRY_DELAY_MAX;
-      return wait;
+      return retryDelay;
     }
   }
 
-  private void renewNow(Instant now) throws IOException, GeneralSecurityException {
-    Optional<Identity.IssuerKey> issuing = source.fetchIssuerKey();
-    if (issuing.isPresent()) {
-      trust.installIssuerKey(issuing.get(), directory);
-      LOG.info("installed the cluster's new issuing key");
+  private Duration backOff(Duration min, Duration max) {
+    return Collections.min(
+        List.of(max, min.multipliedBy(1L << Math.min(failures++, DOUBLINGS_MAX))));
+  }
+
+  private boolean isValid() {
+    return Certificates.isValidAt(trust.identity().certificate(), clock.instant());
+  }
+
+  private void renewNow() throws IOException, GeneralSecurityException {
+    if (source.needsIssuerKey()) {
+      try {
+        source.fetchIssuerKey();
+        LOG.info("installed the cluster's new issuing key");
+      } catch (IOException e) {
+        // Peers hand out the key only to a node that has a valid certificate.
+        if (isValid()) {
+          throw e;
+        }
+      }
     }
-    Identity current = trust.identity();
-    KeyPair pair = new KeyPair(current.certificate().getPublicKey(), current.key());
-    Identity renewed = trust.renew(source.request(Pkcs10Request.of(pair)), now, directory);
+    var chain = source.request(trust.identity().signingRequest());
+    Identity renewed = trust.renew(chain, clock.instant(), directory);
     LOG.info(
         "renewed this node's certificate, now valid until {}",
         renewed.certificate().getNotAfter().toInstant());

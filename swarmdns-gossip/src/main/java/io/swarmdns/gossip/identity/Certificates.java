@@ -1,11 +1,13 @@
 package io.swarmdns.gossip.identity;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.proto.Issuer;
 import java.io.ByteArrayInputStream;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -44,5 +46,25 @@ public final class Certificates {
       certificates.add(read(der));
     }
     return certificates;
+  }
+
+  public static boolean isValidAt(X509Certificate certificate, Instant time) {
+    return !time.isBefore(certificate.getNotBefore().toInstant())
+        && time.isBefore(certificate.getNotAfter().toInstant());
+  }
+
+  /// Returns the time at which a certificate of the cluster was created.
+  public static Instant created(X509Certificate certificate) {
+    return certificate.getNotBefore().toInstant().plus(ClusterCa.BACKDATED);
+  }
+
+  /// Returns the issuing certificate in the cluster's settings.
+  public static X509Certificate of(Issuer issuer) {
+    try {
+      return read(issuer.getCertificate());
+    } catch (CertificateException e) {
+      throw new IllegalStateException(
+          "cannot parse the stored issuing certificate, although it was validated earlier", e);
+    }
   }
 }

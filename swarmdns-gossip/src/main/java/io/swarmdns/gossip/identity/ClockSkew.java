@@ -51,6 +51,20 @@ public record ClockSkew(Map<String, Duration> offsets) {
     return wrong;
   }
 
+  /// The relation of one clock to the majority of the clocks.
+  public enum Agreement {
+    AGREES,
+    NO_MAJORITY,
+    OUTVOTED
+  }
+
+  public Agreement agreementOf(String node) {
+    if (offsets.size() > 1 && majorityOffset().isEmpty()) {
+      return Agreement.NO_MAJORITY;
+    }
+    return skewedNodes().containsKey(node) ? Agreement.OUTVOTED : Agreement.AGREES;
+  }
+
   /// Returns whether a node's clock is reliable enough to issue certificates. If no majority agrees
   /// on the time, only the node whose clock is furthest behind is allowed to issue, because all
   /// other nodes will consider its certificates already valid.

@@ -11,6 +11,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.Date;
 import java.util.HexFormat;
 import java.util.List;
@@ -48,21 +49,19 @@ public final class ClusterCa {
 
   private final X509Certificate root;
   private final X509Certificate issuer;
-  private final PrivateKey issuerKey;
-  private final PrivateKey signer;
+  private final IssuerKey issuing;
   private final InstantSource clock;
 
   /// Creates a CA that signs with the given issuing key.
   ///
   /// @throws GeneralSecurityException if the root did not sign the issuing certificate, or the key
   ///   does not match that certificate
-  public ClusterCa(X509Certificate root, Identity.IssuerKey issuing, InstantSource clock)
+  public ClusterCa(X509Certificate root, IssuerKey issuing, InstantSource clock)
       throws GeneralSecurityException {
     issuer = issuing.certificate();
-    issuerKey = issuing.key();
-    signer = issuing.signer();
+    this.issuing = issuing;
     issuer.verify(root.getPublicKey());
-    KeyPairCheck.check(issuer.getPublicKey(), issuerKey);
+    KeyPairCheck.check(issuer.getPublicKey(), issuing.key());
     this.root = root;
     this.clock = clock;
   }
@@ -104,11 +103,40 @@ public final class ClusterCa {
             root.getNotAfter().toInstant());
     try {
       var key = pair.getPrivate();
-      return new ClusterCa(root, new Identity.IssuerKey(issuer, key, key), clock);
+      return new ClusterCa(root, new IssuerKey(issuer, key), clock);
     } catch (GeneralSecurityException e) {
       throw new IllegalArgumentException(
           "the root key does not match the cluster's root certificate", e);
     }
+  }
+
+  /// Certifies the issuing key again, so that its certificate is valid now.
+  ///
+  /// @throws IdentityException if the root key is wrong, or the root certificate is not valid now
+  public X509Certificate renewIssuer(PrivateKey rootKey, Duration validity)
+      throws IdentityException {
+    if (!KeyPairCheck.matches(root.getPublicKey(), rootKey)) {
+      throw new IdentityException("the key is not the root key of cluster " + cluster());
+    }
+    Instant now = clock.instant();
+    if (!Certificates.isValidAt(root, now)) {
+      throw new IdentityException(
+          "the root certificate is valid only from %s until %s, but the time is %s: correct the clock, or restore a backup into a new cluster with swarmdnsd restore"
+              .formatted(root.getNotBefore().toInstant(), root.getNotAfter().toInstant(), now));
+    }
+    // The start stays, so that a replaced key cannot appear newer than its successor.
+    Instant start = Collections.min(List.of(now, Certificates.created(issuer)));
+    Instant end = Collections.max(List.of(now.plus(validity), issuer.getNotAfter().toInstant()));
+    var template =
+        new Template(
+            nameOf(issuer), issuer.getPublicKey(), Duration.between(start, end), new CaProfile(0));
+    return certify(
+        template,
+        nameOf(root),
+        root.getPublicKey(),
+        rootKey,
+        start,
+        root.getNotAfter().toInstant());
   }
 
   /// Returns a new enrolment ID: 16 random bytes in hexadecimal.
@@ -127,8 +155,8 @@ public final class ClusterCa {
   }
 
   /// Returns the issuing certificate and its keys in the form in which they are stored.
-  public Identity.IssuerKey issuing() {
-    return new Identity.IssuerKey(issuer, issuerKey, signer);
+  public IssuerKey issuing() {
+    return issuing;
   }
 
   public String cluster() {
@@ -153,13 +181,13 @@ public final class ClusterCa {
       throw new IdentityException(
           "the cluster's issuing certificate expired on "
               + issuer.getNotAfter().toInstant()
-              + ": create a new one with: swarmctl issuer replace --root-key FILE");
+              + ": check the clock, and then run on each primary node: swarmdnsd renew-issuer --root-key FILE");
     }
     if (now.isBefore(issuer.getNotBefore().toInstant())) {
       throw new IdentityException(
           "the cluster's issuing certificate is not yet valid at this node's time, "
               + now
-              + ": correct the clock");
+              + ": correct the clock. If the certificate was created with a wrong clock, run on each primary node: swarmdnsd renew-issuer --root-key FILE");
     }
     boolean node = subject.kind() == CertifiedSubject.Kind.NODE;
     Template order =
@@ -173,7 +201,7 @@ public final class ClusterCa {
             order,
             nameOf(issuer),
             issuer.getPublicKey(),
-            issuerKey,
+            issuing.key(),
             now,
             issuer.getNotAfter().toInstant());
     return List.of(certificate, issuer, root);

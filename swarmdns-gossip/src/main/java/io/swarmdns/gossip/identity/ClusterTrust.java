@@ -8,8 +8,11 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.UnaryOperator;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -27,6 +30,10 @@ public final class ClusterTrust {
   private final Enrolments enrolments;
   private final InstantSource clock;
   private final LongAdder refused = new LongAdder();
+
+  /// The creation time of each issuing certificate that a peer has presented, by name. Only the
+  /// root key can add to them.
+  private final Map<String, Instant> issuers = new ConcurrentHashMap<>();
 
   public ClusterTrust(Identity identity, Enrolments enrolments, InstantSource clock) {
     this.keyManager = new ClusterKeyManager(identity);
@@ -51,14 +58,19 @@ public final class ClusterTrust {
     return renewed;
   }
 
-  /// Stores a new issuing certificate and its key on disk, and uses them to issue certificates.
+  /// Changes the issuing keys of this primary node, on disk and then in memory.
   ///
   /// @throws GeneralSecurityException if the issuing key does not belong to this cluster
-  public synchronized void installIssuerKey(Identity.IssuerKey issuing, IdentityDirectory directory)
+  public synchronized void updateIssuerKey(
+      UnaryOperator<IssuerKey> change, IdentityDirectory directory)
       throws GeneralSecurityException, IOException {
-    Identity issues = identity().withIssuerKey(issuing);
-    directory.writeIssuerKey(issuing);
-    keyManager.swap(issues);
+    var before = identity().issuerKey().orElseThrow();
+    var after = change.apply(before);
+    if (!after.equals(before)) {
+      Identity changed = identity().withIssuerKey(after);
+      directory.writeIssuerKey(after);
+      keyManager.swap(changed);
+    }
   }
 
   /// @param enrolment the enrolment ID, 32 hexadecimal digits
@@ -76,7 +88,9 @@ public final class ClusterTrust {
   }
 
   private boolean isOrphaned(CertifiedKey certificate) {
-    return enrolments.isReplaced(certificate.issuer()) && !enrolments.isKnown(certificate);
+    return enrolments.isReplaced(certificate.issuer())
+        && !enrolments.isKnown(certificate)
+        && !enrolments.isSuccessor(issuers.getOrDefault(certificate.issuer(), Instant.EPOCH));
   }
 
   /// Returns whether this node's certificate was signed by an issuing key that has been replaced.
@@ -87,6 +101,10 @@ public final class ClusterTrust {
   /// See [Enrolments#recovery].
   public String recovery() {
     return enrolments.recovery();
+  }
+
+  public Enrolments enrolments() {
+    return enrolments;
   }
 
   /// Returns the key manager that all TLS servers and clients of this node use.
@@ -137,6 +155,7 @@ public final class ClusterTrust {
                 + ")");
       }
       CertifiedKey certificate = CertifiedKey.of(chain.getFirst());
+      issuers.put(certificate.issuer(), Certificates.created(chain.get(1)));
       if (isOrphaned(certificate)) {
         throw new CertificateException(
             "the certificate of "

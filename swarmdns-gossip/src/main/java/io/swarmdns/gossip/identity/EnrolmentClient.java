@@ -7,6 +7,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.proto.EnrolReply;
 import io.swarmdns.proto.EnrolRequest;
 import io.swarmdns.proto.EnrolmentGrpc;
+import io.swarmdns.proto.ExpiredRenewalRequest;
 import io.swarmdns.proto.RecoveryState;
 import io.swarmdns.proto.Role;
 import io.swarmdns.system.ExceptionText;
@@ -15,9 +16,11 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.MessageDigest;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -129,6 +132,39 @@ public record EnrolmentClient(InstantSource clock) {
         : text + ": " + ExceptionText.of(cause);
   }
 
+  /// Obtains a new certificate for a member without mutual TLS. Tries the addresses in order.
+  ///
+  /// @throws IdentityException if no node issues the certificate
+  public List<X509Certificate> renew(Identity member, Collection<HostPort> addresses)
+      throws IdentityException {
+    var root = new PinnedRootTrust(ClusterId.fingerprint(member.root()), clock);
+    var request =
+        ExpiredRenewalRequest.newBuilder()
+            .setSubject(member.subject().uri())
+            .setSigningRequest(ByteString.copyFrom(member.signingRequest()))
+            .build();
+    var failures = new ArrayList<String>();
+    for (HostPort address : addresses) {
+      ManagedChannel channel = root.connect(address, REPLY_MAX_BYTES);
+      try {
+        var reply =
+            EnrolmentGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(DEADLINE)
+                .renewExpired(request);
+        return member
+            .renewed(Certificates.read(reply.getCertificateChainList()), clock.instant())
+            .chain();
+      } catch (StatusRuntimeException e) {
+        failures.add(address + ": " + describe(e));
+      } catch (GeneralSecurityException e) {
+        failures.add(address + ": " + ExceptionText.of(e));
+      } finally {
+        channel.shutdownNow();
+      }
+    }
+    throw new IdentityException("no other node has issued a certificate " + failures);
+  }
+
   private static EnrolReply requestEnrolment(
       PinnedRootTrust root,
       HostPort address,
@@ -162,11 +198,14 @@ public record EnrolmentClient(InstantSource clock) {
         throw new IdentityException(
             "the cluster returned a certificate for a different node name or key");
       }
-      Optional<Identity.IssuerKey> issuing =
+      Optional<IssuerKey> issuing =
           reply.getRole() == Role.PRIMARY
               ? Optional.of(
-                  Identity.IssuerKey.of(
-                      reply.getCertificateChain(1), reply.getIssuerKey(), reply.getSignerKey()))
+                  IssuerKey.of(
+                      reply.getCertificateChain(1),
+                      reply.getIssuerKey(),
+                      reply.getSignerKey(),
+                      reply.getInactiveKeysList()))
               : Optional.empty();
       List<HostPort> peers =
           reply.getPeersList().stream()

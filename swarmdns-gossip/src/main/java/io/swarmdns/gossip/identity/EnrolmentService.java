@@ -15,6 +15,8 @@ import io.grpc.stub.StreamObserver;
 import io.swarmdns.proto.EnrolReply;
 import io.swarmdns.proto.EnrolRequest;
 import io.swarmdns.proto.EnrolmentGrpc;
+import io.swarmdns.proto.ExpiredRenewalReply;
+import io.swarmdns.proto.ExpiredRenewalRequest;
 import io.swarmdns.proto.ProbeReply;
 import io.swarmdns.proto.ProbeRequest;
 import io.swarmdns.proto.RecoveryStanding;
@@ -24,6 +26,7 @@ import io.swarmdns.proto.StandingRequest;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.security.PublicKey;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.HexFormat;
@@ -34,7 +37,6 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +56,7 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
   private final X509Certificate root;
   private final Supplier<Optional<ClusterCa>> authority;
   private final EnrolmentHandler handler;
-  private final Predicate<String> revoked;
+  private final Enrolments enrolments;
   private final Function<StandingRequest, RecoveryStanding> recovery;
   private final LongSupplier nanoClock;
   private final InstantSource clock;
@@ -73,17 +75,16 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
   /// Creates a service that uses the system clock when other nodes query this node's time.
   ///
   /// @param authority supplies the CA, or empty if this node has no issuing key
-  /// @param revoked tests whether an enrolment ID (32 hexadecimal digits) is revoked
   /// @param recovery describes this node's side of a recovery to the caller
   /// @param nanoClock a monotonic clock such as [System#nanoTime]
   public EnrolmentService(
       X509Certificate root,
       Supplier<Optional<ClusterCa>> authority,
       EnrolmentHandler handler,
-      Predicate<String> revoked,
+      Enrolments enrolments,
       Function<StandingRequest, RecoveryStanding> recovery,
       LongSupplier nanoClock) {
-    this(root, authority, handler, revoked, recovery, nanoClock, InstantSource.system());
+    this(root, authority, handler, enrolments, recovery, nanoClock, InstantSource.system());
   }
 
   /// @param clock the source of the time that is reported to other nodes
@@ -91,14 +92,14 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
       X509Certificate root,
       Supplier<Optional<ClusterCa>> authority,
       EnrolmentHandler handler,
-      Predicate<String> revoked,
+      Enrolments enrolments,
       Function<StandingRequest, RecoveryStanding> recovery,
       LongSupplier nanoClock,
       InstantSource clock) {
     this.root = root;
     this.authority = authority;
     this.handler = handler;
-    this.revoked = revoked;
+    this.enrolments = enrolments;
     this.recovery = recovery;
     this.nanoClock = nanoClock;
     this.clock = clock;
@@ -129,6 +130,46 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
     } finally {
       permits.release();
     }
+  }
+
+  /// A replayed request is harmless, because the certificate is useless without the private key.
+  @Override
+  public void renewExpired(
+      ExpiredRenewalRequest request, StreamObserver<ExpiredRenewalReply> observer) {
+    if (!isWithinRateLimit()) {
+      rejectRateLimited(observer);
+      return;
+    }
+    try {
+      observer.onNext(
+          ExpiredRenewalReply.newBuilder()
+              .addAllCertificateChain(Certificates.encoded(certifyMember(request)))
+              .build());
+      observer.onCompleted();
+    } catch (IdentityException | CertificateException e) {
+      observer.onError(
+          Status.FAILED_PRECONDITION.withDescription(e.getMessage()).asRuntimeException());
+    }
+  }
+
+  private List<X509Certificate> certifyMember(ExpiredRenewalRequest request)
+      throws IdentityException, CertificateException {
+    var issuer =
+        authority
+            .get()
+            .orElseThrow(() -> new IdentityException("this node does not have the issuing key"));
+    var subject = CertifiedSubject.ofUri(request.getSubject());
+    byte[] signingRequest = request.getSigningRequest().toByteArray();
+    var key =
+        new CertifiedKey(subject, "", CertifiedKey.hash(CertificateRequest.read(signingRequest)));
+    if (subject.kind() != CertifiedSubject.Kind.NODE
+        || !subject.cluster().equals(issuer.cluster())
+        || enrolments.isRevoked(subject.enrolment())
+        || !enrolments.isKnown(key)) {
+      throw new IdentityException(
+          "the key is not registered for a node of this cluster; join the node again with a new token");
+    }
+    return issuer.certify(subject, signingRequest);
   }
 
   @Override
@@ -173,7 +214,7 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
       return;
     }
     String enrolment = HexFormat.of().formatHex(request.getEnrolment().toByteArray());
-    var reply = StandingReply.newBuilder().setRevoked(revoked.test(enrolment));
+    var reply = StandingReply.newBuilder().setRevoked(enrolments.isRevoked(enrolment));
     if (request.hasRecovery()) {
       reply.setRecovery(recovery.apply(request));
     }
@@ -303,10 +344,11 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
           .limit(Admission.PEERS_MAX)
           .forEach(peer -> reply.addPeers(peer.toString()));
       if (granted.role() == Role.PRIMARY) {
-        Identity.IssuerKey issuing = issuer.issuing();
+        IssuerKey issuing = issuer.issuing();
         reply
             .setIssuerKey(ByteString.copyFrom(issuing.key().getEncoded()))
-            .setSignerKey(ByteString.copyFrom(issuing.signer().getEncoded()));
+            .setSignerKey(ByteString.copyFrom(issuing.signer().getEncoded()))
+            .addAllInactiveKeys(issuing.encodedInactive());
       }
       return reply.build();
     } catch (IdentityException e) {

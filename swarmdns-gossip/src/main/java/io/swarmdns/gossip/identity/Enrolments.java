@@ -1,5 +1,7 @@
 package io.swarmdns.gossip.identity;
 
+import java.time.Instant;
+
 /// Provides the revocation status of the cluster's certificates, from the replicated settings. The
 /// methods are called in every handshake and for every message, so they must be fast. Thread-safe.
 @FunctionalInterface
@@ -14,8 +16,15 @@ public interface Enrolments {
     return false;
   }
 
+  /// Returns whether an issuing certificate was created after the last known replacement. A node
+  /// that has missed a replacement must accept the nodes that have joined since, or it could not
+  /// catch up.
+  default boolean isSuccessor(Instant created) {
+    return false;
+  }
+
   /// Returns whether the cluster's settings list the certificate's public key for the certificate's
-  /// subject. Called only for certificates that were signed by a replaced issuing key.
+  /// subject.
   default boolean isKnown(CertifiedKey certificate) {
     return true;
   }

@@ -1,75 +1,20 @@
 package io.swarmdns.gossip.identity;
 
-import com.google.protobuf.ByteString;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
+import io.swarmdns.system.pki.Pkcs10Request;
 import java.security.GeneralSecurityException;
+import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.security.interfaces.ECPrivateKey;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /// The credentials of a node or an administrator: the private key, the certificate chain and, on
 /// primary nodes, the issuing key. The constructor verifies that these parts match, but does not
 /// check for expiry.
 public final class Identity {
-  private static final String HMAC = "HmacSHA256";
-
-  /// An issuing certificate with its private key.
-  ///
-  /// @param signer the cluster's first issuing key. This key is kept even after it has been
-  ///   replaced, because the key that signs backups is derived from it
-  public record IssuerKey(X509Certificate certificate, PrivateKey key, PrivateKey signer) {
-    /// @param certificate the issuing certificate, as DER-encoded X.509
-    /// @param key the issuing key, in PKCS #8
-    /// @param signer the cluster's first issuing key, in PKCS #8; empty if it is the same as `key`
-    public static IssuerKey of(ByteString certificate, ByteString key, ByteString signer)
-        throws GeneralSecurityException {
-      PrivateKey issuerKey = Pem.key(key.toByteArray());
-      return new IssuerKey(
-          Certificates.read(certificate),
-          issuerKey,
-          signer.isEmpty() ? issuerKey : Pem.key(signer.toByteArray()));
-    }
-
-    /// Derives one or two 32-byte secrets from the issuing keys, which only primary nodes have.
-    ///
-    /// If the issuing key has never been replaced, returns one secret. Otherwise returns two
-    /// secrets, concatenated. The first is derived from the current issuing key, so the holder of a
-    /// former key cannot compute it. The second is derived from the cluster's original issuing key,
-    /// and never changes.
-    ///
-    /// @param purpose a label; different labels yield independent secrets
-    public byte[] secret(String purpose) {
-      byte[] first = secret(signer, purpose);
-      byte[] now = secret(key, purpose);
-      return Arrays.equals(first, now)
-          ? now
-          : ByteBuffer.allocate(now.length + first.length).put(now).put(first).array();
-    }
-
-    private static byte[] secret(PrivateKey from, String purpose) {
-      try {
-        var mac = Mac.getInstance(HMAC);
-        mac.init(new SecretKeySpec(((ECPrivateKey) from).getS().toByteArray(), HMAC));
-        return mac.doFinal(("swarmdns secret 1 " + purpose).getBytes(StandardCharsets.US_ASCII));
-      } catch (GeneralSecurityException e) {
-        throw new IllegalStateException("this Java runtime does not support " + HMAC, e);
-      }
-    }
-
-    @Override
-    public String toString() {
-      return "Issuing[key hidden]";
-    }
-  }
 
   private final PrivateKey key;
   private final List<X509Certificate> chain;
@@ -158,6 +103,11 @@ public final class Identity {
 
   public boolean isExpired(Instant now) {
     return !now.isBefore(certificate().getNotAfter().toInstant());
+  }
+
+  /// Returns a PKCS #10 request for a new certificate with the same key.
+  byte[] signingRequest() {
+    return Pkcs10Request.of(new KeyPair(certificate().getPublicKey(), key));
   }
 
   @Override

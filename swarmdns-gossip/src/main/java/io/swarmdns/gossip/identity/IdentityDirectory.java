@@ -12,9 +12,13 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Stores an [Identity] in a directory that only its owner can access. The files are `node.key`,
 /// `node.chain.pem`, `root.pem` and, on primary nodes, `issuer.key` and `issuer.pem`.
@@ -23,7 +27,8 @@ import java.util.Optional;
 /// - For a new identity, `root.pem` is written last. The identity counts as missing until that file
 ///   exists.
 /// - A renewal replaces only `node.chain.pem`.
-/// - A new issuing key replaces only `issuer.pem`, which then also contains the private keys.
+/// - A change of the issuing keys first saves all of them in `issuer.keys`. It then replaces
+///   `issuer.pem`, which from then on also contains the active key and the signer.
 public final class IdentityDirectory {
   private static final int ISSUERS_MAX = 1;
   private static final String RECOVERIES = "recoveries";
@@ -58,9 +63,13 @@ public final class IdentityDirectory {
       PrivateFiles.write(keyFile(), Pem.key(identity.key()));
       writeChain(identity);
       if (identity.issuerKey().isPresent()) {
-        Identity.IssuerKey issuing = identity.issuerKey().get();
-        PrivateFiles.write(issuerKeyFile(), Pem.key(issuing.key()));
-        PrivateFiles.write(issuerFile(), Pem.certificates(List.of(issuing.certificate())));
+        IssuerKey issuing = identity.issuerKey().get();
+        if (Set.copyOf(issuing.all()).size() > 1) {
+          writeIssuerKey(issuing);
+        } else {
+          PrivateFiles.write(issuerKeyFile(), Pem.key(issuing.key()));
+          PrivateFiles.write(issuerFile(), Pem.certificates(List.of(issuing.certificate())));
+        }
       }
       PrivateFiles.write(rootFile(), Pem.certificates(List.of(identity.root())));
     } catch (GeneralSecurityException e) {
@@ -82,9 +91,10 @@ public final class IdentityDirectory {
     PrivateFiles.write(chainFile(), Pem.certificates(identity.chain().subList(0, withoutRoot)));
   }
 
-  /// Writes a new issuing certificate, its private key and the cluster's first issuing key to one
-  /// file.
-  public void writeIssuerKey(Identity.IssuerKey issuing) throws IOException {
+  /// Writes the issuing certificate and all issuing keys.
+  public void writeIssuerKey(IssuerKey issuing) throws IOException {
+    PrivateFiles.write(
+        allKeysFile(), issuing.all().stream().map(Pem::key).collect(Collectors.joining()));
     try {
       PrivateFiles.write(
           issuerFile(),
@@ -95,6 +105,27 @@ public final class IdentityDirectory {
       throw new IdentityException("cannot encode the certificate for " + issuerFile(), e);
     }
     Files.deleteIfExists(issuerKeyFile());
+  }
+
+  /// Certifies this node's issuing key again, and renews the node's own certificate. The node must
+  /// be stopped. An interrupted call can be repeated.
+  public Identity renewIssuer(PrivateKey rootKey, Duration validity, InstantSource clock)
+      throws IOException, GeneralSecurityException {
+    var identity = load();
+    var expired =
+        identity
+            .authority(clock)
+            .orElseThrow(() ->
+                new IdentityException(
+                    "this node has no issuing key: run the command on the primary nodes; the other nodes then renew their certificates automatically"));
+    var issuing = expired.issuing().activate(expired.renewIssuer(rootKey, validity)).orElseThrow();
+    var chain =
+        new ClusterCa(identity.root(), issuing, clock)
+            .certify(identity.subject(), identity.signingRequest());
+    var renewed = identity.withIssuerKey(issuing).renewed(chain, clock.instant());
+    writeIssuerKey(issuing);
+    writeRenewed(renewed);
+    return renewed;
   }
 
   /// Reads the recoveries of this node's cluster; see docs/formats/log-snapshot.md.
@@ -121,6 +152,7 @@ public final class IdentityDirectory {
 
   /// Deletes the issuing key and its certificate, so that a removed node cannot enrol other nodes.
   public void deleteIssuerKey() throws IOException {
+    Files.deleteIfExists(allKeysFile());
     Files.deleteIfExists(issuerKeyFile());
     Files.deleteIfExists(issuerFile());
   }
@@ -140,9 +172,14 @@ public final class IdentityDirectory {
     }
   }
 
-  /// Reads a root key that [#writeRootKey] wrote.
+  /// Reads a root key that [#writeRootKey] wrote. Removable media have no permissions to check.
   public static PrivateKey readRootKey(Path file) throws IOException {
-    return readKey(file);
+    try {
+      return Pem.readKey(PrivateFiles.read(file.toRealPath()));
+    } catch (GeneralSecurityException _) {
+      throw new IdentityException(
+          file + " is not a root key: expected one PEM-encoded PKCS #8 private key in ASCII");
+    }
   }
 
   /// Reads and validates all files of the identity.
@@ -167,7 +204,7 @@ public final class IdentityDirectory {
           e);
     }
     chain.add(root);
-    Optional<Identity.IssuerKey> issuing = loadIssuerKey(root);
+    Optional<IssuerKey> issuing = loadIssuerKey(root);
     try {
       return new Identity(key, chain, issuing);
     } catch (GeneralSecurityException e) {
@@ -194,11 +231,11 @@ public final class IdentityDirectory {
     }
   }
 
-  private Optional<Identity.IssuerKey> loadIssuerKey(X509Certificate root) throws IOException {
+  private Optional<IssuerKey> loadIssuerKey(X509Certificate root) throws IOException {
     if (!Files.exists(issuerKeyFile()) && !Files.exists(issuerFile())) {
       return Optional.empty();
     }
-    Identity.IssuerKey issuing = readIssuerKey();
+    IssuerKey issuing = readIssuerKey().keeping(readAllKeys());
     try {
       issuing.certificate().verify(root.getPublicKey());
       KeyPairCheck.check(issuing.certificate().getPublicKey(), issuing.key());
@@ -216,27 +253,40 @@ public final class IdentityDirectory {
     return Optional.of(issuing);
   }
 
-  private Identity.IssuerKey readIssuerKey() throws IOException {
+  private IssuerKey readIssuerKey() throws IOException {
     // Until the issuing key is replaced, issuer.pem has only the certificate, and the key is in
     // issuer.key.
     if (Pem.indexOfKeys(PrivateFiles.read(issuerFile())) < 0) {
       PrivateKey key = readKey(issuerKeyFile());
-      return new Identity.IssuerKey(
-          readCertificates(issuerFile(), ISSUERS_MAX).getFirst(), key, key);
+      return new IssuerKey(readCertificates(issuerFile(), ISSUERS_MAX).getFirst(), key);
     }
     String text = PrivateFiles.readSecret(issuerFile());
     int keysBegin = Pem.indexOfKeys(text);
     try {
       List<PrivateKey> keys = Pem.readKeys(text.substring(keysBegin), 2);
-      return new Identity.IssuerKey(
+      return new IssuerKey(
           Pem.readCertificates(text.substring(0, keysBegin), ISSUERS_MAX).getFirst(),
           keys.getFirst(),
-          keys.getLast());
+          keys.getLast(),
+          List.of());
     } catch (GeneralSecurityException e) {
       // Omit the cause, because its message may quote key material from the file.
       throw new IdentityException(
           issuerFile()
               + " does not contain a valid issuing certificate and its keys: restore it from a backup");
+    }
+  }
+
+  private List<PrivateKey> readAllKeys() throws IOException {
+    if (!Files.exists(allKeysFile())) {
+      return List.of();
+    }
+    try {
+      return Pem.readKeys(PrivateFiles.readSecret(allKeysFile()), IssuerKey.INACTIVE_MAX + 2);
+    } catch (GeneralSecurityException _) {
+      throw new IdentityException(
+          allKeysFile()
+              + " does not contain valid keys: copy it from another primary node, or move it away");
     }
   }
 
@@ -283,5 +333,9 @@ public final class IdentityDirectory {
 
   private Path issuerFile() {
     return directory.resolve("issuer.pem");
+  }
+
+  private Path allKeysFile() {
+    return directory.resolve("issuer.keys");
   }
 }

@@ -26,4 +26,13 @@ final class KeyPairCheck {
       throw new GeneralSecurityException("the private key does not match the certificate");
     }
   }
+
+  static boolean matches(PublicKey publicKey, PrivateKey privateKey) {
+    try {
+      check(publicKey, privateKey);
+      return true;
+    } catch (GeneralSecurityException _) {
+      return false;
+    }
+  }
 }

@@ -155,7 +155,7 @@ class ClusterCaTest {
         () ->
             new ClusterCa(
                 authority.root(),
-                new Identity.IssuerKey(authority.issuer(), node.key(), node.key()),
+                new IssuerKey(authority.issuer(), node.key()),
                 InstantSource.system()));
     // Neither a foreign issuer nor a node certificate is valid as the chain's issuer.
     ClusterCa other = new TestCluster().authority();

@@ -13,6 +13,7 @@ import io.swarmdns.cluster.backup.BackupSigners;
 import io.swarmdns.cluster.backup.ClusterRestore;
 import io.swarmdns.cluster.backup.DnssecKeyEscrow;
 import io.swarmdns.cluster.backup.MissingBackupData;
+import io.swarmdns.cluster.backup.UntrustedSigners;
 import io.swarmdns.cluster.node.ClusterFounder;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.gossip.identity.NodeName;
@@ -98,6 +99,13 @@ public final class RestoreCommand implements Callable<Integer> {
       description =
           "The private key file of a backup recipient, created by swarmctl backup keygen.")
   private Path key = Path.of("");
+
+  @Option(
+      names = "--signer",
+      paramLabel = "FINGERPRINT",
+      description =
+          "Also trusts the backups of this signer. Version 0.2.0 could sign with another key after swarmctl issuer replace. Repeatable.")
+  private List<String> signers = List.of();
 
   @Option(
       names = "--until",
@@ -207,8 +215,29 @@ public final class RestoreCommand implements Callable<Integer> {
   }
 
   private SavedSwarm findBackups() throws IOException {
-    return selectCluster(
-        SavedSwarm.in(from, IdentityFile.read(Files.readString(key), passphrase())));
+    var identity = IdentityFile.read(Files.readString(key), passphrase()).alsoTrusting(signers);
+    List<SavedSwarm> found;
+    try {
+      found = SavedSwarm.in(from, identity);
+    } catch (IOException e) {
+      checkSigners(identity);
+      throw e;
+    }
+    var saved = selectCluster(found);
+    checkSigners(saved.identity());
+    return saved;
+  }
+
+  private void checkSigners(BackupIdentity identity) throws IOException {
+    for (var signer : UntrustedSigners.in(from, identity)) {
+      if (signer.isNewest() && !incomplete && files == null) {
+        throw new IOException(
+            "nothing was restored, because "
+                + signer.advice()
+                + "; to restore without those backups, add --incomplete");
+      }
+      spec.commandLine().getOut().println("warning: " + signer.advice());
+    }
   }
 
   private void restoreOrJoin(Configuration configuration, PrintWriter out)

@@ -22,13 +22,13 @@ import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.cluster.node.ControlServices;
 import io.swarmdns.cluster.stats.NodeStatistics;
 import io.swarmdns.cluster.stats.StatisticsService;
-import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.steer.AddressGuard;
 import io.swarmdns.zone.store.ServedZones;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.Collections;
 import java.util.List;
@@ -61,8 +61,14 @@ record AdminServiceFactory(
     }
 
     @Override
-    public void install(Identity.IssuerKey issuing) throws IOException, GeneralSecurityException {
-      context.trust().installIssuerKey(issuing, context.files().identity());
+    public boolean hasKeys() {
+      return !context.options().isStandalone()
+          && context.trust().identity().issuerKey().isPresent();
+    }
+
+    @Override
+    public void addPending(PrivateKey key) throws IOException, GeneralSecurityException {
+      context.trust().updateIssuerKey(own -> own.keeping(List.of(key)), context.files().identity());
     }
   }
 

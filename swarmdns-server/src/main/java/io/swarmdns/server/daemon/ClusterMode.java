@@ -36,6 +36,7 @@ final class ClusterMode implements NodeMode {
             context.options().cluster(context.files()),
             context.zones(),
             context.timer(),
+            context.clock(),
             this::enter,
             onEvicted);
   }

@@ -20,6 +20,7 @@ import io.swarmdns.cluster.backup.ClusterVaults;
 import io.swarmdns.cluster.backup.DnssecKeyEscrow;
 import io.swarmdns.cluster.backup.FileBackupScheduler;
 import io.swarmdns.cluster.backup.FileBackupSigningService;
+import io.swarmdns.cluster.backup.IssuerKeyReconciler;
 import io.swarmdns.cluster.backup.VaultMaintenance;
 import io.swarmdns.cluster.backup.VaultRegistry;
 import io.swarmdns.cluster.backup.VaultService;
@@ -28,6 +29,7 @@ import io.swarmdns.cluster.node.ClockSkewMonitor;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.cluster.node.ClusterHealth;
 import io.swarmdns.cluster.node.ClusterNode;
+import io.swarmdns.cluster.node.RetentionJob;
 import io.swarmdns.cluster.node.StandaloneZoneImporter;
 import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.stats.StatisticsPeers;
@@ -138,9 +140,11 @@ final class ClusterTasks {
           pools.join(context);
           var secondaries = servers.start(context);
           pools.resolveBy(new CheckedHosts(servers.aliases().orElseThrow().lookups()));
-          new DnssecKeyEscrow(context, context.settingsWriter()).start();
+          new DnssecKeyEscrow(context).start();
+          new IssuerKeyReconciler(context).start();
+          new RetentionJob(context, maintenance::longestRetention).start();
           var clocks = ClockSkewMonitor.of(context);
-          clocks.schedule(context.timer());
+          clocks.start(context.timer(), context.clock());
           view = Optional.of(new ClusterHealth(context, clocks));
           var admin =
               new AdminServiceFactory(

@@ -5,6 +5,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
 import io.swarmdns.cluster.backup.BackupScheduler;
+import io.swarmdns.cluster.backup.IssuerKeyReconciler;
 import io.swarmdns.cluster.node.ClusterHealth;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.status.HealthSnapshot;
@@ -97,6 +98,10 @@ final class HealthMonitor implements AutoCloseable {
     view().map(ClusterHealth::writeDelays).ifPresent(all::addAll);
     view().map(ClusterHealth::stalledEditors).ifPresent(all::addAll);
     view().flatMap(ClusterHealth::brokenLeaderLink).ifPresent(all::add);
+    view()
+        .map(cluster -> new IssuerKeyReconciler(cluster.context()).warnings())
+        .ifPresent(all::addAll);
+    context.clock().warning().ifPresent(all::add);
     starvation.warning().ifPresent(all::add);
     mode.cluster()
         .flatMap(ClusterNode::recentDuplicate)

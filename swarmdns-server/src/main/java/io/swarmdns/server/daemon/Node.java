@@ -4,6 +4,8 @@ import io.swarmdns.admin.http.ApiMetrics;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.cluster.backup.BackupScheduler;
 import io.swarmdns.cluster.health.PoolHealth;
+import io.swarmdns.cluster.node.ClockFile;
+import io.swarmdns.cluster.node.ClockMonitor;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.node.ZoneStores;
 import io.swarmdns.cluster.relay.RelayEndpoints;
@@ -89,6 +91,7 @@ public final class Node implements AutoCloseable {
   private final PlaceholderMonitor placeholders;
   private final ZoneCompactor compactor = new ZoneCompactor();
   private final SharedTimer timer = new SharedTimer();
+  private final ClockMonitor clock;
   private final ZoneLoadStatus loadStatus;
   private final QueryServer queries;
   private final NodeStatistics statistics;
@@ -118,6 +121,7 @@ public final class Node implements AutoCloseable {
     dataDirectory = DataDirectory.lock(configuration.node().dataDirectory());
     var files = new ClusterFiles(dataDirectory.path());
     boolean isStandalone = files.isStandalone();
+    clock = new ClockMonitor(new ClockFile(files), InstantSource.system(), System::nanoTime);
     var imageFile = configuration.zones().imageCache() ? dataDirectory.imageFile() : null;
     cache =
         isStandalone || imageFile == null
@@ -145,10 +149,7 @@ public final class Node implements AutoCloseable {
     var options = new NodeOptions(configuration);
     statistics =
         new NodeStatistics(
-            served,
-            options.statisticsFile(dataDirectory.path()),
-            options.statistics(),
-            InstantSource.system());
+            served, options.statisticsFile(dataDirectory.path()), options.statistics(), clock);
     if (!files.hasLog()) {
       statistics.markFirstStart();
     }
@@ -168,6 +169,7 @@ public final class Node implements AutoCloseable {
             loadStatus,
             pools,
             timer,
+            clock,
             state::enter);
     mode =
         isStandalone
@@ -319,6 +321,7 @@ public final class Node implements AutoCloseable {
       mode.tasks().orElseThrow().openWeb(apiCounts, () -> metrics.map(Metrics::text).orElse(""));
     }
     state.markListening();
+    clock.start(timer);
     health.start();
     ThreadPriorities.lowerAllButEventLoops(name);
   }
@@ -395,6 +398,7 @@ public final class Node implements AutoCloseable {
     metrics.ifPresent(Metrics::close);
     compactor.close();
     timer.shutdown();
+    clock.close();
     cache.close();
     dataDirectory.close();
   }

@@ -4,6 +4,7 @@ import io.swarmdns.admin.rpc.LocalNodeInfo;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.cluster.backup.BackupSigners;
 import io.swarmdns.cluster.health.PoolHealth;
+import io.swarmdns.cluster.node.ClockMonitor;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.node.ZoneStores;
 import io.swarmdns.cluster.stats.NodeStatistics;
@@ -33,6 +34,7 @@ record NodeContext(
     ZoneLoadStatus loadStatus,
     PoolHealth pools,
     SharedTimer timer,
+    ClockMonitor clock,
     Consumer<NodeState> stateListener) {
   NodeOptions options() {
     return new NodeOptions(configuration, queries.certificate());

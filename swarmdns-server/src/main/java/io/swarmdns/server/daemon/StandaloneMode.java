@@ -124,6 +124,7 @@ final class StandaloneMode implements NodeMode {
             options.cluster(context.files()).standalone(socket),
             context.zones(),
             context.timer(),
+            context.clock(),
             phase -> {
               if (phase == NodeState.READY) {
                 ready.countDown();

@@ -139,9 +139,7 @@ public final class NodeWarnings {
                 new NodeWarning(
                     use,
                     "the node's certificate" + expiryText,
-                    end.isBefore(now)
-                        ? "Join the node to the cluster again with a new token"
-                        : "Automatic renewal requires a connection to a primary node: check the node's log"));
+                    "Automatic renewal requires a connection to a primary node: check the node's log"));
         default -> {}
       }
     });

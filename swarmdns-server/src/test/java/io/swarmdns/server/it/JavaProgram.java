@@ -19,10 +19,14 @@ import java.util.concurrent.TimeUnit;
 /// class path of the tests, which needs no packaging but takes longer.
 ///
 /// @param launcher the name of the program's script in `bin`
-public record JavaProgram(String launcher, String mainClass) {
+/// @param install the unpacked archive, or empty to use the class path
+public record JavaProgram(String launcher, String mainClass, Optional<Path> install) {
+  static final Optional<Path> INSTALL =
+      Optional.ofNullable(System.getProperty("swarmdns.install")).map(Path::of);
+
   public static final JavaProgram SWARMDNSD =
-      new JavaProgram("swarmdnsd", "io.swarmdns.server.Main");
-  static final JavaProgram SWARMCTL = new JavaProgram("swarmctl", "io.swarmdns.ctl.Main");
+      new JavaProgram("swarmdnsd", "io.swarmdns.server.Main", INSTALL);
+  static final JavaProgram SWARMCTL = new JavaProgram("swarmctl", "io.swarmdns.ctl.Main", INSTALL);
 
   /// The passphrase of the identity files that the programs create.
   static final String PASSPHRASE = "correct horse";
@@ -39,9 +43,6 @@ public record JavaProgram(String launcher, String mainClass) {
           + " -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -XX:ArchiveRelocationMode=0"
           + " -XX:+UseTransparentHugePages -Xlog:pagesize=off -Dswarmdns.shared-jvm=true";
 
-  static final Optional<Path> INSTALL =
-      Optional.ofNullable(System.getProperty("swarmdns.install")).map(Path::of);
-
   /// Longer than the timeout of `swarmctl`, which reports more about the cause.
   private static final Duration COMMAND_TIMEOUT = Poll.TIMEOUT.plusSeconds(30);
 
@@ -54,6 +55,11 @@ public record JavaProgram(String launcher, String mainClass) {
       }
       return text;
     }
+  }
+
+  /// Returns the same program of another build.
+  JavaProgram from(Optional<Path> other) {
+    return new JavaProgram(launcher, mainClass, other);
   }
 
   /// Starts the program.
@@ -102,16 +108,16 @@ public record JavaProgram(String launcher, String mainClass) {
 
   /// The command line that starts the program.
   public List<String> command(List<String> arguments) {
-    var command = new ArrayList<>(INSTALL.map(this::fromArchive).orElseGet(this::fromClassPath));
+    var command = new ArrayList<>(install.map(this::fromArchive).orElseGet(this::fromClassPath));
     command.addAll(arguments);
     return command;
   }
 
-  private List<String> fromArchive(Path install) {
+  private List<String> fromArchive(Path archive) {
     return List.of(
         "env",
         "SWARMDNS_JAVA_OPTS=" + JVM_OPTIONS,
-        install.resolve("bin").resolve(launcher).toString());
+        archive.resolve("bin").resolve(launcher).toString());
   }
 
   private List<String> fromClassPath() {

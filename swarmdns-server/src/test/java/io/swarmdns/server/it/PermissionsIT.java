@@ -199,6 +199,8 @@ class PermissionsIT {
             "ExportZoneKeys",
             "SetSigningPolicy",
             "ReplaceIssuer",
+            "RepairKeys",
+            "ConfirmClock",
             "RequestTlsCertificate",
             "RenewTlsCertificate",
             "RemoveTlsCertificate",

@@ -12,7 +12,6 @@ import io.swarmdns.testkit.peer.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +34,6 @@ class ReleasedNodeIT {
   private static final Path RELEASED =
       Path.of("src/test/resources/released/0.2.0").toAbsolutePath();
   private static final Instant WRITTEN = Instant.parse("2026-11-02T22:39:05Z");
-  private static final Program FAKETIME = new Program("faketime", "faketime");
 
   @TempDir
   @SuppressWarnings("NullAway.Init") // injected by JUnit
@@ -45,18 +43,12 @@ class ReleasedNodeIT {
 
   @BeforeEach
   void unpackAndSetTheClock() throws Exception {
-    FAKETIME.assumeInstalled();
+
     var archive = RELEASED.resolve("node.tar.gz").toString();
     new Program("tar", "tar").run(home, List.of("--no-same-owner", "-xzf", archive)).mustSucceed();
-    var library = FAKETIME.run(home, List.of("-m", "-f", "+0", "printenv", "LD_PRELOAD"));
-    environment.put("LD_PRELOAD", library.mustSucceed().strip());
-    environment.put(
-        "FAKETIME", "%+d".formatted(Duration.between(Instant.now(), WRITTEN).toSeconds()));
-    // Without the next two settings, the timed waits of the JVM hang or return at once.
-    environment.put("FAKETIME_DONT_FAKE_MONOTONIC", "1");
-    environment.put("FAKETIME_FORCE_MONOTONIC_FIX", "0");
-    environment.put("FAKETIME_DISABLE_SHM", "1");
-    environment.put("NO_FAKE_STAT", "1");
+    var clock = new FakeClock(home.resolve("clock"));
+    clock.set(WRITTEN);
+    environment.putAll(clock.environment());
     environment.put("SWARMDNS_PASSPHRASE", "golden files");
   }
 

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -56,6 +57,8 @@ final class TestNode implements AutoCloseable {
   private final Path directory;
 
   private @Nullable Process process;
+  private Optional<Path> install = JavaProgram.INSTALL;
+  private Map<String, String> environment = Map.of();
   private boolean isInProcess;
   private @Nullable InProcessNode inProcess;
 
@@ -207,6 +210,23 @@ final class TestNode implements AutoCloseable {
     isInProcess = true;
   }
 
+  /// Selects the build and the environment for [#start], [#daemon] and [#ctlProcess].
+  void runWith(Optional<Path> install, Map<String, String> environment) {
+    this.install = install;
+    this.environment = environment;
+  }
+
+  /// Runs a command of `swarmdnsd` as a process.
+  Result daemon(String command, String... more) throws IOException, InterruptedException {
+    return JavaProgram.SWARMDNSD.from(install).run(command(command, more), environment);
+  }
+
+  /// Runs `swarmctl` as a process, so that it shares the node's clock.
+  Result ctlProcess(String line) throws IOException, InterruptedException {
+    var arguments = (line + " --socket " + data().resolve("admin.sock")).split(" ");
+    return JavaProgram.SWARMCTL.from(install).run(List.of(arguments), environment);
+  }
+
   InProcessNode inProcess() {
     return Objects.requireNonNull(inProcess, "the node is not running in this JVM");
   }
@@ -224,8 +244,10 @@ final class TestNode implements AutoCloseable {
     }
   }
 
-  void start(Map<String, String> environment) throws IOException {
-    process = JavaProgram.SWARMDNSD.start(log(), command("run"), environment);
+  void start(Map<String, String> variables) throws IOException {
+    var all = new HashMap<>(environment);
+    all.putAll(variables);
+    process = JavaProgram.SWARMDNSD.from(install).start(log(), command("run"), all);
   }
 
   /// Starts the node with a complete command line.

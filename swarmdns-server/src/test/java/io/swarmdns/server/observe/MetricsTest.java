@@ -419,7 +419,7 @@ class MetricsTest {
             served,
             new StatisticsFile(Path.of("absent"), () -> 0),
             new StatisticsOptions(1, List.of(), Set.of(zone)),
-            InstantSource.system());
+            Instant::now);
     statistics.open();
     statistics.load();
     return new StatisticsJob(statistics, new SharedTimer());

@@ -128,12 +128,14 @@ tests:
       - {series: 'swarmdns_off_heap_bytes{job="dns", instance="n1"}', values: "1000000000x90"}
       - {series: 'swarmdns_swarm_certificate_expiry_seconds{job="dns", instance="n1"}', values: "86400x90"}
       - {series: 'swarmdns_certificate_expiry_seconds{job="dns", certificate="administrator"}', values: "86400x90"}
+      - {series: 'swarmdns_certificate_expiry_seconds{job="dns", certificate="root"}', values: "86400x90"}
     promql_expr_test:
       - eval_time: 80m
         expr: count by (alertname) (ALERTS{alertstate="firing"})
         exp_samples:
           - {labels: '{alertname="SwarmdnsCertificateExpires"}', value: 1}
           - {labels: '{alertname="SwarmdnsClusterCertificateExpires"}', value: 1}
+          - {labels: '{alertname="SwarmdnsRootCertificateExpires"}', value: 1}
           - {labels: '{alertname="SwarmdnsHeapFull"}', value: 1}
           - {labels: '{alertname="SwarmdnsMemoryGrows"}', value: 1}
           - {labels: '{alertname="SwarmdnsMemoryLimitNear"}', value: 1}

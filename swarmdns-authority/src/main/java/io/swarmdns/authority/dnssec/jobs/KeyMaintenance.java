@@ -60,10 +60,11 @@ public record KeyMaintenance(
       GroupContext group)
       throws InterruptedException {
     var policy = cluster.get().signingPolicy(setting);
-    long now = keys.clock().millis();
+    var trusted = keys.clock().trustedMillis();
+    long now = trusted.orElseGet(keys.clock()::millis);
     int ttl = Math.max(due.ttlSeconds(), overlays.ttlSeconds());
     var lowered = LoweredTtls.of(overlays.replacedTtls(), ttl, setting, cluster.get(), now);
-    var held = propagation.check(zone, group, setting, lowered, now);
+    var held = trusted.isEmpty() ? setting : propagation.check(zone, group, setting, lowered, now);
     if (held.equals(setting)) {
       held = propagation.servers().checkOtherSigners(zone.id(), setting, keys.clock());
     }
@@ -77,10 +78,12 @@ public record KeyMaintenance(
             Math.max(ttl, lowered.dataSeconds()),
             due.unsettled(),
             lowered.dnskeySeconds());
+    // The queries above can take seconds, so the clock is checked again.
+    boolean isInDoubt = trusted.isEmpty() || keys.clock().isInDoubt();
     var proposed =
-        checked.hasOffline()
-            ? new OfflineKskRollover(zone.origin(), policy, inputs).next(checked)
-            : KeyRollover.next(keys.rollIfDue(zone.id(), checked, policy), policy, inputs);
+        isInDoubt
+            ? KeyRollover.nextWithoutWaits(checked, policy, inputs)
+            : nextState(zone, checked, policy, inputs);
     var next = safety.apply(zone, checked, proposed);
     // Delete the HSM keys that were generated for a refused step.
     HsmZoneKeys.deleteRetired(zone.id(), proposed, next, cluster.get(), keys.sealer().hsm());
@@ -92,6 +95,13 @@ public record KeyMaintenance(
             KeyPropagation.untilDue(next, lowered, policy, now), untilNextStep(next, policy, ttl))
         .min(Comparator.naturalOrder())
         .orElseThrow();
+  }
+
+  private SignedZone nextState(
+      ZoneVersion zone, SignedZone setting, SigningPolicy policy, KeyRollover.Inputs inputs) {
+    return setting.hasOffline()
+        ? new OfflineKskRollover(zone.origin(), policy, inputs).next(setting)
+        : KeyRollover.next(keys.rollIfDue(zone.id(), setting, policy), policy, inputs);
   }
 
   /// Commits the next state of the zone's keys. On success, deletes the retired keys from the HSM.

@@ -77,6 +77,8 @@ public final class SigningScheduler implements GroupEvents.Listener {
   /// The value of [#clockOffsetMillis] when all zones were last scheduled.
   private volatile long scheduledOffsetMillis;
 
+  private volatile boolean wasClockInDoubt;
+
   public SigningScheduler(
       JobContext context,
       ClusterSigner signer,
@@ -165,7 +167,8 @@ public final class SigningScheduler implements GroupEvents.Listener {
         clockCheck.scheduleIfIdle(POLL_INTERVAL);
       }
     }
-    if (keys.stream().anyMatch(key -> key.getKind() == Kind.SIGNING_POLICY)) {
+    if (keys.stream()
+        .anyMatch(key -> key.getKind() == Kind.SIGNING_POLICY || key.getKind() == Kind.KEY_SEAL)) {
       changed.addAll(context.zonesWith(Kind.SIGNED_ZONE));
     }
     if (!changed.isEmpty()) {
@@ -174,7 +177,7 @@ public final class SigningScheduler implements GroupEvents.Listener {
   }
 
   private Instant now() {
-    return job.keys().clock().instant();
+    return job.signer().clock().instant();
   }
 
   /// The difference between the system clock and the scheduler's monotonic clock.
@@ -183,7 +186,8 @@ public final class SigningScheduler implements GroupEvents.Listener {
   }
 
   private Duration checkClock() {
-    if (Math.abs(clockOffsetMillis() - scheduledOffsetMillis) > CLOCK_STEP_MAX.toMillis()) {
+    if (Math.abs(clockOffsetMillis() - scheduledOffsetMillis) > CLOCK_STEP_MAX.toMillis()
+        || job.keys().clock().isInDoubt() != wasClockInDoubt) {
       isScheduleOutdated.set(true);
       intake.wake();
     }
@@ -195,6 +199,7 @@ public final class SigningScheduler implements GroupEvents.Listener {
   private Duration intake() {
     if (isScheduleOutdated.getAndSet(false)) {
       scheduledOffsetMillis = clockOffsetMillis();
+      wasClockInDoubt = job.keys().clock().isInDoubt();
       var zones = context.zonesWith(Kind.SIGNED_ZONE);
       zones.forEach(this::recordValidity);
       changed.addAll(zones);
@@ -233,7 +238,7 @@ public final class SigningScheduler implements GroupEvents.Listener {
       renewals.invalidate(zone);
     }
     var group = context.ledGroup(zone);
-    if (group.isEmpty()) {
+    if (group.isEmpty() || context.cluster().zoneKeys(zone).isEmpty()) {
       return stopSigning(zone);
     }
     var result = context.locks().withLock(zone, () -> job.sign(zone, group.get()));
@@ -267,6 +272,8 @@ public final class SigningScheduler implements GroupEvents.Listener {
   /// Forgets a zone that this node does not sign.
   private Duration stopSigning(ZoneId zone) {
     renewals.forget(zone);
+    job.signer().forget(zone);
+    job.rollovers().parent().forget(zone);
     keyChanges.remove(zone);
     return JobScheduler.NEVER;
   }

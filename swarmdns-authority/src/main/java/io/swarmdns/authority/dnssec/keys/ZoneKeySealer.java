@@ -59,6 +59,25 @@ public final class ZoneKeySealer {
     return hsm;
   }
 
+  /// Explains why [#secret] has no result.
+  public String failure() {
+    return primarySecret.get().isEmpty()
+        ? "only primary nodes can access private DNSSEC keys; connect to a primary node"
+        : "this node lacks the issuing key that encrypts the private keys; see swarmctl status";
+  }
+
+  /// Encrypts a recovered sealing secret for the current issuing key, and keeps the rest of the
+  /// seal. Empty if this node is not a primary node.
+  public Optional<Setting> reseal(Setting seal, byte[] secret) {
+    return sealSecret(secret)
+        .map(next ->
+            seal.toBuilder()
+                .setKeySeal(
+                    seal.getKeySeal().toBuilder()
+                        .setForPrimaries(next.getKeySeal().getForPrimaries()))
+                .build());
+  }
+
   /// Creates the setting for a new sealing secret, assuming that all nodes have the current feature
   /// level. Empty if this node is not a primary node.
   public Optional<Setting> newSeal() {

@@ -98,6 +98,16 @@ public final class ZoneKeys {
     }
   }
 
+  /// Returns false if the key has an encrypted private key that the secret does not decrypt.
+  public static boolean isReadable(ZoneId zone, SigningKey key, byte[] secret) {
+    return key.getSealed().isEmpty()
+        || ZoneKeySealer.open(
+                secret,
+                context(zone, key.getPublicKey()).toByteArray(),
+                key.getSealed().toByteArray())
+            .isPresent();
+  }
+
   /// Returns an object that signs with the key, either in the HSM or with the decrypted private
   /// key.
   public static ZoneKey signer(ZoneId zone, SigningKey key, byte[] secret, Hsm hsm) {

@@ -9,11 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.gossip.identity.ClusterCa;
-import io.swarmdns.gossip.identity.Identity;
+import io.swarmdns.gossip.identity.IssuerKey;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningAlgorithm;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -24,21 +25,21 @@ class ZoneKeySealerTest {
   private static final byte[] KEY = {1, 2, 3};
 
   private final ClusterCa.Founding founding = ClusterCa.found(InstantSource.system());
-  private final Identity.IssuerKey first = founding.authority().issuing();
+  private final IssuerKey first = founding.authority().issuing();
   private final ZoneKeySealer before = sealer(first);
   private final ZoneKeySealer after = sealer(next());
 
-  private static ZoneKeySealer sealer(Identity.IssuerKey issuing) {
+  private static ZoneKeySealer sealer(IssuerKey issuing) {
     return new ZoneKeySealer(
         () -> Optional.of(issuing.secret(ZoneKeySealer.PURPOSE)), new SecureRandom());
   }
 
-  private Identity.IssuerKey next() {
+  private IssuerKey next() {
     var made =
         ClusterCa.withNewIssuer(
                 founding.rootKey(), founding.authority().root(), InstantSource.system())
             .issuing();
-    return new Identity.IssuerKey(made.certificate(), made.key(), first.signer());
+    return new IssuerKey(made.certificate(), made.key(), first.signer(), List.of());
   }
 
   private static Optional<byte[]> open(byte[] secret, ByteString sealed) {

@@ -1,0 +1,81 @@
+package io.swarmdns.authority.submit;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.authority.settings.RetentionTime;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.state.DeletedZone;
+import io.swarmdns.authority.state.DeletedZoneStore;
+import io.swarmdns.authority.state.GroupContents;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.proto.SteeringSetting;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+
+/// Decides which remains of deleted zones have outlasted their retention. The leader logs the
+/// result, so that applying an entry depends on no clock.
+///
+/// @param nowMillis the time of a trusted clock
+public record DeletedZoneExpiry(RetentionTime time, long nowMillis) {
+  /// The kinds of the settings that are retained for deleted zones.
+  public static final Set<Kind> KINDS =
+      Set.of(Kind.DELETED_ZONE_KEYS, Kind.POOL, Kind.STEERING_POLICY);
+
+  /// Returns the deleted zones of a placement group that can no longer be undeleted.
+  public List<DeletedZone> zones(GroupContents group) {
+    return group.deletedZones().stream()
+        .filter(zone ->
+            ageMillis(
+                    zone.deletion().getDeletionTime().getRetentionMillis(),
+                    zone.deletion().getTimeMillis())
+                > DeletedZoneStore.RETENTION_MILLIS)
+        .toList();
+  }
+
+  /// Returns the change that expires deleted zones, for the log of their group.
+  public static SettingsChange.Builder removal(List<DeletedZone> zones) {
+    var change = SettingsChange.newBuilder();
+    zones.forEach(zone ->
+        change
+            .addExpiredZonesBuilder()
+            .setOrigin(ByteString.copyFrom(zone.zone().encode()))
+            .setRequestId(zone.deletion().getRequestId()));
+    return change;
+  }
+
+  /// Starts the retention of a deleted zone's setting. Other settings are returned unchanged.
+  public Setting stamped(Setting setting) {
+    return isRetained(setting) && setting.getRetainedSinceMillis() == 0
+        ? setting.toBuilder().setRetainedSinceMillis(time.stamp(nowMillis)).build()
+        : setting;
+  }
+
+  /// Returns the settings that neither an undelete nor a retained backup can need.
+  ///
+  /// @param backupsKept the longest time for which a vault keeps a backup
+  public List<Setting> settings(Settings cluster, Duration backupsKept) {
+    if (!cluster.backups().unsaved().isEmpty()) {
+      return List.of(); // The newest backup is kept at any age, and may still have the zones.
+    }
+    var margin =
+        cluster.backups().savedGroups().isEmpty() ? Duration.ofDays(1) : backupsKept.plusDays(1);
+    return KINDS.stream()
+        .flatMap(kind -> cluster.all(kind).stream())
+        .filter(setting -> isRetained(setting) && setting.getRetainedSinceMillis() != 0)
+        .filter(setting ->
+            ageMillis(setting.getRetainedSinceMillis(), 0)
+                > DeletedZoneStore.RETENTION_MILLIS + margin.toMillis())
+        .toList();
+  }
+
+  private static boolean isRetained(Setting setting) {
+    return setting.getKey().getKind() == Kind.DELETED_ZONE_KEYS
+        || setting.getSteering().getLifetime() == SteeringSetting.Lifetime.ZONE_DELETED;
+  }
+
+  private long ageMillis(long stamp, long calendarMillis) {
+    return time.at(nowMillis) - time.createdMillis(stamp, calendarMillis);
+  }
+}

@@ -1,0 +1,187 @@
+package io.swarmdns.cluster.node;
+
+import io.swarmdns.cluster.status.NodeWarning;
+import io.swarmdns.gossip.identity.ClockSkew;
+import io.swarmdns.system.NodeClock;
+import io.swarmdns.system.SharedTimer;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Decides whether this node's clock is in doubt. The last trusted reading is continued with the
+/// monotonic clock, and saved across restarts. The clock is in doubt while it differs from that
+/// expected time, or from a majority of the nodes. Every reading is checked, so a step cannot slip
+/// between the check and the use. Thread-safe.
+public final class ClockMonitor implements NodeClock, AutoCloseable {
+  /// A clock is trusted again after this running time without a step or a disagreement.
+  static final Duration PROBATION = Duration.ofDays(1);
+
+  private static final Logger LOG = LoggerFactory.getLogger(ClockMonitor.class);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration SAVE_INTERVAL = Duration.ofMinutes(1);
+
+  private final ClockFile file;
+  private final InstantSource calendar;
+  private final InstantSource monotonic;
+  private final List<Runnable> stepListeners = new CopyOnWriteArrayList<>();
+
+  // Guarded by this.
+  private long lastMillis;
+  private long lastMonotonicMillis;
+  private long expectedMillis;
+  private long probationMillis;
+  private ClockSkew.Agreement agreement = ClockSkew.Agreement.AGREES;
+  private boolean hasStepped;
+
+  public ClockMonitor(ClockFile file, InstantSource calendar, LongSupplier nanoTime) {
+    this.file = file;
+    this.calendar = calendar;
+    var start = calendar.instant();
+    long startNanos = nanoTime.getAsLong();
+    monotonic = () -> start.plusNanos(nanoTime.getAsLong() - startNanos);
+    lastMonotonicMillis = start.toEpochMilli();
+    var saved = file.read(start.toEpochMilli());
+    lastMillis = saved.lastMillis();
+    expectedMillis = saved.expectedMillis();
+    probationMillis = saved.probationMillis();
+  }
+
+  public void start(SharedTimer timer) {
+    timer.repeat(POLL_INTERVAL, POLL_INTERVAL, this::poll);
+    timer.repeatOn(Thread::startVirtualThread, Duration.ZERO, SAVE_INTERVAL, this::save);
+  }
+
+  /// Adds a listener for steps of the clock. It must not block.
+  public void onStep(Runnable listener) {
+    stepListeners.add(listener);
+  }
+
+  private void poll() {
+    if (takeStep()) {
+      stepListeners.forEach(Runnable::run);
+    }
+  }
+
+  private synchronized boolean takeStep() {
+    update();
+    boolean result = hasStepped;
+    hasStepped = false;
+    return result;
+  }
+
+  /// Blocks until the state is on disk.
+  void save() {
+    file.write(this::state);
+  }
+
+  synchronized ClockFile.State state() {
+    update();
+    return new ClockFile.State(lastMillis, expectedMillis, probationMillis);
+  }
+
+  private void update() {
+    long now = calendar.millis();
+    long elapsed = monotonic.millis() - lastMonotonicMillis;
+    lastMonotonicMillis += elapsed;
+    expectedMillis += elapsed;
+    if (!isNear(now, lastMillis + elapsed)) {
+      LOG.warn(
+          "the time has jumped from {} to {}, by a downtime or a step of the clock",
+          Instant.ofEpochMilli(lastMillis),
+          Instant.ofEpochMilli(now));
+      hasStepped = true;
+      probationMillis = 0;
+    } else if (agreement == ClockSkew.Agreement.AGREES) {
+      probationMillis += elapsed;
+    }
+    lastMillis = now;
+    if (isNear(now, expectedMillis) || probationMillis >= PROBATION.toMillis()) {
+      expectedMillis = now;
+      probationMillis = 0;
+    }
+  }
+
+  private static boolean isNear(long millis, long otherMillis) {
+    return Math.abs(millis - otherMillis) <= STEP_MAX.toMillis();
+  }
+
+  synchronized void setAgreement(ClockSkew.Agreement next) {
+    update();
+    agreement = next;
+  }
+
+  /// Ends the doubt after a step or a downtime, if the clock agrees with a recent trusted time.
+  synchronized void confirm(long trustedMillis) {
+    update();
+    if (isNear(lastMillis, trustedMillis)) {
+      expectedMillis = lastMillis;
+    }
+  }
+
+  @Override
+  public Instant instant() {
+    return calendar.instant();
+  }
+
+  @Override
+  public long millis() {
+    return calendar.millis();
+  }
+
+  @Override
+  public synchronized OptionalLong trustedMillis() {
+    update();
+    return lastMillis == expectedMillis && agreement != ClockSkew.Agreement.OUTVOTED
+        ? OptionalLong.of(lastMillis)
+        : OptionalLong.empty();
+  }
+
+  @Override
+  public InstantSource monotonic() {
+    return monotonic;
+  }
+
+  @Override
+  public NodeClock notBehind() {
+    return new NodeClock() {
+      @Override
+      public Instant instant() {
+        var state = state();
+        return Instant.ofEpochMilli(Math.max(state.lastMillis(), state.expectedMillis()));
+      }
+
+      @Override
+      public OptionalLong trustedMillis() {
+        return ClockMonitor.this.trustedMillis();
+      }
+
+      @Override
+      public InstantSource monotonic() {
+        return monotonic;
+      }
+    };
+  }
+
+  public Optional<NodeWarning> warning() {
+    return isInDoubt()
+        ? Optional.of(
+            new NodeWarning(
+                "clock-doubt",
+                "the clock is in doubt after a step, a downtime or a disagreement, so key rollovers and automatic deletion are paused",
+                "Correct the clock if it is wrong. Otherwise wait for a day, or run swarmctl clock confirm"))
+        : Optional.empty();
+  }
+
+  @Override
+  public void close() {
+    save();
+    file.close();
+  }
+}

@@ -1,0 +1,202 @@
+package io.swarmdns.cluster.node;
+
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.authority.settings.FutureTimes;
+import io.swarmdns.authority.settings.RetentionTime;
+import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.authority.state.DeletedZone;
+import io.swarmdns.authority.submit.DeletedZoneExpiry;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingsChange;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Advances the [RetentionTime], corrects [FutureTimes], and expires deleted zones, in the
+/// placement groups that this node leads. Runs on one thread at a time.
+public final class RetentionJob {
+  private static final Logger LOG = LoggerFactory.getLogger(RetentionJob.class);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+  private static final int BATCH_BYTES = 128 << 10;
+
+  private final ClusterContext context;
+  private final Supplier<Duration> backupsKept;
+  private final String author;
+  private final AtomicBoolean isSweepDue = new AtomicBoolean();
+  private final AtomicBoolean hasDeletions = new AtomicBoolean();
+  private Optional<RetentionTime> seen = Optional.empty();
+  private List<Integer> sweptGroups = List.of();
+
+  /// @param backupsKept supplies the longest time for which a vault keeps a backup
+  public RetentionJob(ClusterContext context, Supplier<Duration> backupsKept) {
+    this.context = context;
+    this.backupsKept = backupsKept;
+    author = "node " + context.name();
+  }
+
+  public void start() {
+    context.clock().onStep(() -> isSweepDue.set(true));
+    context
+        .state()
+        .subscribeSettings((_, keys) -> {
+          if (keys.stream().anyMatch(key -> DeletedZoneExpiry.KINDS.contains(key.getKind()))) {
+            hasDeletions.set(true);
+          }
+        });
+    context.timer().repeatOn(context.workers(), POLL_INTERVAL, POLL_INTERVAL, this::poll);
+  }
+
+  private Settings cluster() {
+    return context.state().settings();
+  }
+
+  private void poll() {
+    var log = context.log().status();
+    if (!log.hasLeaderContact() || cluster().featureLevel() < FeatureLevel.RETENTION_TIME) {
+      return;
+    }
+    try {
+      var time = RetentionTime.of(cluster());
+      if (time.isPresent() && !time.equals(seen)) {
+        seen = time;
+        context.clock().confirm(time.get().state().getCalendarMillis());
+        isSweepDue.set(true);
+      }
+      if (log.isLeader()) {
+        context
+            .settingsWriter()
+            .change(author, now -> nextTime(now).map(next -> next.store(now).setTimesOnly(true)));
+      }
+      var nowMillis = context.clock().trustedMillis();
+      if (time.isPresent() && nowMillis.isPresent()) {
+        sweepIfDue(new DeletedZoneExpiry(time.get(), nowMillis.getAsLong()));
+      }
+    } catch (StatusRuntimeException e) {
+      isSweepDue.set(true);
+      LOG.warn(
+          "cannot update the retention time or expire deleted zones, retrying: {}",
+          e.getStatus().getDescription());
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private Optional<RetentionTime> nextTime(Settings now) {
+    var time = RetentionTime.of(now);
+    if (time.isEmpty()) {
+      var clock = context.clock().state();
+      return Optional.of(RetentionTime.start(clock.lastMillis(), clock.expectedMillis()));
+    }
+    return context.clock().trustedMillis().stream()
+        .filter(time.get()::isUpdateDue)
+        .mapToObj(time.get()::advance)
+        .findFirst();
+  }
+
+  private void sweepIfDue(DeletedZoneExpiry expiry) throws InterruptedException {
+    var led =
+        Stream.concat(Stream.of(0), cluster().groups().keySet().stream())
+            .flatMap(number -> context.groups().apply(number).stream())
+            .filter(group -> group.log().status().isLeader())
+            .toList();
+    var numbers = led.stream().map(GroupContext::number).toList();
+    boolean isDue = isSweepDue.getAndSet(false) || !numbers.equals(sweptGroups);
+    sweptGroups = numbers;
+    if (numbers.contains(0) && (hasDeletions.getAndSet(false) || isDue)) {
+      for (var kind : DeletedZoneExpiry.KINDS) {
+        var _ = changeTimes(cluster().all(kind), expiry::stamped);
+      }
+    }
+    if (!isDue) {
+      return;
+    }
+    for (var group : led) {
+      expireZones(group, expiry.zones(group.state()));
+    }
+    if (numbers.contains(0)) {
+      int corrected = changeTimes(cluster().all(), new FutureTimes(expiry.nowMillis())::corrected);
+      if (corrected > 0) {
+        LOG.warn(
+            "corrected the times of {} settings that a wrong clock had dated in the future",
+            corrected);
+      }
+      expireSettings(expiry.settings(cluster(), backupsKept.get()));
+    }
+  }
+
+  private void expireZones(GroupContext group, List<DeletedZone> expired)
+      throws InterruptedException {
+    if (!expired.isEmpty()) {
+      new SettingsWriter(group.leader(), group.state(), group.log(), context.random())
+          .change(author, _ -> Optional.of(DeletedZoneExpiry.removal(expired)));
+      expired.forEach(zone -> LOG.info("retention has ended for the deleted zone {}", zone.zone()));
+    }
+  }
+
+  private void expireSettings(List<Setting> expired) throws InterruptedException {
+    for (var batch : batches(expired)) {
+      var change = SettingsChange.newBuilder().addAllExpected(batch);
+      batch.forEach(setting -> change.addRemove(setting.getKey()));
+      context.settingsWriter().change(author, _ -> Optional.of(change));
+      batch.forEach(setting ->
+          LOG.info(
+              "retention has ended for {} {}",
+              setting.hasSignedZone()
+                  ? "the DNSSEC keys of the deleted zone"
+                  : "a deleted zone's pool or policy:",
+              setting.getKey().getName()));
+    }
+  }
+
+  /// Returns the number of settings that the update has changed.
+  private int changeTimes(Collection<Setting> settings, UnaryOperator<Setting> update)
+      throws InterruptedException {
+    var outdated =
+        settings.stream().filter(setting -> !update.apply(setting).equals(setting)).toList();
+    for (var batch : batches(outdated)) {
+      context
+          .settingsWriter()
+          .change(
+              author,
+              now -> {
+                var current =
+                    batch.stream()
+                        .map(setting -> now.byKey().get(setting.getKey()))
+                        .filter(Objects::nonNull)
+                        .toList();
+                return Optional.of(
+                    SettingsChange.newBuilder()
+                        .setTimesOnly(true)
+                        .addAllExpected(current)
+                        .addAllSet(current.stream().map(update).toList()));
+              });
+    }
+    return outdated.size();
+  }
+
+  private static List<List<Setting>> batches(List<Setting> settings) {
+    var batches = new ArrayList<List<Setting>>();
+    int bytes = BATCH_BYTES;
+    for (var setting : settings) {
+      if (bytes + setting.getSerializedSize() > BATCH_BYTES) {
+        batches.add(new ArrayList<>());
+        bytes = 0;
+      }
+      batches.getLast().add(setting);
+      bytes += setting.getSerializedSize();
+    }
+    return batches;
+  }
+}

@@ -1,0 +1,327 @@
+package io.swarmdns.server.it;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.gossip.identity.Certificates;
+import io.swarmdns.gossip.identity.IdentityDirectory;
+import io.swarmdns.server.it.JavaProgram.Result;
+import io.swarmdns.testkit.time.Poll;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+
+/// A cluster of processes with [FakeClock]s, a signed zone, and backups in an external vault. It
+/// remembers every acknowledged change, and offers the maintenance procedures of the manual.
+final class AgingCluster implements AutoCloseable {
+  static final String ZONE = "signed.test.";
+
+  final TestCluster cluster = new TestCluster(name -> "region-" + name).withFastFailover();
+  final ValidatingClient resolver = new ValidatingClient(ZONE);
+
+  /// The members, starting with a primary node.
+  final List<TestNode> nodes = new ArrayList<>();
+
+  private final Map<TestNode, String> roles = new HashMap<>();
+  private final List<String> acknowledged = new ArrayList<>();
+  private final Path home;
+  private Optional<Path> install;
+  private Duration offset = Duration.ZERO;
+  private Path rootKey;
+  private String recipient = "alice";
+  private int names;
+
+  AgingCluster(Path home) throws Exception {
+    this(home, JavaProgram.INSTALL);
+  }
+
+  AgingCluster(Path home, Optional<Path> install) throws Exception {
+    this.home = home;
+    this.install = install;
+    rootKey = home;
+  }
+
+  /// Founds the cluster with its signed zone.
+  TestNode found() throws Exception {
+    var first = add();
+    Files.createDirectories(first.sharedVault());
+    first.daemon("init").mustSucceed();
+    startFounder(first);
+    owner().run("dnssec policy quick --two-keys true --zsk-days 90 --key-ttl 60 --propagation 5s");
+    owner().load(ZONE, "www A 192.0.2.1\n");
+    owner().run("zone sign " + ZONE + " --policy quick");
+    awaitValid();
+    resolver.trustCurrentKeys(first);
+    return first;
+  }
+
+  private void startFounder(TestNode founder) throws Exception {
+    rootKey = founder.rootKey();
+    nodes.clear();
+    nodes.add(founder);
+    roles.put(founder, "primary");
+    startAll();
+  }
+
+  TestNode add() throws Exception {
+    var node = cluster.add(unique("n"));
+    clock(node).set(now());
+    node.runWith(install, clock(node).environment());
+    return node;
+  }
+
+  TestNode join(String role) throws Exception {
+    var node = add();
+    node.daemon("join", cluster.token(first(), "--role", role)).mustSucceed();
+    nodes.add(node);
+    roles.put(node, role);
+    node.start();
+    cluster.awaitStable();
+    await(
+        "the key of " + node.name() + " is registered",
+        () -> json("issuer show").getAsJsonArray("unknown").isEmpty());
+    return node;
+  }
+
+  String unique(String prefix) {
+    return prefix + ++names;
+  }
+
+  TestNode first() {
+    return primaries().stream().filter(TestNode::isStarted).findFirst().orElseThrow();
+  }
+
+  List<TestNode> primaries() {
+    return nodes.stream().filter(node -> role(node).equals("primary")).toList();
+  }
+
+  String role(TestNode node) {
+    return Objects.requireNonNull(roles.get(node));
+  }
+
+  Operator owner() {
+    return new Operator(first(), home);
+  }
+
+  JsonObject json(String command) {
+    var output = first().ctl((command + " -o json").split(" ")).mustSucceed();
+    return JsonParser.parseString(output.replaceAll("(?m)^swarmctl: .*$", "")).getAsJsonObject();
+  }
+
+  String status() {
+    return first().ctl("status").text();
+  }
+
+  void await(String what, Callable<Boolean> condition) throws Exception {
+    cluster.await(what, condition);
+  }
+
+  /// The true time of the simulation.
+  Instant now() {
+    return Instant.now().plus(offset);
+  }
+
+  private FakeClock clock(TestNode node) {
+    return new FakeClock(home.resolve(node.name() + ".clock"));
+  }
+
+  void setClocks(List<TestNode> some, Instant time) throws Exception {
+    for (var node : some) {
+      clock(node).set(time);
+    }
+    Thread.sleep(FakeClock.DELAY);
+  }
+
+  /// Lets time pass. Running nodes see a step, and stopped nodes a downtime.
+  void skipDays(long days) throws Exception {
+    offset = offset.plusDays(days);
+    setClocks(nodes, now());
+  }
+
+  void confirmTime() throws Exception {
+    // An earlier release lacks the command, and needs no confirmation.
+    await(
+        "the time is confirmed",
+        () -> Set.of(0, 2).contains(first().ctlProcess("clock confirm --yes").code()));
+  }
+
+  /// Waits until the running nodes have valid certificates. After a step, they still use their old
+  /// connections.
+  void awaitCertificates() throws Exception {
+    for (var node : nodes) {
+      await(
+          node.name() + " has a valid certificate",
+          () ->
+              !node.isStarted()
+                  || Certificates.isValidAt(identity(node).load().certificate(), now()));
+    }
+  }
+
+  static IdentityDirectory identity(TestNode node) {
+    return new IdentityDirectory(node.data().resolve("identity"));
+  }
+
+  void startAll() throws Exception {
+    for (var node : nodes) {
+      if (!node.isStarted()) {
+        node.start();
+      }
+    }
+    cluster.awaitStable();
+  }
+
+  void killAll() {
+    nodes.forEach(TestNode::close);
+  }
+
+  /// Restarts the nodes with the build under test, one at a time.
+  void upgrade() throws Exception {
+    install = JavaProgram.INSTALL;
+    for (var node : nodes) {
+      node.stop();
+      node.runWith(install, clock(node).environment());
+      startAll();
+    }
+  }
+
+  void replaceIssuer() throws Exception {
+    replaceIssuer(1825);
+  }
+
+  /// Replaces the issuer, and waits until the running nodes use it.
+  void replaceIssuer(int days) throws Exception {
+    // The command waits for stopped nodes until its timeout.
+    var timeout = nodes.stream().allMatch(TestNode::isStarted) ? "" : " --timeout 10s";
+    first()
+        .ctlProcess("issuer replace --root-key " + rootKey + " --days " + days + timeout)
+        .mustSucceed();
+    long stopped = nodes.stream().filter(node -> !node.isStarted()).count();
+    await(
+        "the new issuer is in use",
+        () -> json("issuer show").getAsJsonArray("former_at").size() <= stopped);
+  }
+
+  /// Certifies the issuing keys of the stopped primary nodes again.
+  void renewIssuers() throws Exception {
+    for (var node : primaries()) {
+      node.daemon("renew-issuer", "--root-key", rootKey.toString()).mustSucceed();
+    }
+  }
+
+  Path backupKey() {
+    return home.resolve(recipient + ".key");
+  }
+
+  void addRecipient() {
+    var files = home.resolve(recipient);
+    owner().run("backup keygen " + files);
+    owner().run("backup recipients add " + recipient + " " + files + ".pub");
+    owner().run("backup now");
+  }
+
+  void replaceRecipient() {
+    var former = recipient;
+    recipient = unique("person");
+    addRecipient();
+    owner().run("backup recipients remove " + former);
+  }
+
+  /// Adds a record to the signed zone.
+  Result tryChange(String... options) {
+    var name = unique("record");
+    var result =
+        first()
+            .ctl(
+                Stream.concat(
+                        Stream.of("record", "add", ZONE, name, "A", "192.0.2.2"),
+                        Stream.of(options))
+                    .toArray(String[]::new));
+    if (result.code() == 0) {
+      acknowledged.add(name + "." + ZONE);
+    }
+    return result;
+  }
+
+  void change() throws Exception {
+    tryChange().mustSucceed();
+    awaitValid();
+  }
+
+  /// Waits until all running name servers have every change, with valid signatures.
+  void awaitValid() throws Exception {
+    for (var node : nodes) {
+      if (node.isStarted() && !role(node).equals("witness")) {
+        awaitValid(node);
+      }
+    }
+  }
+
+  private void awaitValid(TestNode node) throws Exception {
+    Poll.until(
+        () -> node.name() + " validates: " + resolver.failure() + "\n" + cluster.logs(),
+        Poll.TIMEOUT,
+        () -> resolver.validates(node, acknowledged, now()));
+  }
+
+  String clusterId() throws IOException {
+    return identity(nodes.getFirst()).load().subject().cluster();
+  }
+
+  Path externalVault() {
+    return nodes.getFirst().sharedVault();
+  }
+
+  /// Returns this cluster's restore points of group 0 in a vault.
+  List<ObjectName> points(Path vault) throws IOException {
+    var part = vault.resolve("swarms").resolve(clusterId());
+    return new DirectoryVault(Files.isDirectory(part) ? part : vault).list(ObjectName.points(0));
+  }
+
+  Result restore(TestNode to, Path vault, String... options) throws Exception {
+    var arguments =
+        Stream.of(
+            "--from", vault.toString(), "--key", backupKey().toString(), "--swarm", clusterId());
+    return to.daemon(
+        "restore", Stream.concat(arguments, Stream.of(options)).toArray(String[]::new));
+  }
+
+  /// Restores a separate cluster, which must have every change, and must be able to sign.
+  void assertRestores(Path vault, String... options) throws Exception {
+    try (var trial = add()) {
+      restore(trial, vault, options).mustSucceed();
+      Files.writeString(
+          trial.configuration(),
+          Files.readString(trial.configuration()).replaceFirst("backup: .*", ""));
+      trial.start();
+      await("the restored node is ready", trial::isReady);
+      new Operator(trial, home).run("record add " + ZONE + " restored A 192.0.2.3");
+      awaitValid(trial);
+    }
+  }
+
+  /// Replaces all nodes with one that is restored from the external vault.
+  void restoreAndCarryOn() throws Exception {
+    owner().run("backup now");
+    killAll();
+    var founder = add();
+    restore(founder, externalVault()).mustSucceed();
+    startFounder(founder);
+  }
+
+  @Override
+  public void close() throws IOException {
+    cluster.close();
+  }
+}

@@ -1,0 +1,118 @@
+package io.swarmdns.server.it;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.swarmdns.testkit.peer.Program;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Creates, signs, queries and deletes many zones in three rounds; see `scripts/soak churn`.
+@EnabledIfSystemProperty(named = "churn.zones", matches = ".+")
+class ChurnIT {
+  private static final int ZONES = Integer.getInteger("churn.zones", 0);
+  private static final int ROUNDS = Integer.getInteger("churn.rounds", 3);
+  private static final Program JCMD =
+      new Program(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(), "a JDK");
+
+  @TempDir
+  @SuppressWarnings("NullAway.Init") // injected by JUnit
+  Path home;
+
+  @Test
+  void memoryAndDiskUseAreLevelFromTheSecondRound() throws Exception {
+    var rounds = new ArrayList<Map<String, Long>>();
+    try (var site = new AgingCluster(home)) {
+      var node = site.found();
+      site.replaceIssuer(7_000);
+      site.addRecipient();
+      site.owner().run("group spread 1 --copies 1");
+      for (int round = 1; round <= ROUNDS; round++) {
+        churn(site, "round" + round + ".test");
+        // The second period ends the retention of the backups that were made before the first one
+        // ended.
+        for (int period = 0; period < 2; period++) {
+          passRetention(site);
+        }
+        assertEquals(
+            round * (long) ZONES,
+            Files.readString(node.log())
+                .lines()
+                .filter(line -> line.contains("DNSSEC keys of the deleted zone"))
+                .count());
+        rounds.add(measure(node, round));
+        System.out.println("round " + round + ", in KiB: " + rounds.getLast());
+      }
+    }
+  }
+
+  private void churn(AgingCluster site, String parent) throws Exception {
+    var directory = Files.createDirectory(home.resolve(parent));
+    var zones = IntStream.range(0, ZONES).mapToObj(i -> "z" + i + "." + parent + ".").toList();
+    for (var zone : zones) {
+      Files.writeString(directory.resolve(zone + "zone"), Operator.APEX + "www A 192.0.2.1\n");
+    }
+    site.owner().run("apply " + directory + " --yes");
+    site.owner().run("zone sign --zones *." + parent + " --yes");
+    for (var zone : zones) {
+      site.await(
+          zone + " is signed",
+          () ->
+              new ValidatingClient(zone)
+                  .validates(site.first(), List.of("www." + zone), site.now()));
+    }
+    site.cluster.awaitStable();
+    site.owner().run("zone delete --zones *." + parent + " --yes");
+    site.cluster.awaitStable();
+  }
+
+  private static void passRetention(AgingCluster site) throws Exception {
+    site.owner().run("backup now");
+    var old = site.points(site.first().vault());
+    site.skipDays(450);
+    site.owner().run("backup now");
+    site.confirmTime();
+    site.await(
+        "the backups are pruned",
+        () -> Collections.disjoint(old, site.points(site.first().vault())));
+    site.change();
+    site.cluster.awaitStable();
+  }
+
+  private Map<String, Long> measure(TestNode node, int round) throws Exception {
+    var use = new TreeMap<String, Long>();
+    var pid = Long.toString(node.pid());
+    var histogram = JCMD.run(home, List.of(pid, "GC.class_histogram")).mustSucceed();
+    Files.writeString(
+        Path.of("target", "churn-" + round + ".txt"),
+        histogram + node.httpGet("/metrics") + Files.readString(Path.of("/proc", pid, "smaps")));
+    use.put("heap", number(histogram, "Total +[0-9]+ +([0-9]+)") >> 10);
+    JCMD.run(home, List.of(pid, "System.trim_native_heap")).mustSucceed();
+    use.put(
+        "resident",
+        number(Files.readString(Path.of("/proc", pid, "status")), "RssAnon:\\s+([0-9]+)"));
+    try (var files =
+        Files.find(node.data(), Integer.MAX_VALUE, (_, file) -> file.isRegularFile())) {
+      files.forEach(file ->
+          use.merge(
+              node.data().relativize(file).getName(0).toString(),
+              file.toFile().length() >> 10,
+              Long::sum));
+    }
+    return use;
+  }
+
+  private static long number(String text, String pattern) {
+    return Long.parseLong(
+        Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow().group(1));
+  }
+}

@@ -1,0 +1,136 @@
+package io.swarmdns.server.it;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.cluster.backup.BackupSigners;
+import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.gossip.identity.IdentityDirectory;
+import io.swarmdns.gossip.identity.IssuerKey;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Repairs the key files that version 0.2.0 could leave behind. [ReleasedDamageIT] lets that
+/// version do the damage.
+class KeyRepairIT {
+  @TempDir
+  @SuppressWarnings("NullAway.Init") // injected by JUnit
+  Path home;
+
+  @Test
+  void aLostIssuingKeyIsReplacedWithOrWithoutABackupKey() throws Exception {
+    try (var cluster = new TestCluster().inProcess()) {
+      var node = cluster.found("n1");
+      var owner = withBackups(node);
+      var resolver = new ValidatingClient("signed.test.");
+      owner.load("signed.test", "");
+      owner.run("zone sign signed.test");
+      cluster.await("the zone is signed", () -> resolver.validates(node, List.of(), Instant.now()));
+      resolver.trustCurrentKeys(node);
+
+      loseIssuingKey(cluster, owner);
+      owner.run("backup keygen " + home.resolve("bob"));
+      owner.expect(1, "issuer repair --key " + home.resolve("bob.key"), "[alice]");
+      owner.run("issuer repair --key " + home.resolve("alice.key"), "readable again");
+      owner.run("record add signed.test kept A 192.0.2.1 --wait live");
+      assertTrue(resolver.validates(node, List.of("kept.signed.test."), Instant.now()));
+      owner.run("issuer repair --new-keys --yes", "needed no repair");
+
+      loseIssuingKey(cluster, owner);
+      owner.expect(
+          2,
+          "issuer repair --new-keys",
+          "--key would keep the keys",
+          "signed.test. loses its keys");
+      owner.run("issuer repair --new-keys --yes", "new DS record");
+      cluster.await(
+          "the old keys are gone", () -> !resolver.validates(node, List.of(), Instant.now()));
+      resolver.removeDs();
+      owner.run("record add signed.test new A 192.0.2.1");
+      cluster.await(
+          "the new keys sign",
+          () ->
+              resolver.validates(
+                  node, List.of("kept.signed.test.", "new.signed.test."), Instant.now()));
+    }
+  }
+
+  /// Leaves the node with only its first issuing key and an unrelated one.
+  private static void loseIssuingKey(TestCluster cluster, Operator owner) throws Exception {
+    var node = owner.node();
+    long before = rotations(owner);
+    owner.run("issuer replace --root-key " + node.rootKey());
+    cluster.await("the seal is rotated", () -> rotations(owner) > before);
+    node.stop();
+    var directory = AgingCluster.identity(node);
+    var identity = directory.load();
+    var other =
+        ClusterCa.withNewIssuer(
+            IdentityDirectory.readRootKey(node.rootKey()), identity.root(), InstantSource.system());
+    directory.writeIssuerKey(
+        other.issuing().withSigner(identity.issuerKey().orElseThrow().signer()));
+    node.start();
+    cluster.awaitStable();
+    owner.run("issuer replace --root-key " + node.rootKey());
+    owner.await("status", "swarmctl issuer repair --key");
+  }
+
+  private static long rotations(Operator owner) {
+    return owner
+        .run("audit")
+        .lines()
+        .filter(line -> line.contains("private keys was replaced"))
+        .count();
+  }
+
+  @Test
+  void aWrongSignerIsCorrectedAndItsBackupsNeedItsFingerprint() throws Exception {
+    try (var cluster = new TestCluster().inProcess()) {
+      var n1 = cluster.found("n1");
+      var owner = withBackups(n1);
+      owner.run("issuer replace --root-key " + n1.rootKey());
+      var n2 = cluster.join(n1, "n2");
+      cluster.awaitStable();
+      var keys = AgingCluster.identity(n2).load().issuerKey().orElseThrow();
+      assertEquals(AgingCluster.identity(n1).load().issuerKey().orElseThrow(), keys);
+      n2.stop();
+      n1.stop();
+      AgingCluster.identity(n1).writeIssuerKey(new IssuerKey(keys.certificate(), keys.key()));
+      n1.start();
+      var wrong = BackupSigners.text(BackupSigners.fingerprint(keys.key()));
+      owner.await("status", wrong);
+      owner.load("after.test", "");
+      owner.run("backup now");
+
+      var key = home.resolve("alice.key");
+      var restored = cluster.add("restored");
+      var refused = restored.restore(n1.vault().toString(), key);
+      assertEquals(1, refused.code(), refused.text());
+      Operator.assertHas(refused.text(), "--signer " + wrong);
+      Operator.assertHas(
+          restored.restore(n1.vault().toString(), key, "--signer", wrong).mustSucceed(),
+          "restoring 1 zones");
+
+      n2.start();
+      cluster.await(
+          "the signer is corrected",
+          () -> AgingCluster.identity(n1).load().issuerKey().orElseThrow().equals(keys));
+      owner.run("issuer show", wrong);
+      owner.run("backup now");
+      owner.run("backup drill --key " + key);
+      owner.run("backup verify " + n1.vault() + " --key " + key + " --signer " + wrong);
+    }
+  }
+
+  private Operator withBackups(TestNode node) {
+    var owner = new Operator(node, home);
+    owner.run("backup keygen " + home.resolve("alice"));
+    owner.run("backup recipients add alice " + home.resolve("alice.pub"));
+    owner.run("backup now");
+    return owner;
+  }
+}
