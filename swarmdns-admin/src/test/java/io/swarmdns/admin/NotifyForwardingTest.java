@@ -49,7 +49,8 @@ class NotifyForwardingTest {
                 contacted.add(name);
                 return Optional.empty();
               },
-              client);
+              client,
+              client.clock()::instant);
       scheduler.start();
 
       scheduler.requestRefresh(ZoneId.ofOrigin("late.example."));

@@ -57,7 +57,8 @@ final class SecondaryTestNodes {
             TransferLimits.DEFAULT,
             new SystemSockets(List.of()),
             context.clock(),
-            context.random()));
+            context.random()),
+        context.clock());
   }
 
   static JobContext jobContext(TestNode node) {

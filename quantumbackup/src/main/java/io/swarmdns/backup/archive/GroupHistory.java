@@ -8,6 +8,7 @@ import io.swarmdns.backup.vault.PointDates;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.JournalSegment;
+import io.swarmdns.proto.Lineage;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.system.Internal;
 import java.io.IOException;
@@ -152,17 +153,41 @@ public record GroupHistory(
 
   /// Returns the restore points that precede the state at a time, newest first.
   public List<BackupPoint> pointsUntil(long untilMillis) {
+    long lastIndex = lastIndexWithin(new TimeLimit(untilMillis));
+    return points.stream()
+        .filter(point -> point.getIndex() <= lastIndex && point.getTimeMillis() <= untilMillis)
+        .toList();
+  }
+
+  /// Returns whether a wrong clock has made the state at a time uncertain.
+  public boolean isAmbiguousAt(long untilMillis) {
     var limit = new TimeLimit(untilMillis);
-    int newest = points.size();
-    for (int i = points.size() - 1; i >= 0; i--) {
-      if (limit.includes(points.get(i).getTimeMillis())) {
-        newest = i;
+    var _ = lastIndexWithin(limit);
+    return limit.isAmbiguous();
+  }
+
+  /// Uses the dates that are readable without decryption. A step back always starts a span.
+  private long lastIndexWithin(TimeLimit limit) {
+    var dates = new TreeMap<Long, Long>();
+    for (var span :
+        points.isEmpty()
+            ? List.<Lineage.Span>of()
+            : points.getFirst().getLineage().getSpansList()) {
+      dates.put(span.getFirstIndex(), span.getFirstTimeMillis());
+      dates.put(span.getLast().getIndex(), span.getLast().getTimeMillis());
+    }
+    journal.segments().stream()
+        .map(ObjectName::position)
+        .filter(end -> end.getSpan() != 0)
+        .forEach(end -> dates.put(end.getIndex(), end.getTimeMillis()));
+    points.forEach(point -> dates.put(point.getIndex(), point.getTimeMillis()));
+    long lastIndex = -1;
+    for (var date : dates.entrySet()) {
+      if (limit.includes(date.getValue())) {
+        lastIndex = date.getKey();
       }
     }
-    return points.stream()
-        .skip(newest)
-        .filter(point -> point.getTimeMillis() <= untilMillis)
-        .toList();
+    return lastIndex;
   }
 
   /// Returns the IDs of the epochs whose keys are needed to restore the state at a time.

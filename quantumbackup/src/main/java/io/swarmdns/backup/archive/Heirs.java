@@ -74,7 +74,11 @@ public final class Heirs {
       for (var each : List.copyOf(left)) {
         var heir = followSuccession(each, former);
         if (heir.isPresent()) {
-          believed.add(heir.get());
+          if (believed.stream()
+              .map(BackupIdentity::signer)
+              .noneMatch(heir.get().signer()::equals)) {
+            believed.add(heir.get());
+          }
           left.remove(each);
         }
       }

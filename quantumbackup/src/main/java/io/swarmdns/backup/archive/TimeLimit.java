@@ -14,6 +14,7 @@ public final class TimeLimit {
   private final long limitMillis;
   private long closestMillis = Long.MIN_VALUE;
   private long previousMillis;
+  private long firstExcludedMillis;
   private boolean isPast;
   private boolean wasSetBack;
   private boolean isAmbiguous;
@@ -26,6 +27,12 @@ public final class TimeLimit {
   /// predecessors.
   public boolean includes(long millis) {
     wasSetBack |= isPast && millis < previousMillis - SKEW_MAX_MILLIS;
+    if (isPast) {
+      isAmbiguous |= millis < firstExcludedMillis - SKEW_MAX_MILLIS;
+    } else if (millis > limitMillis) {
+      firstExcludedMillis = millis;
+      isAmbiguous |= previousMillis + SKEW_MAX_MILLIS < closestMillis;
+    }
     previousMillis = millis;
     if (millis > limitMillis) {
       isPast = true;
@@ -40,7 +47,7 @@ public final class TimeLimit {
     return !isPast;
   }
 
-  /// Returns whether the clock has passed the limit more than once.
+  /// Returns whether the clock has passed the limit more than once, or was wrong next to the limit.
   public boolean isAmbiguous() {
     return isAmbiguous;
   }

@@ -9,6 +9,9 @@ import java.util.function.Predicate;
 /// A vault that this process accesses directly and maintains. Its delete operations are
 /// package-private, so that only [Retention] removes objects through this type.
 public abstract sealed class OwnVault implements Vault permits DirectoryVault, S3Vault {
+  /// The result of [#lockSeconds] if the credentials may not read the lock period.
+  @Internal public static final long UNKNOWN_LOCK = -1;
+
   OwnVault() {}
 
   /// Reads at most `bytesMax` bytes from the start of an object, without verifying them.

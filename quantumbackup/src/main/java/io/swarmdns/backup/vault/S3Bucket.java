@@ -3,6 +3,7 @@ package io.swarmdns.backup.vault;
 import io.swarmdns.system.pki.TrustStore;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -130,7 +131,7 @@ final class S3Bucket {
   }
 
   /// Returns how long new objects are locked, in seconds: the `lock-days` option if set, otherwise
-  /// the bucket's default retention if it is readable, otherwise 0.
+  /// the bucket's default retention. See [OwnVault#lockSeconds].
   long lockSeconds() throws IOException {
     if (place.lockDays() > 0) {
       return TimeUnit.DAYS.toSeconds(place.lockDays());
@@ -146,7 +147,11 @@ final class S3Bucket {
           .map(TimeUnit.DAYS::toSeconds)
           .orElse(0L);
     } catch (S3Exception e) {
-      return 0; // usually the bucket has no lock configuration
+      if (e.statusCode() >= HttpURLConnection.HTTP_INTERNAL_ERROR
+          && e.statusCode() != HttpURLConnection.HTTP_NOT_IMPLEMENTED) {
+        throw failure(e);
+      }
+      return e.statusCode() == HttpURLConnection.HTTP_FORBIDDEN ? OwnVault.UNKNOWN_LOCK : 0;
     } catch (SdkException e) {
       throw failure(e);
     }

@@ -32,6 +32,23 @@ class TimeLimitTest {
     assertEquals(expected, included);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "10 12 14, false",
+    "10 400 12, true",
+    "10 1 12, true",
+    "10 12 1 14, true",
+    "10 12 400 14, false",
+    "9 1 10 12, false"
+  })
+  void aWrongDateNextToTheLimitIsReported(String days, boolean expected) {
+    var limit = new TimeLimit(Duration.ofDays(11).toMillis());
+    for (var day : days.split(" ", -1)) {
+      var _ = limit.includes(Duration.ofDays(Long.parseLong(day)).toMillis());
+    }
+    assertEquals(expected, limit.isAmbiguous());
+  }
+
   @Test
   void theSkewBetweenLeadersIncludesNoLaterEntry() {
     var limit = new TimeLimit(11_500);

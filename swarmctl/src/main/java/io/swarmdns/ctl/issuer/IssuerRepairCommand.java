@@ -31,7 +31,9 @@ import picocli.CommandLine.Option;
       "",
       "Without a backup key from before the damage, only --new-keys helps. First remove the DS records of all signed zones at their registrars, and wait for their TTL. Then run the command, and add the DS records that swarmctl dnssec ds shows.",
       "",
-      "Nodes correct a wrong backup signer automatically. If no primary node has the right one, note the fingerprints in swarmctl issuer show, and run swarmctl issuer replace. Then give each recipient a new key with swarmctl backup setup, and run this command with a new key and --use-signer.",
+      "Nodes agree on one backup signer automatically. If a drill then fails, run this command with your oldest backup key and --use-signer. Update each key that still fails with swarmctl backup keygen NAME --from FILE, and keep the former file for earlier backups.",
+      "",
+      "If no primary node has the first signer, remove the lost nodes, and update all backup keys in that way. Then run swarmctl issuer replace, this command with --use-signer, and a drill.",
       "",
       "Example:",
       "  swarmctl issuer repair --key alice.key"
@@ -122,7 +124,7 @@ final class IssuerRepairCommand extends SwarmCommand {
         session.cluster().call(admin -> admin.getBackups(BackupsRequest.getDefaultInstance()));
     if (!backups.getSigner().getEd25519().equals(trusted)) {
       session.warn(
-          "the key file does not trust the signer of new backups; add --use-signer, or create a new backup key with swarmctl backup setup");
+          "the key file does not trust the signer of new backups; add --use-signer if it is your oldest key, or update it with swarmctl backup keygen --from");
     }
   }
 

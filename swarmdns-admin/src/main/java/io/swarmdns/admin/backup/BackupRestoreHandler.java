@@ -129,6 +129,9 @@ public final class BackupRestoreHandler {
               .toBuilder()
               .setTimeMillis(context.clock().millis())
               .setNode(context.node());
+      if (cluster.featureLevel() >= FeatureLevel.FORMER_ISSUERS) {
+        outcome.setSigner(signer.getEd25519());
+      }
       boolean good = outcome.getFailure().isEmpty() && outcome.getDifferingCount() == 0;
       var last = cluster.get(Kind.BACKUP_DRILL, Settings.SINGLETON);
       long lastGoodMillis = last.map(it -> it.getBackupDrill().getGoodMillis()).orElse(0L);

@@ -1,6 +1,7 @@
 package io.swarmdns.admin.node;
 
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.cluster.backup.BackupSigners;
 import io.swarmdns.cluster.backup.ForkWarning;
 import io.swarmdns.proto.BackupDrill;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -59,7 +60,22 @@ final class BackupWarnings {
         .get(Kind.BACKUP_DRILL, Settings.SINGLETON)
         .flatMap(last -> ofDrill(last.getBackupDrill()))
         .ifPresent(warnings::add);
+    if (isSignerUntested(settings)) {
+      warnings.add(
+          StatusWarnings.coded(
+              "backup-signer-untested",
+              "the nodes have signed backups with different keys, so a backup key may reject new backups; run swarmctl backup drill with each backup key, and see swarmctl issuer repair --help if one fails"));
+    }
     return warnings;
+  }
+
+  private static boolean isSignerUntested(Settings settings) {
+    var signers = BackupSigners.published(settings);
+    return signers.size() > 1
+        && settings
+            .get(Kind.BACKUP_DRILL, Settings.SINGLETON)
+            .filter(last -> last.getBackupDrill().getSigner().equals(signers.getFirst()))
+            .isEmpty();
   }
 
   /// Warns if the drill failed, or restored data that differs from the live zones.

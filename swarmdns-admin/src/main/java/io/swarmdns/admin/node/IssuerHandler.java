@@ -38,10 +38,20 @@ public record IssuerHandler(AdminContext context) {
   /// Returns the expiry time of the current issuing certificate. All certificates issued with it
   /// become invalid at the same time.
   static Instant expiry(AdminContext context) {
-    return current(context).getNotAfter().toInstant();
+    return effective(context).getNotAfter().toInstant();
   }
 
-  static X509Certificate current(AdminContext context) {
+  /// Returns the certificate from `swarmdnsd renew-issuer` while the published one is invalid.
+  static X509Certificate effective(AdminContext context) {
+    var published = current(context);
+    var own = context.issuerStore().ownIssuer();
+    return !Certificates.isValidAt(published, context.clock().instant())
+            && own.getPublicKey().equals(published.getPublicKey())
+        ? own
+        : published;
+  }
+
+  private static X509Certificate current(AdminContext context) {
     var issuer = context.clusterSettings().issuer();
     return issuer.map(Certificates::of).orElseGet(context.issuerStore()::ownIssuer);
   }

@@ -11,9 +11,11 @@ import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.backup.BackupSigners;
 import io.swarmdns.cluster.backup.DnssecKeyEscrow;
+import io.swarmdns.cluster.backup.IssuerKeyReconciler;
 import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.proto.RepairKeysReply;
 import io.swarmdns.proto.RepairKeysRequest;
+import io.swarmdns.proto.Role;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
@@ -114,6 +116,9 @@ public record KeyRepairHandler(AdminContext context) {
   }
 
   private void replaceKeys(Actor actor) throws InterruptedException {
+    if (brokenSeal(context.clusterSettings()).isPresent()) {
+      requireLostEverywhere();
+    }
     var keys = context.zoneKeys();
     context.changeIfNeeded(
         actor,
@@ -129,6 +134,25 @@ public record KeyRepairHandler(AdminContext context) {
                   .filter(setting -> !isReadable(setting, keys.secret(keys.seal())))
                   .map(this::withNewKeys));
     }
+  }
+
+  /// A node that was stopped during a replacement can have the last copy of the issuing key.
+  private void requireLostEverywhere() {
+    context
+        .clusterSettings()
+        .nodes()
+        .forEach((name, node) -> {
+          boolean reportsLoss =
+              context.nodes().of(name).stream()
+                  .flatMap(state -> state.metadata().getTroublesList().stream())
+                  .anyMatch(
+                      trouble -> trouble.getCode().equals(IssuerKeyReconciler.UNREADABLE_SEAL));
+          if (node.getRole() == Role.PRIMARY && !name.equals(context.node()) && !reportsLoss) {
+            throw Arguments.failedPrecondition(
+                "nothing was changed, because the primary node %s may still be able to decrypt the keys; upgrade it, start it and wait a minute, or remove it from the cluster"
+                    .formatted(name));
+          }
+        });
   }
 
   private SettingsChange.Builder withNewKeys(Setting lost) {
@@ -157,11 +181,11 @@ public record KeyRepairHandler(AdminContext context) {
         BackupSigners.find(authority.issuing(), fingerprint)
             .orElseThrow(() ->
                 Arguments.failedPrecondition(
-                    "node %s does not have the signer that the backup key trusts; try the other primary nodes, or create a new backup key with swarmctl backup setup"
+                    "node %s does not have the signer that the backup key trusts; try the other primary nodes, or update the backup key with swarmctl backup keygen --from"
                         .formatted(context.node())));
     if (BackupSigners.isReplacement(context.clusterSettings(), authority.issuing(), key)) {
       throw Arguments.failedPrecondition(
-          "the backup key trusts a signer that is not the cluster's first; use an older backup key, or first run swarmctl issuer replace");
+          "the backup key trusts a signer that is not the cluster's first; update it with swarmctl backup keygen --from, or see swarmctl issuer repair --help");
     }
     context.changeIfNeeded(
         actor,

@@ -288,7 +288,7 @@ final class StatusWarnings {
     if (!issuerExpiry.isBefore(rootExpiry)) {
       return; // A replacement would end at the same time.
     }
-    if (!Certificates.isValidAt(IssuerHandler.current(context), now)) {
+    if (!Certificates.isValidAt(IssuerHandler.effective(context), now)) {
       add(
           "issuer-expiry",
           "the cluster's issuing certificate, which ends on %s, is not valid now; check the clock, run swarmdnsd renew-issuer on each primary node, and then run swarmctl issuer replace. Both commands require the root key"

@@ -4,6 +4,7 @@ import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.dnssec.keys.UnreadableKeysException;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.FeatureLevelTooLow;
@@ -117,6 +118,7 @@ public final class CallExecutor {
     return switch (failure) {
       case StatusRuntimeException known -> known.getStatus();
       case StatusException known -> known.getStatus();
+      case UnreadableKeysException e -> Status.FAILED_PRECONDITION.withDescription(e.getMessage());
       case InterruptedException _ -> {
         Thread.currentThread().interrupt();
         yield Status.UNAVAILABLE.withDescription("this node is shutting down");

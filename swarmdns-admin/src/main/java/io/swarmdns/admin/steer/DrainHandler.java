@@ -102,7 +102,7 @@ public record DrainHandler(AdminContext context) {
         && context.locator().groupOf(Arguments.zone(request.getZone())).isEmpty()) {
       throw Arguments.notFound("zone " + request.getZone() + " not found; see swarmctl zone list");
     }
-    long now = context.clock().millis();
+    long now = context.clock().notBehind().millis();
     long seconds = Integer.toUnsignedLong(request.getDurationSeconds());
     return TargetDrain.newBuilder()
         .setReason(reason)

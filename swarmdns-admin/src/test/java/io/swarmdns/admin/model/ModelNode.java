@@ -114,7 +114,7 @@ final class ModelNode implements HealthView, AutoCloseable {
     scheduler = new JobScheduler(clockMillis, context.timer(), node.workers);
     var jobs = node.jobContext(scheduler);
     var resolver = StubResolver.of(client, List.of(ServerAddress.parse(primary.address())));
-    new RefreshScheduler(jobs, _ -> Optional.empty(), client).start();
+    new RefreshScheduler(jobs, _ -> Optional.empty(), client, context.clock()).start();
     new CatalogScheduler(jobs).start();
     new SigningScheduler(
             jobs,

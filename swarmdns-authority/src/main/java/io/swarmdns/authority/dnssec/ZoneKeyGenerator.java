@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.dnssec.DnssecOperations.KeyRole;
 import io.swarmdns.authority.dnssec.keys.HsmZoneKeys;
+import io.swarmdns.authority.dnssec.keys.UnreadableKeysException;
 import io.swarmdns.authority.dnssec.keys.ZoneKeySealer;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
 import io.swarmdns.authority.settings.FeatureLevel;
@@ -127,7 +128,7 @@ public record ZoneKeyGenerator(
   }
 
   public byte[] secret(Optional<Setting> seal) {
-    return sealer.secret(seal).orElseThrow(() -> new IllegalStateException(sealer.failure()));
+    return sealer.secret(seal).orElseThrow(() -> new UnreadableKeysException(sealer.failure()));
   }
 
   /// Generates a key with a tag that the zone does not use yet, because DS and RRSIG records

@@ -65,6 +65,15 @@ final class AuditEntries {
         && changeset.getZonesList().stream().allMatch(zone -> zone.hasBefore() && zone.hasAfter());
   }
 
+  /// Returns whether a change is an automatic step of a key rollover, or a renewal of the cookie
+  /// secret.
+  private static boolean isRoutine(SettingsChange change) {
+    return (change.getAuthor().equals(Resigning.AUTHOR) || change.getAuthor().startsWith("node "))
+        && change.getRemoveCount() == 0
+        && change.getSetList().stream()
+            .allMatch(setting -> setting.hasSignedZone() || setting.hasCookieSecrets());
+  }
+
   /// Builds the audit entry for a settings change. Returns empty for internal bookkeeping, such as
   /// the progress of backups.
   ///
@@ -107,6 +116,7 @@ final class AuditEntries {
                 .setAuthor(change.getAuthor())
                 .setNode(change.getNode())
                 .setRequestId(change.getRequestId())
+                .setRoutine(entry.getFormat() >= FeatureLevel.RETENTION_TIME && isRoutine(change))
                 .addAllSettings(sentences)
                 .addAllSettingZones(owners)
                 .addAllZoneTrees(

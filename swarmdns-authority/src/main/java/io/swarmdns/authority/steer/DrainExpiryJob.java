@@ -7,8 +7,11 @@ import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.proto.TargetDrain;
+import io.swarmdns.system.NodeClock;
 import java.time.Duration;
-import java.time.InstantSource;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Ends the drains whose time has passed, on the leader of group 0. Without a leader, they last
 /// longer. Thread-safe.
@@ -19,10 +22,13 @@ public final class DrainExpiryJob implements GroupEvents.Listener {
   private static final long WAIT_MILLIS_MAX = 60_000;
 
   private final JobContext context;
-  private final InstantSource clock;
+  private final NodeClock clock;
   private final KeyedJob<String> job;
 
-  public DrainExpiryJob(JobContext context, InstantSource clock) {
+  /// The monotonic time at which this leader first saw the current form of each drain.
+  private final Map<String, Long> seenMillis = new ConcurrentHashMap<>();
+
+  public DrainExpiryJob(JobContext context, NodeClock clock) {
     this.context = context;
     this.clock = clock;
     job = context.scheduler().addKeyedJob("drain expiry", 1, RETRY, this::run);
@@ -40,6 +46,7 @@ public final class DrainExpiryJob implements GroupEvents.Listener {
 
   private void wake(SettingKey key) {
     if (key.getKind() == Kind.TARGET_DRAIN) {
+      seenMillis.remove(key.getName());
       job.schedule(key.getName(), Duration.ZERO);
     }
   }
@@ -53,7 +60,7 @@ public final class DrainExpiryJob implements GroupEvents.Listener {
     if (drain.isEmpty() || !context.events().leads(0)) {
       return JobScheduler.NEVER;
     }
-    long leftMillis = drain.get().getTargetDrain().getUntilMillis() - clock.millis();
+    long leftMillis = leftMillis(name, drain.get().getTargetDrain());
     if (leftMillis > 0) {
       return Duration.ofMillis(Math.min(leftMillis, WAIT_MILLIS_MAX));
     }
@@ -69,5 +76,14 @@ public final class DrainExpiryJob implements GroupEvents.Listener {
                             .addExpected(expired)
                             .addRemove(expired.getKey())));
     return JobScheduler.NEVER;
+  }
+
+  /// While the clock is in doubt, a drain ends only after this node has observed its whole
+  /// duration.
+  private long leftMillis(String name, TargetDrain drain) {
+    long monotonicMillis = clock.monotonic().millis();
+    long observedMillis = monotonicMillis - seenMillis.computeIfAbsent(name, _ -> monotonicMillis);
+    return drain.getUntilMillis()
+        - clock.trustedMillis().orElse(drain.getSinceMillis() + observedMillis);
   }
 }

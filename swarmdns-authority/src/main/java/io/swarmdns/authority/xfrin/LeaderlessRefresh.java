@@ -55,7 +55,7 @@ final class LeaderlessRefresh {
       own = null;
     }
     var last = own == null ? stored : own;
-    long ageMillis = Math.abs(shared.client().clock().millis() - last.getConfirmedMillis());
+    long ageMillis = Math.abs(shared.zones().clock().millis() - last.getConfirmedMillis());
     boolean isDue =
         (own == null && !isStoredValid) || ageMillis >= timers.refreshDelay(last).toMillis();
     if (isDue && isLeaderless(group)) {
@@ -93,7 +93,7 @@ final class LeaderlessRefresh {
     var stored = cluster.primaryContact(zone).orElse(PrimaryContact.getDefaultInstance());
     if (stored.hasSerial()) {
       // The zone has its own serials. Group 0 may record a transfer that this copy has missed.
-      long syncedMillis = shared.client().clock().millis() - 1_000L * group.store().silentSeconds();
+      long syncedMillis = shared.zones().clock().millis() - 1_000L * group.store().silentSeconds();
       return group.number() == 0 || stored.getConfirmedMillis() <= syncedMillis
           ? RefreshJob.primarySerial(zone, stored, group)
           : OptionalInt.empty();
@@ -113,7 +113,7 @@ final class LeaderlessRefresh {
       try {
         var answer = shared.querySoa(primary, zone.origin(), OptionalInt.of(serial)).answer();
         if (answer.serial() == serial) {
-          long now = shared.client().clock().millis();
+          long now = shared.zones().clock().millis();
           var contact = PrimaryContact.newBuilder().setConfirmedMillis(now);
           answer.expireSeconds().ifPresent(left -> contact.setExpiryMillis(now + 1_000 * left));
           confirmations.put(zone, contact.build());

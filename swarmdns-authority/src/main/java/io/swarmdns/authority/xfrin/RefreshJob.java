@@ -50,12 +50,13 @@ record RefreshJob(
 
   RefreshJob(
       JobContext context,
+      SecondaryZones zones,
       DnsClient client,
       PrimaryProxies proxies,
       PrimaryReachability reachability) {
     this(
         context,
-        new SecondaryZones(context, client.clock()),
+        zones,
         client,
         proxies,
         reachability,
@@ -177,7 +178,7 @@ record RefreshJob(
       boolean hasOwnSerials,
       Outcome outcome) {
     var after = before.toBuilder().setAnswered(source.getAsked());
-    long now = client.clock().millis();
+    long now = zones.clock().millis();
     return switch (outcome) {
       case Outcome.Current current ->
           (hasOwnSerials ? after.setSerial(current.serial()) : after.clearSerial())

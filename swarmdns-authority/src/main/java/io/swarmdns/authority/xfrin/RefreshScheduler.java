@@ -19,6 +19,7 @@ import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.system.NodeClock;
 import io.swarmdns.zone.name.ZoneId;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -84,10 +85,14 @@ public final class RefreshScheduler implements GroupEvents.Listener {
 
   /// @param nodes the channels to other nodes, by name
   public RefreshScheduler(
-      JobContext context, Function<String, Optional<Channel>> nodes, DnsClient client) {
+      JobContext context,
+      Function<String, Optional<Channel>> nodes,
+      DnsClient client,
+      NodeClock nodeClock) {
     this.context = context;
     this.nodes = nodes;
-    clock = client.clock();
+    // A refresh that is dated in the past would expire the zone when the clock is corrected.
+    clock = nodeClock.notBehind();
     zones = new SecondaryZones(context, clock);
     contacts = new PrimaryContactTracker("node " + context.node(), context.settings());
     InstantSource monotonic = () -> Instant.ofEpochMilli(context.scheduler().nowMillis());
@@ -95,7 +100,7 @@ public final class RefreshScheduler implements GroupEvents.Listener {
     limiter = new SoaQueryLimiter(reachability::isFast);
     var scheduler = context.scheduler();
     var proxies = new PrimaryProxies(this::proxyCandidates, scheduler.workers(), client, monotonic);
-    refresh = new RefreshJob(context, client, proxies, reachability);
+    refresh = new RefreshJob(context, zones, client, proxies, reachability);
     expiry =
         new SoaExpiryMonitor(
             context.locator(), context.groups(), new LeaderlessRefresh(refresh, changed::add));

@@ -121,7 +121,8 @@ final class NodeTransfers {
                 new ZoneLocks(),
                 random),
             _ -> Optional.empty(),
-            client);
+            client,
+            clock::instant);
     primaries.start();
     responder = new XfrResponder(hasher, state::changesBetween);
   }

@@ -11,7 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -35,7 +38,7 @@ public final class AuditFiles {
 
   private static final int FRAME_BYTES = 2 * Integer.BYTES;
 
-  private static final String ROUTINE = ".routine";
+  static final String ROUTINE = ".routine";
   private static final int ROUTINE_FILES_MAX = 4;
 
   private final Path directory;
@@ -169,11 +172,37 @@ public final class AuditFiles {
   /// Reads all entries, oldest first.
   public void read(Consumer<AuditEntry> reader) throws IOException {
     for (var file : files()) {
-      try {
-        read(file, reader);
-      } catch (NoSuchFileException _) {
-        // The file was deleted by rotation after it was listed.
+      read(file, reader);
+    }
+  }
+
+  /// Reads these entries and the [#routine] ones, in the order of the log.
+  void readWithRoutine(Consumer<AuditEntry> reader) throws IOException {
+    var ordinary = new Cursor(files());
+    var routine = new Cursor(routine().files());
+    while (true) {
+      var next = ordinary.nextIndex() <= routine.nextIndex() ? ordinary : routine;
+      if (next.entries.isEmpty()) {
+        return;
       }
+      reader.accept(next.entries.remove());
+    }
+  }
+
+  /// Keeps one file at a time in memory.
+  private static final class Cursor {
+    private final Iterator<Path> files;
+    private final Deque<AuditEntry> entries = new ArrayDeque<>();
+
+    Cursor(List<Path> files) {
+      this.files = files.iterator();
+    }
+
+    long nextIndex() throws IOException {
+      while (entries.isEmpty() && files.hasNext()) {
+        read(files.next(), entries::add);
+      }
+      return entries.isEmpty() ? Long.MAX_VALUE : entries.element().getIndex();
     }
   }
 
@@ -196,7 +225,9 @@ public final class AuditFiles {
           validBytes = at;
         }
       }
-    } catch (EOFException _) {
+    } catch (EOFException | NoSuchFileException _) {
+      // A rotation can delete the file after it was listed.
+
       return validBytes;
     }
   }

@@ -30,10 +30,11 @@ public record AuditReader(Path directory) {
       throws IOException {
     var newest = new NewestEntries(count);
     long limitMillis = nowMillis + SKEW_MAX.toMillis();
-    for (var name : names()) {
+    for (var name :
+        names().stream().map(each -> each.replace(AuditFiles.ROUTINE, "")).distinct().toList()) {
       var reached = new AtomicLong(1);
       files(name)
-          .read(stored -> {
+          .readWithRoutine(stored -> {
             long millis = stored.getTimeMillis();
             long order = reached.accumulateAndGet(millis > limitMillis ? 0 : millis, Math::max);
             var entry = order == millis ? stored : stored.toBuilder().setOrderMillis(order).build();

@@ -134,18 +134,18 @@ final class AuditLogBackup {
       var sources = new TreeMap<String, List<InputStream>>();
       for (var archive : archives) {
         for (var stream : streams(archive)) {
+          var name = stream.substring(STREAM.length());
           sources
-              .computeIfAbsent(stream.substring(STREAM.length()), _ -> new ArrayList<>())
+              .computeIfAbsent(
+                  name.startsWith(RESTORED) ? name : prefix + name, _ -> new ArrayList<>())
               .add(archive.open(stream));
         }
       }
       for (var source : sources.entrySet()) {
-        var name =
-            source.getKey().startsWith(RESTORED) ? source.getKey() : prefix + source.getKey();
         count +=
             merge(
                 source.getValue(),
-                log.files(name),
+                log.files(source.getKey()),
                 failure -> omissions.accept("some " + subject + ": " + ExceptionText.of(failure)));
       }
     } catch (IOException e) {

@@ -75,7 +75,7 @@ public final class BackupScheduler {
     spaceMonitor = new VaultSpaceMonitor(vault, context.peers(), context.clock().monotonic());
     failures = new BackupFailureTracker(context, settings, spaceMonitor);
     forks = new ForkMonitor(context, holders);
-    epochs = new EpochKeyRotation(vault, context.clock(), context.random());
+    epochs = new EpochKeyRotation(vault, context.clock(), context.random(), holders::locks);
     journals =
         new GroupJournals(
             context,

@@ -9,6 +9,7 @@ import io.swarmdns.backup.archive.AmbiguousHistoryException;
 import io.swarmdns.backup.archive.EpochKeys;
 import io.swarmdns.backup.archive.GroupHistory;
 import io.swarmdns.backup.archive.Heirs;
+import io.swarmdns.backup.archive.Points;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.cluster.audit.AuditReader;
@@ -279,6 +280,18 @@ public final class ClusterRestore implements LogSnapshot {
     var first = groups.getFirst();
     var all = new ArrayList<>(first.state().settings().backups().backupSuccessions());
     all.add(Heirs.prove(source.vault(), source.keys().open(first.point().getEpoch()), next));
+    if (source.signer().getOtherSignersCount() > 0) {
+      // Without --signer, a key file accepts a proof only from its own signer.
+      var own = source.signer().toBuilder().clearOtherSigners().build();
+      for (var point : Points.signedBy(own, source.vault(), new ArrayList<>())) {
+        try {
+          all.add(Heirs.prove(source.vault(), source.keys().open(point.getEpoch()), next));
+          break;
+        } catch (IOException _) {
+          // The backup is older than this recipient.
+        }
+      }
+    }
     successions = all;
   }
 

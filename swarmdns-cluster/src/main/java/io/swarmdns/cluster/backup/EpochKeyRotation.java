@@ -14,24 +14,32 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Provides the key with which this node encrypts backups. A new key is generated every hour and
-/// whenever the recipients or the signer change. The unencrypted key exists only in memory.
-/// Thread-safe.
+/// whenever the recipients, the signer or the lock periods change. The unencrypted key exists only
+/// in memory. Thread-safe.
 final class EpochKeyRotation {
   private static final Duration AGE_MAX = Duration.ofHours(1);
 
   private final Vault vault;
   private final InstantSource clock;
   private final SecureRandom random;
+  private final Supplier<List<Duration>> lockPeriods;
   private @Nullable Current current;
 
   private record Current(
-      Epoch epoch, SignerKeys signer, List<Setting> recipients, Instant created) {}
+      Epoch epoch,
+      SignerKeys signer,
+      List<Setting> recipients,
+      List<Duration> locks,
+      Instant created) {}
 
   /// @param vault stores the keys, wrapped for each recipient
-  EpochKeyRotation(Vault vault, InstantSource clock, SecureRandom random) {
+  EpochKeyRotation(
+      Vault vault, InstantSource clock, SecureRandom random, Supplier<List<Duration>> lockPeriods) {
+    this.lockPeriods = lockPeriods;
     this.vault = vault;
     this.clock = clock;
     this.random = random;
@@ -51,17 +59,19 @@ final class EpochKeyRotation {
     var recipients = settings.all(Kind.BACKUP_RECIPIENT);
     var keys = signer.keys();
     var now = clock.instant();
+    var locks = lockPeriods.get();
     var last = current;
     if (last != null
         && last.signer.equals(keys)
         && last.recipients.equals(recipients)
+        && last.locks.equals(locks)
         && Duration.between(last.created, now).abs().compareTo(AGE_MAX) < 0) {
       return last.epoch;
     }
     var epoch =
         Epoch.begin(
             vault, signer, recipients(settings), settings.backups().backupSuccessions(), random);
-    current = new Current(epoch, keys, recipients, now);
+    current = new Current(epoch, keys, recipients, locks, now);
     return epoch;
   }
 }

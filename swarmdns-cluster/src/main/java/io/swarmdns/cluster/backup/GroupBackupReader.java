@@ -148,7 +148,7 @@ record GroupBackupReader(
     long reached = from.readJournal(history, point, survey);
     serials.published(survey.serials());
     serials.knownUntil(survey.newestMillis());
-    if (survey.isAmbiguous()) {
+    if (survey.isAmbiguous() || history.isAmbiguousAt(limitMillis)) {
       from.problems.add(
           "another state of placement group %d for the same time, because its clock was set back; check the restored zones"
               .formatted(point.getGroup()));

@@ -26,6 +26,9 @@ import org.slf4j.LoggerFactory;
 /// this node lacks. Up to version 0.2.0, a node could lose such keys, and then signed backups with
 /// the current issuing key. Runs on one thread at a time.
 public final class IssuerKeyReconciler {
+  /// The code of the warning that a node cannot decrypt the private keys.
+  public static final String UNREADABLE_SEAL = "key-seal";
+
   private static final Logger LOG = LoggerFactory.getLogger(IssuerKeyReconciler.class);
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
@@ -136,7 +139,7 @@ public final class IssuerKeyReconciler {
     if (!right.equals(own.signer())) {
       context.trust().updateIssuerKey(keys -> keys.withSigner(right), context.files().identity());
       LOG.warn(
-          "corrected this node's backup signer; to restore the backups that it has signed so far, add --signer {}",
+          "adopted the cluster's backup signer; to restore the backups that this node has signed so far, add --signer {}",
           BackupSigners.text(used));
     }
   }
@@ -161,7 +164,7 @@ public final class IssuerKeyReconciler {
     if (!context.zoneKeys().isSealReadable()) {
       warnings.add(
           new NodeWarning(
-              "key-seal",
+              UNREADABLE_SEAL,
               "the private DNSSEC and ACME keys cannot be decrypted, so signatures will expire",
               "Run swarmctl issuer repair --key FILE with a backup key"));
     }

@@ -93,6 +93,13 @@ public final class UntrustedSigners {
                 newest.values().stream().anyMatch(isSigned)));
       }
     });
+    if (signers.isEmpty()) {
+      signers.add(
+          new Signer(
+              "FINGERPRINT",
+              "swarmctl issuer show lists the fingerprints, and so does a restore from the disk of the node that signed",
+              false));
+    }
     return signers;
   }
 

@@ -29,6 +29,9 @@ public final class VaultRegistry {
   private static final RateLimitedLogger LOG =
       new RateLimitedLogger(LoggerFactory.getLogger(VaultRegistry.class));
 
+  /// Applies to a bucket that refuses to report its default retention.
+  private static final Duration ASSUMED_LOCK = Duration.ofDays(2);
+
   private final ClusterContext context;
   private final DirectoryVault vault;
   private final Map<String, VaultPlace> external;
@@ -107,6 +110,11 @@ public final class VaultRegistry {
             long seconds = bucket.lockSeconds();
             if (seconds > 0) {
               locks.put(name, Duration.ofSeconds(seconds));
+            } else if (seconds == OwnVault.UNKNOWN_LOCK
+                && locks.putIfAbsent(name, ASSUMED_LOCK) == null) {
+              LOG.warn(
+                  "{} may lock objects, so unchanged data is backed up daily; allow s3:GetBucketObjectLockConfiguration",
+                  name);
             }
           } catch (IOException e) {
             LOG.warn(

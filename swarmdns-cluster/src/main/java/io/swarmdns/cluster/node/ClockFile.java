@@ -7,6 +7,7 @@ import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -33,23 +34,25 @@ public final class ClockFile implements AutoCloseable {
   }
 
   /// Earlier releases recorded the time only with the last contact with a leader.
-  State read(long nowMillis) {
+  Optional<State> read() {
     if (Files.exists(file)) {
       try {
         var content = CONTENT.matcher(PrivateFiles.read(file).strip());
         if (content.matches()) {
-          return new State(
-              Long.parseLong(content.group(1)),
-              Long.parseLong(content.group(2)),
-              Long.parseLong(content.group(3)));
+          return Optional.of(
+              new State(
+                  Long.parseLong(content.group(1)),
+                  Long.parseLong(content.group(2)),
+                  Long.parseLong(content.group(3))));
         }
         LOG.warn("{} is malformed, and will be replaced", file);
       } catch (IOException e) {
         LOG.warn("cannot read {}: {}", file, ExceptionText.of(e));
       }
     }
-    long lastMillis = LeaderContact.savedMillis(leaderContact).orElse(nowMillis);
-    return new State(lastMillis, lastMillis, 0);
+    return LeaderContact.savedMillis(leaderContact).stream()
+        .mapToObj(millis -> new State(millis, millis, 0))
+        .findAny();
   }
 
   /// Reads the state under the lock, so that an older state cannot overwrite a newer one.

@@ -39,6 +39,7 @@ public final class ClockMonitor implements NodeClock, AutoCloseable {
   private long probationMillis;
   private ClockSkew.Agreement agreement = ClockSkew.Agreement.AGREES;
   private boolean hasStepped;
+  private boolean isNew;
 
   public ClockMonitor(ClockFile file, InstantSource calendar, LongSupplier nanoTime) {
     this.file = file;
@@ -47,7 +48,9 @@ public final class ClockMonitor implements NodeClock, AutoCloseable {
     long startNanos = nanoTime.getAsLong();
     monotonic = () -> start.plusNanos(nanoTime.getAsLong() - startNanos);
     lastMonotonicMillis = start.toEpochMilli();
-    var saved = file.read(start.toEpochMilli());
+    var stored = file.read();
+    isNew = stored.isEmpty();
+    var saved = stored.orElse(new ClockFile.State(start.toEpochMilli(), start.toEpochMilli(), 0));
     lastMillis = saved.lastMillis();
     expectedMillis = saved.expectedMillis();
     probationMillis = saved.probationMillis();
@@ -117,12 +120,17 @@ public final class ClockMonitor implements NodeClock, AutoCloseable {
     agreement = next;
   }
 
-  /// Ends the doubt after a step or a downtime, if the clock agrees with a recent trusted time.
+  /// Ends the doubt after a step or a downtime, if the clock agrees with a recent trusted time. A
+  /// new or restored node has no earlier reading of its own, and therefore expects that time.
   synchronized void confirm(long trustedMillis) {
     update();
     if (isNear(lastMillis, trustedMillis)) {
       expectedMillis = lastMillis;
+    } else if (isNew) {
+      expectedMillis = trustedMillis;
+      probationMillis = 0;
     }
+    isNew = false;
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.swarmdns.authority.state.DeletedZone;
 import io.swarmdns.authority.submit.DeletedZoneExpiry;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.backup.vault.Lineages;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingsChange;
 import java.time.Duration;
@@ -29,6 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class RetentionJob {
   private static final Logger LOG = LoggerFactory.getLogger(RetentionJob.class);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+  private static final Duration SKEW_MAX = Duration.ofMinutes(10);
   private static final int BATCH_BYTES = 128 << 10;
 
   private final ClusterContext context;
@@ -47,6 +49,8 @@ public final class RetentionJob {
   }
 
   public void start() {
+    RetentionTime.of(cluster())
+        .ifPresent(time -> context.clock().confirm(time.state().getCalendarMillis()));
     context.clock().onStep(() -> isSweepDue.set(true));
     context
         .state()
@@ -123,6 +127,7 @@ public final class RetentionJob {
       return;
     }
     for (var group : led) {
+      markCorrection(group, expiry.nowMillis());
       expireZones(group, expiry.zones(group.state()));
     }
     if (numbers.contains(0)) {
@@ -136,11 +141,26 @@ public final class RetentionJob {
     }
   }
 
+  /// Adds an entry with the right date to a quiet group, so that a restore to a later time includes
+  /// the changes that are dated in the future.
+  private void markCorrection(GroupContext group, long nowMillis) throws InterruptedException {
+    if (Lineages.end(group.state().lineage()).getTimeMillis() > nowMillis + SKEW_MAX.toMillis()) {
+      writer(group)
+          .change(author, _ -> Optional.of(SettingsChange.newBuilder().setStartsSpan(true)));
+      LOG.warn(
+          "placement group {} has changes with future dates, which a restore now includes",
+          group.number());
+    }
+  }
+
+  private SettingsWriter writer(GroupContext group) {
+    return new SettingsWriter(group.leader(), group.state(), group.log(), context.random());
+  }
+
   private void expireZones(GroupContext group, List<DeletedZone> expired)
       throws InterruptedException {
     if (!expired.isEmpty()) {
-      new SettingsWriter(group.leader(), group.state(), group.log(), context.random())
-          .change(author, _ -> Optional.of(DeletedZoneExpiry.removal(expired)));
+      writer(group).change(author, _ -> Optional.of(DeletedZoneExpiry.removal(expired)));
       expired.forEach(zone -> LOG.info("retention has ended for the deleted zone {}", zone.zone()));
     }
   }

@@ -101,6 +101,18 @@ class AuditFilesTest {
     assertEquals(17, kept.size());
   }
 
+  @Test
+  void routineChangesKeepTheirPlaceDespiteWrongDates() throws IOException {
+    var files = AuditFiles.of(directory, 0, 0);
+    long[] dates = {1_000, 2_000, Long.MAX_VALUE, 5, 3_000};
+    for (int i = 0; i < dates.length; i++) {
+      (i % 2 == 0 ? files : files.routine())
+          .append(List.of(entry(i).toBuilder().setTimeMillis(dates[i]).build()));
+    }
+    var newest = AuditReader.of(directory).newest(10, 3_000, _ -> true);
+    assertEquals(List.of(4L, 3L, 2L, 1L, 0L), newest.stream().map(AuditEntry::getIndex).toList());
+  }
+
   /// A crash, a power failure or a disk fault can truncate or corrupt the file.
   @Test
   void appendingResumesAfterADamagedTail() throws IOException {

@@ -49,6 +49,17 @@ class ClockMonitorTest {
   }
 
   @Test
+  void aNewNodeExpectsTheTimeOfItsCluster() {
+    var right = calendar;
+    calendar = right.plus(YEAR);
+    var clock = start();
+    clock.confirm(right.toEpochMilli());
+    assertTrue(clock.isInDoubt());
+    calendar = right;
+    assertFalse(clock.isInDoubt());
+  }
+
+  @Test
   void aDowntimeIsDoubtedForADayOfRunningTime() {
     start().close();
     calendar = calendar.plus(YEAR);

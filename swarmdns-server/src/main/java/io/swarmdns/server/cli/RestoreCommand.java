@@ -313,8 +313,9 @@ public final class RestoreCommand implements Callable<Integer> {
       out.println("  administrator:  " + admin + "  (for swarmctl --identity)");
       new RestoreWarnings(backup, until != null, keepRevocations).print(out);
       out.println(
-          "the existing backup recipients can decrypt the new"
-              + " cluster's backups with the same keys");
+          signers.isEmpty()
+              ? "the existing backup recipients can decrypt the new cluster's backups with the same keys"
+              : "warning: a backup key may not trust the new cluster; run swarmctl backup drill with each key, and if it fails, update that key with swarmctl backup keygen --from");
     }
   }
 

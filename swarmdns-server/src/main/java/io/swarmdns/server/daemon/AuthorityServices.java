@@ -130,7 +130,7 @@ final class AuthorityServices {
             new ZoneLocks(),
             context.random());
     var client = dnsClient(context);
-    var refresh = new RefreshScheduler(jobs, context.peers()::channel, client);
+    var refresh = new RefreshScheduler(jobs, context.peers()::channel, client, context.clock());
     refresh.start();
     primaries = Optional.of(refresh);
     new CatalogScheduler(jobs).start();

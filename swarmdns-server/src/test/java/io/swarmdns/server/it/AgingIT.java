@@ -34,7 +34,7 @@ class AgingIT {
       site.skipDays(35);
       site.renewIssuers();
       site.startAll();
-      site.owner().run("status", "swarmctl issuer replace");
+      assertFalse(site.owner().run("status", "swarmctl issuer replace").contains("renew-issuer"));
       site.replaceIssuer();
       site.change();
     }
@@ -49,12 +49,17 @@ class AgingIT {
       owner.load("deleted.test", "");
       owner.run("zone sign deleted.test");
       owner.run("zone delete deleted.test --yes");
+      owner.run("pool create main --target 192.0.2.1 --target 192.0.2.2");
+      owner.run("pool drain 192.0.2.1 --reason disks --for 2h");
       var old = site.points(site.externalVault());
 
       for (var wrong : List.of(site.now().plus(Duration.ofDays(400)), Instant.ofEpochSecond(5))) {
         site.setClocks(site.nodes, wrong);
         owner.await("status", "the clock is in doubt");
         site.tryChange().mustSucceed();
+        owner.run(
+            "group spread 1 --copies 1"); // A change of the groups wakes all jobs of the leader.
+
         owner.run("backup now");
         owner.expect(3, "clock confirm --yes", "correct the wrong clock");
       }
@@ -63,6 +68,7 @@ class AgingIT {
       site.change();
       owner.run("record add " + ZONE + " last A 192.0.2.3 -m newest");
       owner.run("audit --author local --limit 1", "newest");
+      owner.run("pool show main", "disks");
       owner.run("backup now");
 
       node.stop();
@@ -87,6 +93,39 @@ class AgingIT {
                   .contains("DNSSEC keys of the deleted zone deleted.test"));
       assertFalse(owner.run("zone list --deleted", "recent.test").contains("deleted.test"));
       site.assertRestores(site.externalVault());
+    }
+  }
+
+  @Test
+  void wrongDatesDoNotMisleadARestoreToATime() throws Exception {
+    try (var site = new AgingCluster(home)) {
+      site.found();
+      site.addRecipient();
+      var owner = site.owner();
+      owner.run("group spread 1 --copies 1");
+      owner.load("quiet.test --group 1", "");
+      owner.run("backup now");
+      site.setClocks(site.nodes, site.now().plus(Duration.ofDays(15)));
+      owner.run("record add quiet.test ahead A 192.0.2.1");
+      site.setClocks(site.nodes, site.now());
+      site.await(
+          "the correction is marked",
+          () -> site.cluster.logs().contains("placement group 1 has changes with future dates"));
+      var time = site.now();
+
+      owner.run("record add quiet.test later1 A 192.0.2.1");
+      site.setClocks(site.nodes, site.now().minus(Duration.ofDays(2)));
+      owner.run("record add quiet.test later2 A 192.0.2.1");
+      owner.run("backup now");
+      site.setClocks(site.nodes, site.now());
+
+      owner.run(
+          "backup restore --zone quiet.test --as copy.test --yes --key "
+              + site.backupKey()
+              + " --until "
+              + time,
+          "clock was set back");
+      assertFalse(owner.run("record list copy.test", "ahead").contains("later"));
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.swarmdns.server.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.cluster.backup.BackupSigners;
@@ -8,6 +9,7 @@ import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.identity.IdentityDirectory;
 import io.swarmdns.gossip.identity.IssuerKey;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -33,6 +35,7 @@ class KeyRepairIT {
       resolver.trustCurrentKeys(node);
 
       loseIssuingKey(cluster, owner);
+      owner.expect(3, "dnssec export signed.test " + home.resolve("keys"), "lacks the issuing key");
       owner.run("backup keygen " + home.resolve("bob"));
       owner.expect(1, "issuer repair --key " + home.resolve("bob.key"), "[alice]");
       owner.run("issuer repair --key " + home.resolve("alice.key"), "readable again");
@@ -46,7 +49,11 @@ class KeyRepairIT {
           "issuer repair --new-keys",
           "--key would keep the keys",
           "signed.test. loses its keys");
-      owner.run("issuer repair --new-keys --yes", "new DS record");
+      var other = cluster.add("n2");
+      other.daemon("join", cluster.token(node)).mustSucceed();
+      owner.expect(3, "issuer repair --new-keys --yes", "n2 may still be able to decrypt");
+      other.start();
+      owner.await("issuer repair --new-keys --yes", "new DS record");
       cluster.await(
           "the old keys are gone", () -> !resolver.validates(node, List.of(), Instant.now()));
       resolver.removeDs();
@@ -56,6 +63,31 @@ class KeyRepairIT {
           () ->
               resolver.validates(
                   node, List.of("kept.signed.test.", "new.signed.test."), Instant.now()));
+    }
+  }
+
+  @Test
+  void theRepairCoversTheKeysOfTheCertificate() throws Exception {
+    Pebble.PROGRAM.assumeInstalled();
+    try (var cluster = new TestCluster().inProcess();
+        var ca = new Pebble(home)) {
+      var node = cluster.found("n1");
+      var owner = withBackups(node);
+      owner.load("acme.test", "");
+      ca.start(node, Duration.ofDays(90));
+      var request = "certificate request" + ca.options() + " --accept-terms acme.test";
+      owner.run(request);
+
+      loseIssuingKey(cluster, owner);
+      owner.run("issuer repair --key " + home.resolve("alice.key"), "readable again");
+      owner.run("certificate renew");
+      assertEquals(2, ca.logged("Issued certificate"));
+      assertEquals(1, ca.logged("accounts in memory"));
+
+      loseIssuingKey(cluster, owner);
+      owner.run("issuer repair --new-keys --yes", "certificate request");
+      owner.run(request);
+      assertEquals(2, ca.logged("accounts in memory"));
     }
   }
 
@@ -115,14 +147,46 @@ class KeyRepairIT {
           restored.restore(n1.vault().toString(), key, "--signer", wrong).mustSucceed(),
           "restoring 1 zones");
 
+      restored.start();
+      cluster.await("the restored node is ready", restored::isReady);
+      var heir = new Operator(restored, home);
+      heir.run("backup now");
+      heir.run("backup drill --key " + key);
+      restored.stop();
+
       n2.start();
       cluster.await(
           "the signer is corrected",
           () -> AgingCluster.identity(n1).load().issuerKey().orElseThrow().equals(keys));
       owner.run("issuer show", wrong);
       owner.run("backup now");
+      owner.run("status", "drill with each backup key");
       owner.run("backup drill --key " + key);
+      assertFalse(owner.run("status").contains("drill with each backup key"));
       owner.run("backup verify " + n1.vault() + " --key " + key + " --signer " + wrong);
+    }
+  }
+
+  @Test
+  void aBackupKeyIsUpdatedIfTheFirstSignerIsLost() throws Exception {
+    try (var cluster = new TestCluster().inProcess()) {
+      var node = cluster.found("n1");
+      var owner = withBackups(node);
+      owner.run("issuer replace --root-key " + node.rootKey());
+      node.stop();
+      var keys = AgingCluster.identity(node).load().issuerKey().orElseThrow();
+      AgingCluster.identity(node).writeIssuerKey(new IssuerKey(keys.certificate(), keys.key()));
+      node.start();
+      cluster.awaitStable();
+      owner.await("status", "signs backups with");
+
+      var updated = home.resolve("updated");
+      owner.run("backup keygen " + updated + " --from " + home.resolve("alice.key"));
+      owner.run("issuer replace --root-key " + node.rootKey());
+      owner.run("issuer repair --use-signer --key " + updated + ".key");
+      owner.run("backup now");
+      owner.run("backup drill --key " + updated + ".key");
+      cluster.await("the warnings end", () -> !owner.run("status").contains("backup key"));
     }
   }
 

@@ -42,7 +42,7 @@ class ReleasedDamageIT {
       site.replaceIssuer();
       var check = first.ctlProcess("dnssec export " + ZONE + " " + home.resolve("after"));
       assertNotEquals(0, check.code());
-      Operator.assertHas(check.text(), "primary node");
+      Operator.assertHas(check.text(), "internal error");
       site.change();
 
       site.upgrade();
@@ -86,7 +86,7 @@ class ReleasedDamageIT {
       site.assertRestores(damaged, "--signer", wrong);
       site.await(
           "the signer is corrected",
-          () -> Files.readString(late.log()).contains("corrected this node's backup signer"));
+          () -> Files.readString(late.log()).contains("adopted the cluster's backup signer"));
       site.change();
       site.owner().run("backup now");
       site.owner().run("backup drill --key " + site.backupKey());

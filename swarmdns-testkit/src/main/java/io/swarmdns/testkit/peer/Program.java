@@ -23,7 +23,7 @@ public record Program(String name, String debianPackage) {
     return Stream.concat(
             Stream.of(path.split(File.pathSeparator)), Stream.of("/usr/sbin", "/usr/local/sbin"))
         .filter(directory -> !directory.isEmpty())
-        .map(directory -> Path.of(directory, name))
+        .map(directory -> Path.of(directory).resolve(name))
         .filter(Files::isExecutable)
         .findFirst();
   }
