@@ -163,9 +163,17 @@ public final class ClusterRestore implements LogSnapshot {
     }
   }
 
-  /// Describes the branches that are not restored.
+  /// Describes the branches that are not restored, and the other states that could belong to the
+  /// same time.
   public List<String> forks() {
-    return histories.warnings();
+    var warnings = new ArrayList<>(histories.warnings());
+    groups.stream()
+        .filter(GroupBackupReader::isAmbiguous)
+        .forEach(group ->
+            warnings.add(
+                "the state of placement group %d at that time is uncertain, because its clock was set back; check the restored zones"
+                    .formatted(group.number())));
+    return warnings;
   }
 
   /// Returns the newest settings in the backups. The DNSSEC keys of signed zones come from these

@@ -33,6 +33,7 @@ import java.util.Optional;
 /// @param newestIndex the highest log index for which the vault has data, even if that data is
 ///   unusable
 /// @param isLimited whether later entries exist that the time limit excludes
+/// @param isAmbiguous whether a wrong clock has made the state at the time limit uncertain
 record GroupBackupReader(
     GroupHistory history,
     BackupPoint point,
@@ -41,7 +42,8 @@ record GroupBackupReader(
     long untilMillis,
     long readIndex,
     long newestIndex,
-    boolean isLimited)
+    boolean isLimited,
+    boolean isAmbiguous)
     implements AutoCloseable {
   /// The vault from which backups are read, and the keys to verify and decrypt the backups.
   ///
@@ -148,11 +150,6 @@ record GroupBackupReader(
     long reached = from.readJournal(history, point, survey);
     serials.published(survey.serials());
     serials.knownUntil(survey.newestMillis());
-    if (survey.isAmbiguous() || history.isAmbiguousAt(limitMillis)) {
-      from.problems.add(
-          "another state of placement group %d for the same time, because its clock was set back; check the restored zones"
-              .formatted(point.getGroup()));
-    }
     // Edits of zones that are not loaded are rejected and have no effect.
     var touched = from.onlyZone.map(survey::relatedZones).orElseGet(survey::touched);
     var extent = from.onlyZone.isEmpty() ? Extent.EVERYTHING : Extent.ZONES;
@@ -180,7 +177,15 @@ record GroupBackupReader(
               : point.getTimeMillis();
       long newestIndex = newestIndex(history, reached, untilMillis);
       return new GroupBackupReader(
-          history, point, archive, state, untilMillis, reached, newestIndex, survey.isPastLimit());
+          history,
+          point,
+          archive,
+          state,
+          untilMillis,
+          reached,
+          newestIndex,
+          survey.isPastLimit(),
+          survey.isAmbiguous() || history.isAmbiguousAt(limitMillis));
     } catch (IOException | RuntimeException e) {
       state.close();
       throw e;

@@ -1,6 +1,7 @@
 package io.swarmdns.server.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.testkit.peer.Program;
 import java.nio.file.Files;
@@ -21,6 +22,25 @@ import org.junit.jupiter.api.io.TempDir;
 class ChurnIT {
   private static final int ZONES = Integer.getInteger("churn.zones", 0);
   private static final int ROUNDS = Integer.getInteger("churn.rounds", 3);
+
+  /// The heap and the disk hold a varying number of log segments. The audit log has no retention
+  /// period, and grows up to its size limit. The serials of 10,000 deleted zones are kept, so
+  /// smaller rounds add objects.
+  private static final Map<String, Long> GROWTH_MAX_KIB =
+      Map.of(
+          "own objects",
+          64L + (ZONES < 5_000 ? ZONES / 6 : 0),
+          "heap",
+          16L << 10,
+          "zone memory",
+          1L << 10,
+          "resident",
+          32L << 10,
+          "logs",
+          16L << 10,
+          "other files",
+          1L << 10);
+
   private static final Program JCMD =
       new Program(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(), "a JDK");
 
@@ -53,6 +73,11 @@ class ChurnIT {
         System.out.println("round " + round + ", in KiB: " + rounds.getLast());
       }
     }
+    GROWTH_MAX_KIB.forEach((part, allowed) ->
+        assertTrue(
+            rounds.getLast().getOrDefault(part, Long.MAX_VALUE)
+                <= rounds.get(1).getOrDefault(part, 0L) + allowed,
+            part + " grows: " + rounds));
   }
 
   private void churn(AgingCluster site, String parent) throws Exception {
@@ -91,10 +116,19 @@ class ChurnIT {
   private Map<String, Long> measure(TestNode node, int round) throws Exception {
     var use = new TreeMap<String, Long>();
     var pid = Long.toString(node.pid());
+    JCMD.run(home, List.of(pid, "GC.run")).mustSucceed(); // Starts the cleaners of native objects.
     var histogram = JCMD.run(home, List.of(pid, "GC.class_histogram")).mustSucceed();
-    Files.writeString(
-        Path.of("target", "churn-" + round + ".txt"),
-        histogram + node.httpGet("/metrics") + Files.readString(Path.of("/proc", pid, "smaps")));
+    Files.writeString(Path.of("target", "churn-" + round + ".txt"), histogram);
+    use.put(
+        "own objects",
+        histogram
+                .lines()
+                .filter(line -> line.contains(" io.swarmdns."))
+                .mapToLong(line -> number(line, "([0-9]+) +io"))
+                .sum()
+            >> 10);
+    use.put(
+        "zone memory", number(node.httpGet("/metrics"), "(?m)^swarmdns_off_heap_bytes (.+)") >> 10);
     use.put("heap", number(histogram, "Total +[0-9]+ +([0-9]+)") >> 10);
     JCMD.run(home, List.of(pid, "System.trim_native_heap")).mustSucceed();
     use.put(
@@ -103,16 +137,22 @@ class ChurnIT {
     try (var files =
         Files.find(node.data(), Integer.MAX_VALUE, (_, file) -> file.isRegularFile())) {
       files.forEach(file ->
-          use.merge(
-              node.data().relativize(file).getName(0).toString(),
-              file.toFile().length() >> 10,
-              Long::sum));
+          use.merge(kind(node.data().relativize(file)), file.toFile().length() >> 10, Long::sum));
     }
     return use;
   }
 
+  private static String kind(Path file) {
+    return switch (file.getName(0).toString()) {
+      case "log", "groups" -> "logs";
+      case "audit" -> "audit";
+      default -> "other files";
+    };
+  }
+
   private static long number(String text, String pattern) {
-    return Long.parseLong(
-        Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow().group(1));
+    return (long)
+        Double.parseDouble(
+            Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow().group(1));
   }
 }

@@ -274,6 +274,7 @@ public final class SigningScheduler implements GroupEvents.Listener {
     renewals.forget(zone);
     job.signer().forget(zone);
     job.rollovers().parent().forget(zone);
+    keyMaintenance.schedule(zone, JobScheduler.NEVER);
     keyChanges.remove(zone);
     return JobScheduler.NEVER;
   }
