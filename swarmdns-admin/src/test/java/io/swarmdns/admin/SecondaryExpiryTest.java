@@ -157,6 +157,14 @@ class SecondaryExpiryTest {
     assertTrue(node.clockAheadMillis.get() < Duration.ofDays(10).toMillis());
   }
 
+  @Test
+  void aClockThatIsBehindDoesNotShortenTheExpireTimer() {
+    long startMillis = System.currentTimeMillis();
+    advance(-Duration.ofDays(400).toSeconds());
+    serial = 101;
+    assertTrue(refresh().getContact().getConfirmedMillis() >= startMillis);
+  }
+
   /// Group 0 can record a transfer that the zone's recovered placement group has lost.
   @Test
   void aZoneWithItsOwnSerialsIsTransferredAgainAfterARecovery() throws Exception {

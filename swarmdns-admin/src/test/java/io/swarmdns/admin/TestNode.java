@@ -96,7 +96,6 @@ import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -225,7 +224,7 @@ public final class TestNode implements AutoCloseable {
     authority = cluster.authority;
     gossip = cluster.gossip;
     clockAheadMillis = cluster.clockAheadMillis;
-    clock = () -> Instant.now().plusMillis(cluster.clockAheadMillis.get());
+    clock = new OffsetClock(clockAheadMillis);
     nameServerPort = connection == Connection.TCP ? FreePort.choose() : 0;
     rootGroup =
         shared.isPresent()
