@@ -32,6 +32,7 @@ class MainTest {
         "init",
         "join",
         "recover",
+        "renew-issuer",
         "restore",
         "drill",
         "check-config",
@@ -49,7 +50,7 @@ class MainTest {
 
   @Test
   void everyCommandIsCoveredByTheHelpTest() {
-    assertEquals(12, Main.commandLine().getSubcommands().size());
+    assertEquals(13, Main.commandLine().getSubcommands().size());
   }
 
   @Test

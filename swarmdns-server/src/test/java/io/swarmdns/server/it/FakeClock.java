@@ -8,7 +8,6 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /// Sets the calendar clock of processes with libfaketime, also while they run. Their monotonic
@@ -21,6 +20,10 @@ record FakeClock(Path file) {
 
   private static final Program FAKETIME = new Program("faketime", "faketime");
 
+  /// The dynamic linker expands `$LIB`. The `faketime` command is not used, because it fails if a
+  /// killed process with the same ID has left its semaphore behind.
+  private static final String LIBRARY = "/usr/$LIB/faketime/libfaketimeMT.so.1";
+
   void set(Instant now) throws IOException {
     var offset =
         "%+d%n".formatted(Duration.between(Instant.now(), now).plusMillis(500).toSeconds());
@@ -28,12 +31,10 @@ record FakeClock(Path file) {
         Files.writeString(Path.of(file + ".new"), offset), file, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  Map<String, String> environment() throws Exception {
+  Map<String, String> environment() {
     FAKETIME.assumeInstalled();
-    var library =
-        FAKETIME.run(file.getParent(), List.of("-m", "-f", "+0", "printenv", "LD_PRELOAD"));
     var environment = new HashMap<String, String>();
-    environment.put("LD_PRELOAD", library.mustSucceed().strip());
+    environment.put("LD_PRELOAD", LIBRARY);
     environment.put("FAKETIME_TIMESTAMP_FILE", file.toString());
     environment.put("FAKETIME_CACHE_DURATION", "1");
     // Without the next two settings, the timed waits of the JVM hang or return at once.

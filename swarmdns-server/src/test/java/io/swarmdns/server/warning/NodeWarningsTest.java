@@ -96,7 +96,7 @@ class NodeWarningsTest {
         second
             .getText()
             .endsWith(
-                "expired at 2026-01-10T03:01:00Z. Join the node to the cluster again with a new token"));
+                "expired at 2026-01-10T03:01:00Z. Automatic renewal requires a connection to a primary node: check the node's log"));
     assertEquals(NOW.toEpochMilli(), second.getSinceMillis());
   }
 
