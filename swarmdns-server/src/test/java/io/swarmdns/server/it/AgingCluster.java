@@ -2,6 +2,7 @@ package io.swarmdns.server.it;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.swarmdns.backup.archive.StoredContents;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.gossip.identity.Certificates;
@@ -10,6 +11,7 @@ import io.swarmdns.server.it.JavaProgram.Result;
 import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -285,8 +287,29 @@ final class AgingCluster implements AutoCloseable {
 
   /// Returns this cluster's restore points of group 0 in a vault.
   List<ObjectName> points(Path vault) throws IOException {
+    return open(vault).list(ObjectName.points(0));
+  }
+
+  /// Returns the external restore points that are not dated in the future. The others can be
+  /// retained for longer.
+  List<ObjectName> pastPoints() throws IOException {
+    var past = new ArrayList<ObjectName>();
+    for (var name : points(externalVault())) {
+      try {
+        var dates = new StoredContents().dates(open(externalVault()).read(name, 1 << 20));
+        if (dates.calendarMillis(name) <= now().plusSeconds(60).toEpochMilli()) {
+          past.add(name);
+        }
+      } catch (NoSuchFileException _) {
+        // The point has just been pruned.
+      }
+    }
+    return past;
+  }
+
+  private DirectoryVault open(Path vault) throws IOException {
     var part = vault.resolve("swarms").resolve(clusterId());
-    return new DirectoryVault(Files.isDirectory(part) ? part : vault).list(ObjectName.points(0));
+    return new DirectoryVault(Files.isDirectory(part) ? part : vault);
   }
 
   Result restore(TestNode to, Path vault, String... options) throws Exception {

@@ -1,6 +1,7 @@
 package io.swarmdns.server.it;
 
 import static io.swarmdns.server.it.AgingCluster.ZONE;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -91,7 +92,8 @@ class DecadeIT {
     }
     var deleted = deleteZone();
     site.owner().run("backup now");
-    var old = site.points(site.externalVault());
+    var old = site.pastPoints();
+    assertFalse(old.isEmpty());
     var clusterId = site.clusterId();
     for (int i = 0; i < EVENTS_PER_YEAR; i++) {
       var event = nextEvent();
