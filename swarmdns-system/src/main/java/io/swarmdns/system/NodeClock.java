@@ -11,6 +11,9 @@ public interface NodeClock extends InstantSource {
   /// A clock is in doubt after a step or a downtime of more than this.
   Duration STEP_MAX = Duration.ofHours(1);
 
+  /// A stored time that is further in the future comes from a wrong clock.
+  Duration SKEW_MAX = Duration.ofMinutes(10);
+
   /// Returns the time by which data may be deleted, or empty while the clock is in doubt.
   default OptionalLong trustedMillis() {
     return OptionalLong.of(millis());

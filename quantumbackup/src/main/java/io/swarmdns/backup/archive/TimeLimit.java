@@ -1,7 +1,7 @@
 package io.swarmdns.backup.archive;
 
 import io.swarmdns.system.Internal;
-import java.time.Duration;
+import io.swarmdns.system.NodeClock;
 
 /// Finds the end of the state at a time, in a history whose dates can be wrong. The state normally
 /// ends before the first later date. If the clock was then set back, and came closer to the limit,
@@ -9,7 +9,7 @@ import java.time.Duration;
 @Internal
 public final class TimeLimit {
   /// The clocks of two leaders can differ by this much without either being wrong.
-  private static final long SKEW_MAX_MILLIS = Duration.ofMinutes(10).toMillis();
+  private static final long SKEW_MAX_MILLIS = NodeClock.SKEW_MAX.toMillis();
 
   private final long limitMillis;
   private long closestMillis = Long.MIN_VALUE;

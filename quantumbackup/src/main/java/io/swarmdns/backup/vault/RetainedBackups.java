@@ -80,8 +80,8 @@ public final class RetainedBackups {
         && ages.nowSeconds() - seconds >= keeping.longest().toSeconds();
   }
 
-  /// Journal segments have only calendar times, so their age follows from that of the last restore
-  /// point.
+  /// Journal segments have only calendar times, so their age is derived from the age of the last
+  /// restore point.
   private long endSeconds(Branch branch) {
     return branch.members().stream()
         .filter(member -> member.name().isPoint())

@@ -7,6 +7,7 @@ import io.swarmdns.proto.ManagedCertificate;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.TargetDrain;
+import io.swarmdns.system.NodeClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -43,7 +44,6 @@ public record FutureTimes(long nowMillis) {
           "TsigKey.shown_millis",
           "Unsaved.since_millis");
 
-  private static final Duration SKEW_MAX = Duration.ofMinutes(10);
   private static final Duration TOKEN_VALIDITY_MAX = Duration.ofDays(7);
 
   /// Bounds a suspension of a guard, and the delay after a failed ACME order.
@@ -54,7 +54,7 @@ public record FutureTimes(long nowMillis) {
   }
 
   private boolean isFuture(long millis) {
-    return millis > nowMillis + SKEW_MAX.toMillis();
+    return millis > nowMillis + NodeClock.SKEW_MAX.toMillis();
   }
 
   private long within(Duration length, long millis) {

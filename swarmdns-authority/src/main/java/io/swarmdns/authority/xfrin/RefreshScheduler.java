@@ -224,9 +224,8 @@ public final class RefreshScheduler implements GroupEvents.Listener {
   /// not by the job scheduler, which uses a monotonic clock.
   private synchronized Duration poll() {
     long now = clock.millis();
-    if (now
-        < polledMillis
-            - POLL_INTERVAL.toMillis()) { // The clock was set back, so all deadlines are too late.
+    if (now < polledMillis - POLL_INTERVAL.toMillis()) {
+      // The clock was set back, so all deadlines are too late.
       changed.addAll(context.zonesWith(Kind.PRIMARY_SOURCE));
     }
     polledMillis = now;

@@ -1,11 +1,11 @@
 package io.swarmdns.cluster.audit;
 
 import io.swarmdns.proto.AuditEntry;
+import io.swarmdns.system.NodeClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
@@ -15,7 +15,6 @@ import java.util.function.Predicate;
 ///
 /// @param directory contains one subdirectory of [AuditFiles] for each group
 public record AuditReader(Path directory) {
-  private static final Duration SKEW_MAX = Duration.ofMinutes(10);
 
   /// Returns a reader for the audit log in a node's data directory.
   public static AuditReader of(Path dataDirectory) {
@@ -29,7 +28,7 @@ public record AuditReader(Path directory) {
   public List<AuditEntry> newest(int count, long nowMillis, Predicate<AuditEntry> wanted)
       throws IOException {
     var newest = new NewestEntries(count);
-    long limitMillis = nowMillis + SKEW_MAX.toMillis();
+    long limitMillis = nowMillis + NodeClock.SKEW_MAX.toMillis();
     for (var name :
         names().stream().map(each -> each.replace(AuditFiles.ROUTINE, "")).distinct().toList()) {
       var reached = new AtomicLong(1);

@@ -10,6 +10,7 @@ import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignerKeys;
+import io.swarmdns.system.NodeClock;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
@@ -24,7 +25,6 @@ import java.util.Optional;
 /// @param signer the fingerprint of the signer of new backups
 record BackupRenewal(
     Settings cluster, long nowMillis, Duration every, List<Duration> locks, ByteString signer) {
-  private static final Duration SKEW_MAX = Duration.ofMinutes(10);
 
   static BackupRenewal of(ClusterContext context, VaultRegistry holders, Duration every) {
     var cluster = context.state().settings();
@@ -42,7 +42,7 @@ record BackupRenewal(
   /// A new backup consists only of new objects, so it renews the locks without further permissions.
   boolean isDue(SavedGroup saved) {
     return saved.getAsked() < cluster.backupsRequested()
-        || saved.getTimeMillis() > startMillis() + SKEW_MAX.toMillis()
+        || saved.getTimeMillis() > startMillis() + NodeClock.SKEW_MAX.toMillis()
         || hasOtherProtection(saved)
         || (!locks.isEmpty() && isOld(saved));
   }

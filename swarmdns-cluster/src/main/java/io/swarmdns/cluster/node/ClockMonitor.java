@@ -121,7 +121,7 @@ public final class ClockMonitor implements NodeClock, AutoCloseable {
   }
 
   /// Ends the doubt after a step or a downtime, if the clock agrees with a recent trusted time. A
-  /// new or restored node has no earlier reading of its own, and therefore expects that time.
+  /// new or restored node has no saved reading, and therefore expects that time.
   synchronized void confirm(long trustedMillis) {
     update();
     if (isNear(lastMillis, trustedMillis)) {

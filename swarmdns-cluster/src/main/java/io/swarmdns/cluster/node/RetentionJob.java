@@ -12,6 +12,7 @@ import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.backup.vault.Lineages;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.system.NodeClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,7 +31,6 @@ import org.slf4j.LoggerFactory;
 public final class RetentionJob {
   private static final Logger LOG = LoggerFactory.getLogger(RetentionJob.class);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
-  private static final Duration SKEW_MAX = Duration.ofMinutes(10);
   private static final int BATCH_BYTES = 128 << 10;
 
   private final ClusterContext context;
@@ -144,7 +144,8 @@ public final class RetentionJob {
   /// Adds an entry with the right date to a quiet group, so that a restore to a later time includes
   /// the changes that are dated in the future.
   private void markCorrection(GroupContext group, long nowMillis) throws InterruptedException {
-    if (Lineages.end(group.state().lineage()).getTimeMillis() > nowMillis + SKEW_MAX.toMillis()) {
+    if (Lineages.end(group.state().lineage()).getTimeMillis()
+        > nowMillis + NodeClock.SKEW_MAX.toMillis()) {
       writer(group)
           .change(author, _ -> Optional.of(SettingsChange.newBuilder().setStartsSpan(true)));
       LOG.warn(

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 
 /// Owns the node's [UsageTable], and replaces it with a larger one before the query path can fill
 /// it. Thread-safe.
@@ -42,6 +43,9 @@ final class LastQueryTimes implements AutoCloseable {
   private final NodeClock clock;
   private final AtomicLong records = new AtomicLong();
   private long recordsPeak;
+
+  /// The base time of the last table that was searched for expired entries.
+  private long prunedBaseSeconds;
 
   LastQueryTimes(
       TrafficSink sink, ServedZones served, ObservationTracker observation, NodeClock clock) {
@@ -100,6 +104,40 @@ final class LastQueryTimes implements AutoCloseable {
     }
   }
 
+  /// Drops the entries that have reached the base time of the table, which includes those of
+  /// deleted zones.
+  synchronized void dropExpired() {
+    var old = table();
+    var trusted = clock.trustedMillis();
+    if (trusted.isEmpty() || old.baseSeconds() == prunedBaseSeconds) {
+      return;
+    }
+    long cutoff =
+        Math.min(
+            old.baseSeconds() + SKEW_MAX_SECONDS,
+            TimeUnit.MILLISECONDS.toSeconds(trusted.getAsLong())
+                - Resolution.RETENTION.toSeconds());
+    long kept = entriesAfter(old, cutoff).count();
+    if (old.entries().anyMatch(entry -> UsageTable.seconds(entry, old.baseSeconds()) <= cutoff)) {
+      copyAfter(old, cutoff, replace(kept));
+      old.release();
+      observation.forgetBefore(TimeUnit.SECONDS.toMillis(cutoff));
+    }
+    prunedBaseSeconds = table().baseSeconds();
+  }
+
+  private static LongStream entriesAfter(UsageTable table, long seconds) {
+    return table
+        .entries()
+        .filter(entry -> UsageTable.seconds(entry, table.baseSeconds()) > seconds);
+  }
+
+  private static void copyAfter(UsageTable from, long seconds, UsageTable to) {
+    entriesAfter(from, seconds)
+        .forEach(entry ->
+            to.merge(UsageTable.key(entry), UsageTable.seconds(entry, from.baseSeconds())));
+  }
+
   /// Moves the times that are in the future to the present.
   synchronized void limitTimes(long nowMillis) {
     var old = table();
@@ -133,10 +171,7 @@ final class LastQueryTimes implements AutoCloseable {
             .sorted()
             .toArray();
     long cutoff = absent.length > ABSENT_MAX ? absent[absent.length - ABSENT_MAX] : 0;
-    old.entries()
-        .filter(entry -> UsageTable.seconds(entry, old.baseSeconds()) > cutoff)
-        .forEach(entry ->
-            next.merge(UsageTable.key(entry), UsageTable.seconds(entry, old.baseSeconds())));
+    copyAfter(old, cutoff, next);
     old.release();
     if (served.current().zones().stream().anyMatch(zone -> zone.held() == null)) {
       // The dropped RRsets may still exist at other nodes.

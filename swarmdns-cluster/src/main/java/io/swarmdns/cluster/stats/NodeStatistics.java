@@ -153,6 +153,7 @@ public final class NodeStatistics {
     long nowMillis = clock.notBehind().millis();
     latestMillis = Math.max(latestMillis, nowMillis);
     times.makeRoom(0);
+    times.dropExpired();
     if (nowMillis - clock.millis()
         > NodeClock.STEP_MAX
             .toMillis()) { // The query path records times that are too old to count.

@@ -188,6 +188,19 @@ class NodeStatisticsTest {
   }
 
   @Test
+  void lastQueryTimesExpireAfterTheRetention() {
+    start(2);
+    query(0);
+    aheadMillis.set(Duration.ofDays(400).toMillis());
+    statistics.collectSamples();
+    assertTrue(usage(0).getLastQueryMillis() > 0);
+    aheadMillis.set(Duration.ofDays(500).toMillis());
+    statistics.collectSamples();
+    assertEquals(0, statistics.times.size());
+    assertTrue(traffic().getObservation().getSinceMillis() > System.currentTimeMillis());
+  }
+
+  @Test
   void aQueryThatIsDatedInTheFutureAgesFromTheCorrection() {
     start(1);
     query(0);

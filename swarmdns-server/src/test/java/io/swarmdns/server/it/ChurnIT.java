@@ -33,13 +33,20 @@ class ChurnIT {
           "heap",
           16L << 10,
           "zone memory",
-          1L << 10,
+          64L,
           "resident",
           32L << 10,
           "logs",
           16L << 10,
           "other files",
           1L << 10);
+
+  /// With a heap of a fixed size, any growth of the resident memory is native.
+  private static final String FIXED_HEAP =
+      "-Xms256m -XX:+AlwaysPreTouch -XX:-UseTransparentHugePages -XX:NativeMemoryTracking=summary";
+
+  /// Keeps each command below the timeout of the tests.
+  private static final int ZONES_PER_COMMAND = 500;
 
   private static final Program JCMD =
       new Program(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(), "a JDK");
@@ -53,6 +60,9 @@ class ChurnIT {
     var rounds = new ArrayList<Map<String, Long>>();
     try (var site = new AgingCluster(home)) {
       var node = site.found();
+      node.stop();
+      node.start(Map.of("_JAVA_OPTIONS", FIXED_HEAP));
+      site.cluster.awaitStable();
       site.replaceIssuer(7_000);
       site.addRecipient();
       site.owner().run("group spread 1 --copies 1");
@@ -80,14 +90,29 @@ class ChurnIT {
             part + " grows: " + rounds));
   }
 
-  private void churn(AgingCluster site, String parent) throws Exception {
+  /// The commands run as processes, because a client with another clock than the node's cannot use
+  /// batches.
+  private void churn(AgingCluster site, String suffix) throws Exception {
+    var parents = new ArrayList<String>();
+    for (int created = 0; created < ZONES; created += ZONES_PER_COMMAND) {
+      parents.add("from" + created + "." + suffix);
+      createSignAndQuery(site, parents.getLast(), Math.min(ZONES_PER_COMMAND, ZONES - created));
+    }
+    site.cluster.awaitStable();
+    for (var parent : parents) {
+      site.first().ctlProcess("zone delete --zones *." + parent + " --yes").mustSucceed();
+    }
+    site.cluster.awaitStable();
+  }
+
+  private void createSignAndQuery(AgingCluster site, String parent, int count) throws Exception {
     var directory = Files.createDirectory(home.resolve(parent));
-    var zones = IntStream.range(0, ZONES).mapToObj(i -> "z" + i + "." + parent + ".").toList();
+    var zones = IntStream.range(0, count).mapToObj(i -> "z" + i + "." + parent + ".").toList();
     for (var zone : zones) {
       Files.writeString(directory.resolve(zone + "zone"), Operator.APEX + "www A 192.0.2.1\n");
     }
-    site.owner().run("apply " + directory + " --yes");
-    site.owner().run("zone sign --zones *." + parent + " --yes");
+    site.first().ctlProcess("apply " + directory + " --yes").mustSucceed();
+    site.first().ctlProcess("zone sign --zones *." + parent + " --yes").mustSucceed();
     for (var zone : zones) {
       site.await(
           zone + " is signed",
@@ -95,9 +120,6 @@ class ChurnIT {
               new ValidatingClient(zone)
                   .validates(site.first(), List.of("www." + zone), site.now()));
     }
-    site.cluster.awaitStable();
-    site.owner().run("zone delete --zones *." + parent + " --yes");
-    site.cluster.awaitStable();
   }
 
   private static void passRetention(AgingCluster site) throws Exception {
@@ -118,7 +140,8 @@ class ChurnIT {
     var pid = Long.toString(node.pid());
     JCMD.run(home, List.of(pid, "GC.run")).mustSucceed(); // Starts the cleaners of native objects.
     var histogram = JCMD.run(home, List.of(pid, "GC.class_histogram")).mustSucceed();
-    Files.writeString(Path.of("target", "churn-" + round + ".txt"), histogram);
+    var nativeMemory = JCMD.run(home, List.of(pid, "VM.native_memory")).mustSucceed();
+    Files.writeString(Path.of("target", "churn-" + round + ".txt"), nativeMemory + histogram);
     use.put(
         "own objects",
         histogram
