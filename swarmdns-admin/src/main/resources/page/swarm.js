@@ -66,20 +66,22 @@ function nodeTable(nodes) {
   return list;
 }
 
-/** Puts the nodes and the start time of a warning on a line of their own. */
-function withSource({ text, nodes, since_millis }) {
-  if (nodes.length === 0) return text;
-  return [sentence(text), h("p.help", `First reported ${when(Number(since_millis))} on ${nodes.join(", ")}`)];
+/** Puts the remedy, the nodes and the start time of a problem on lines of their own. */
+function describe({ message, remedy, nodes, since_millis }) {
+  const source = nodes.length > 0 ? ` on ${nodes.join(", ")}` : "";
+  return [
+    sentence(message),
+    remedy && h("p.help", sentence(remedy)),
+    h("p.help", `First reported ${when(Number(since_millis))}${source}`),
+  ];
 }
 
-/** Separates the failures from the warnings, which a node reports in one list. */
 function problems(status) {
-  const isFailure = ({ code }) => ["node-unreachable", "no-leader", "group-without-leader"].includes(code);
-  const failures = status.warning_details.filter(isFailure).map(({ text }) => text);
-  const warnings = status.warning_details.filter((warning) => !isFailure(warning));
+  const failures = status.problems.filter(({ severity }) => severity === "CRITICAL");
+  const warnings = status.problems.filter(({ severity }) => severity !== "CRITICAL");
   return [
-    failures.length > 0 && panel("Failures", news(failures, "wrong")),
-    panel("Warnings", news(warnings.map(withSource)) || h("p.soft", "None.")),
+    failures.length > 0 && panel("Failures", news(failures.map(describe), "wrong")),
+    panel("Warnings", news(warnings.map(describe)) || h("p.soft", "None.")),
   ];
 }
 
@@ -103,7 +105,8 @@ function verdict(status) {
     silent.length > 0
       ? `${silent.join(", ")} ${silent.length === 1 ? "is" : "are"} unreachable`
       : count(status.nodes.length, "node");
-  return `${nodes}; ${obstacle.problem?.toLowerCase() ?? "all zones can be changed"}`;
+  const isSealed = status.problems.some(({ code }) => code === "key-seal");
+  return `${nodes}; ${obstacle.problem?.toLowerCase() ?? `${isSealed ? "only unsigned" : "all"} zones can be changed`}`;
 }
 
 async function followers() {

@@ -14,6 +14,7 @@ import io.swarmdns.admin.zone.GroupMaintenance;
 import io.swarmdns.admin.zone.ZoneMoveHandler;
 import io.swarmdns.gossip.identity.BootstrapPlan;
 import io.swarmdns.gossip.identity.EnrolmentHandler;
+import io.swarmdns.proto.ClusterProblem;
 import java.util.List;
 
 /// The gRPC admin service of a node. [AdminOperations] lists its methods. Thread-safe.
@@ -64,5 +65,10 @@ public final class AdminService implements BindableService {
   /// Returns the warnings that `swarmctl status` shows, most urgent first.
   public List<String> warnings() {
     return status.get().getWarningsList();
+  }
+
+  /// Returns the problems of all reachable nodes, including those of hidden zones.
+  public List<ClusterProblem> problems() {
+    return status.get().getProblemsList();
   }
 }

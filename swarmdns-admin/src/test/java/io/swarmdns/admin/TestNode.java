@@ -306,7 +306,7 @@ public final class TestNode implements AutoCloseable {
             () -> clocks,
             new LocalNodeInfo(
                 Optional::empty,
-                List::of,
+                Map::of,
                 () -> 0,
                 () ->
                     hasIssuerKey

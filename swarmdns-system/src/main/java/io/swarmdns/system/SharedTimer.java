@@ -2,11 +2,15 @@ package io.swarmdns.system;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -26,7 +30,11 @@ import org.slf4j.LoggerFactory;
 public final class SharedTimer extends AbstractExecutorService implements ScheduledExecutorService {
   private static final Logger LOG = LoggerFactory.getLogger(SharedTimer.class);
 
+  /// A task with a longer interval is retried early, so that its problem ends soon after the cause.
+  private static final Duration RETRY = Duration.ofSeconds(15);
+
   private final ScheduledExecutorService thread;
+  private final Map<TaskMonitor, SharedTimer> monitors;
   private final boolean ownsThread;
   private volatile boolean isStopped;
 
@@ -34,47 +42,90 @@ public final class SharedTimer extends AbstractExecutorService implements Schedu
     // ThreadPriorities recognizes the thread by this name.
     var factory = Thread.ofPlatform().name("swarm-timer").daemon().factory();
     thread = Executors.newSingleThreadScheduledExecutor(factory);
+    monitors = new ConcurrentHashMap<>();
     ownsThread = true;
   }
 
-  private SharedTimer(ScheduledExecutorService thread) {
-    this.thread = thread;
+  private SharedTimer(SharedTimer parent) {
+    thread = parent.thread;
+    monitors = parent.monitors;
     ownsThread = false;
   }
 
   /// Returns a timer that uses the same thread. Shutting down the child cancels only the child's
   /// own tasks.
   public SharedTimer child() {
-    return new SharedTimer(thread);
+    return new SharedTimer(this);
+  }
+
+  /// Includes a task that runs elsewhere in the [#failures].
+  public TaskMonitor watch(TaskMonitor monitor) {
+    monitors.put(monitor, this);
+    return monitor;
+  }
+
+  /// Returns the lasting failures among the tasks of the node's timer and all its children.
+  public List<TaskFailure> failures() {
+    return monitors.keySet().stream()
+        .flatMap(monitor -> monitor.failure().stream())
+        .sorted(Comparator.comparing(TaskFailure::task))
+        .toList();
   }
 
   /// Runs a short task on the timer thread: first after `delay`, then with `interval` between runs.
-  public void repeat(Duration delay, Duration interval, Runnable task) {
-    var _ = scheduleWithFixedDelay(task, delay.toNanos(), interval.toNanos(), NANOSECONDS);
+  ///
+  /// @param name identifies the task for the operator
+  public void repeat(String name, Duration delay, Duration interval, Runnable task) {
+    repeatOn(name, Runnable::run, delay, interval, task::run);
   }
 
   /// Like [#repeat], but runs the task on `executor`. A run is skipped while the previous one is
   /// still in progress.
-  public void repeatOn(Executor executor, Duration delay, Duration interval, Runnable task) {
+  public TaskMonitor repeatOn(
+      String name, Executor executor, Duration delay, Duration interval, TaskMonitor.Work task) {
+    var monitor = watch(new TaskMonitor(name));
+    var start = withoutOverlap(executor, () -> monitor.run(() -> runUnlessStopping(task)));
+    var _ = scheduleWithFixedDelay(start, delay.toNanos(), interval.toNanos(), NANOSECONDS);
+    if (interval.compareTo(RETRY) > 0) {
+      Runnable retry =
+          () -> {
+            if (monitor.isFailing()) {
+              start.run();
+            }
+          };
+      var _ = scheduleWithFixedDelay(retry, RETRY.toNanos(), RETRY.toNanos(), NANOSECONDS);
+    }
+    return monitor;
+  }
+
+  /// After the shutdown, failures from closed components are expected.
+  private void runUnlessStopping(TaskMonitor.Work task) throws IOException, InterruptedException {
+    try {
+      task.run();
+    } catch (IOException | RuntimeException e) {
+      if (!isShutdown()) {
+        throw e;
+      }
+    }
+  }
+
+  private static Runnable withoutOverlap(Executor executor, Runnable task) {
     var isRunning = new AtomicBoolean();
     Runnable run =
         () -> {
-          runLogged(task);
+          task.run();
           isRunning.set(false);
         };
-    repeat(
-        delay,
-        interval,
-        () -> {
-          if (isRunning.compareAndSet(false, true)) {
-            try {
-              executor.execute(run);
-            } catch (RuntimeException | Error e) {
-              isRunning.set(false);
-              throw e;
-            }
-          }
-        });
+    return () -> {
+      if (isRunning.compareAndSet(false, true)) {
+        try {
+          executor.execute(run);
+        } catch (RuntimeException | Error e) {
+          isRunning.set(false);
+          throw e;
+        }
+      }
+    };
   }
 
   @Override
@@ -145,6 +196,7 @@ public final class SharedTimer extends AbstractExecutorService implements Schedu
   @Override
   public void shutdown() {
     isStopped = true;
+    monitors.values().removeIf(this::equals);
     if (ownsThread) {
       thread.shutdownNow();
     }

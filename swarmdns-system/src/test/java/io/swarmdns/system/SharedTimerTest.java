@@ -28,7 +28,7 @@ class SharedTimerTest {
   /// Returns once the timer has run a task with the same interval this many times.
   private void awaitRounds(int rounds) throws InterruptedException {
     var remaining = new CountDownLatch(rounds);
-    timer.repeat(SHORT, SHORT, remaining::countDown);
+    timer.repeat("test", SHORT, SHORT, remaining::countDown);
     assertTrue(remaining.await(60, TimeUnit.SECONDS));
   }
 
@@ -36,6 +36,7 @@ class SharedTimerTest {
   void aPeriodicTaskThatFailsIsRepeated() throws InterruptedException {
     var runs = new CountDownLatch(2);
     timer.repeat(
+        "test",
         SHORT,
         SHORT,
         () -> {
@@ -50,7 +51,7 @@ class SharedTimerTest {
   @Test
   void runsOfABlockingTaskDoNotOverlap() throws InterruptedException {
     var submitted = new LinkedBlockingQueue<Runnable>();
-    timer.repeatOn(submitted::add, Duration.ZERO, SHORT, () -> {});
+    timer.repeatOn("test", submitted::add, Duration.ZERO, SHORT, () -> {});
     awaitRounds(5);
     assertEquals(1, submitted.size());
 
@@ -68,7 +69,7 @@ class SharedTimerTest {
             throw new RejectedExecutionException("expected by the test");
           }
         };
-    timer.repeatOn(rejectingOnce, Duration.ZERO, SHORT, () -> {});
+    timer.repeatOn("test", rejectingOnce, Duration.ZERO, SHORT, () -> {});
     assertTrue(submissions.await(60, TimeUnit.SECONDS));
   }
 
@@ -76,7 +77,7 @@ class SharedTimerTest {
   void shuttingDownAChildDropsOnlyItsOwnTasks() throws Exception {
     var child = timer.child();
     var runs = new AtomicInteger();
-    child.repeat(Duration.ZERO, SHORT, runs::incrementAndGet);
+    child.repeat("test", Duration.ZERO, SHORT, runs::incrementAndGet);
     awaitRounds(2);
 
     timer.submit(child::shutdown).get();

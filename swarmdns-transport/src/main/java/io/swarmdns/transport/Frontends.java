@@ -5,6 +5,8 @@ import io.netty.channel.IoEventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
+import io.swarmdns.system.TaskFailure;
+import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.transport.core.ConnectionLimits;
 import io.swarmdns.transport.core.DnsEventLoop;
 import io.swarmdns.transport.core.FrontendCounters;
@@ -87,6 +89,7 @@ public final class Frontends implements AutoCloseable {
   private final Relay relay;
   private final Runnable onLoopFailure;
   private volatile Optional<XdpFrontend> xdp = Optional.empty();
+  private final TaskMonitor xdpHealth = new TaskMonitor("XDP");
   private volatile boolean closing;
 
   private Frontends(FrontendOptions wanted, Relay relay, Runnable onLoopFailure)
@@ -184,7 +187,7 @@ public final class Frontends implements AutoCloseable {
       openQuic();
     }
     if (!options.udp().xdpInterfaces().isEmpty()) {
-      xdp = XdpFrontend.start(options.udp(), nativeUdpByLoop);
+      xdp = XdpFrontend.start(options.udp(), nativeUdpByLoop, xdpHealth);
     }
   }
 
@@ -357,6 +360,10 @@ public final class Frontends implements AutoCloseable {
   /// Returns the earliest expiry time of the TLS certificates; empty if TLS is not in use.
   public Optional<Instant> certificateExpiry() {
     return identities.stream().map(TlsIdentity::expiry).min(Comparator.naturalOrder());
+  }
+
+  public Optional<TaskFailure> xdpFailure() {
+    return xdpHealth.failure();
   }
 
   /// Reloads the TLS certificates and keys immediately. They are also reloaded automatically when

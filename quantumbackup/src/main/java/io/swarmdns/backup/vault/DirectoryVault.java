@@ -2,6 +2,7 @@ package io.swarmdns.backup.vault;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.system.Internal;
+import io.swarmdns.system.WritableDirectories;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -176,6 +177,21 @@ public final class DirectoryVault extends OwnVault {
       there = there.getParent();
     }
     return there.toFile().getUsableSpace();
+  }
+
+  @Internal
+  @Override
+  public void checkWritable() throws IOException {
+    WritableDirectories.require(directory, 0);
+    for (var part : List.of(DRAFTS, ObjectName.OBJECTS, ObjectName.KEYS)) {
+      WritableDirectories.require(directory.resolve(part), 0);
+    }
+    WritableDirectories.require(directory.resolve(ObjectName.POINTS), 1);
+    WritableDirectories.require(directory.resolve(ObjectName.JOURNALS), 2);
+    try (var probe = draft()) {
+      probe.write(0);
+      probe.channel.force(true);
+    }
   }
 
   /// Deletes an object. Use this method only in [Retention], or for objects that were never copied

@@ -2,6 +2,7 @@ package io.swarmdns.backup.vault;
 
 import io.swarmdns.system.Internal;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -42,6 +43,19 @@ public abstract sealed class OwnVault implements Vault permits DirectoryVault, S
   @Internal
   public long lockSeconds() throws IOException {
     return 0;
+  }
+
+  /// Verifies that a new object would be accepted, without storing one.
+  @Internal
+  public void checkWritable() throws IOException {}
+
+  /// Returns whether an object is still protected against deletion.
+  ///
+  /// @param period the lock period of new objects, for a vault that does not reveal an object's
+  ///   lock
+  @Internal
+  public boolean isLocked(ObjectName name, Duration period) throws IOException {
+    return false;
   }
 
   /// Reads an earlier version of an overwritten object, if the vault keeps versions.

@@ -6,10 +6,13 @@ import java.lang.System.Logger.Level;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.TrustManager;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
@@ -126,8 +129,18 @@ final class S3Bucket {
     }
   }
 
+  /// Omits the request ID, so that a repeated failure has the same text.
   IOException failure(SdkException e) {
-    return new IOException(place + ": " + e.getMessage(), e);
+    var text = e.getMessage();
+    if (e instanceof S3Exception refusal && refusal.awsErrorDetails() != null) {
+      var error = refusal.awsErrorDetails();
+      text =
+          Stream.of("HTTP status " + refusal.statusCode(), error.errorCode(), error.errorMessage())
+              .filter(Objects::nonNull)
+              .distinct()
+              .collect(Collectors.joining(": "));
+    }
+    return new IOException(place + ": " + text, e);
   }
 
   /// Returns how long new objects are locked, in seconds: the `lock-days` option if set, otherwise

@@ -4,6 +4,7 @@ import io.swarmdns.system.Internal;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
@@ -34,6 +35,7 @@ public final class S3Vault extends OwnVault {
 
   private final S3Bucket bucket;
   private final S3Versions versions;
+  private final S3Checks checks;
   private final int partBytes;
 
   /// Creates a vault in a bucket, which must already exist.
@@ -44,6 +46,7 @@ public final class S3Vault extends OwnVault {
   S3Vault(VaultPlace.Bucket place, int partBytes) {
     bucket = new S3Bucket(place);
     versions = new S3Versions(bucket);
+    checks = new S3Checks(bucket);
     this.partBytes = partBytes;
   }
 
@@ -218,6 +221,19 @@ public final class S3Vault extends OwnVault {
   @Override
   public long lockSeconds() throws IOException {
     return bucket.lockSeconds();
+  }
+
+  @Internal
+  @Override
+  public void checkWritable() throws IOException {
+    checks.requireWritable();
+  }
+
+  @Internal
+  @Override
+  public boolean isLocked(ObjectName name, Duration period) throws IOException {
+    var head = head(name);
+    return head.isPresent() && checks.lockedUntil(name, head.get(), period).isAfter(bucket.now());
   }
 
   /// Deletes an object, including all of its versions if the credentials allow that. A locked

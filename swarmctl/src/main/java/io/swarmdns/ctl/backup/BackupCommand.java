@@ -5,6 +5,7 @@ import io.swarmdns.backup.keys.IdentityFile;
 import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.DurationConverter;
+import io.swarmdns.ctl.command.NodeVersions;
 import io.swarmdns.ctl.command.RootCommand;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.outcome.CommandFailure;
@@ -193,6 +194,11 @@ public final class BackupCommand extends CommandGroup {
         description = "How long to wait. Default: the value of --timeout if given, otherwise 10m.")
     private @Nullable Duration wait;
 
+    @Option(
+        names = "--strict",
+        description = "Exit with code 1 if an external vault did not store the backup.")
+    private boolean strict;
+
     private Duration timeout() {
       return wait != null
           ? wait
@@ -201,8 +207,12 @@ public final class BackupCommand extends CommandGroup {
 
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
-      ListBackups.show(session, backUp(session, timeout()));
-      return ExitCode.DONE;
+      if (strict) {
+        NodeVersions.requireSupport(session, "--strict", NodeVersions.LEVEL_OF_0_3);
+      }
+      var reply = backUp(session, timeout());
+      ListBackups.show(session, reply);
+      return strict && !ListBackups.refusals(reply).isEmpty() ? ExitCode.FAILED : ExitCode.DONE;
     }
 
     static BackupsReply backUp(CommandSession session, Duration timeout)
@@ -286,6 +296,8 @@ public final class BackupCommand extends CommandGroup {
                 "EDITS UNTIL", "editsUntil", info -> Cells.time(info.getJournal().getTimeMillis()))
             .with("EDITS ON", "editsNodes", info -> List.copyOf(info.getJournal().getNodesList()))
             .with("LATE SINCE", "lateSince", info -> Cells.time(info.getUnsaved().getSinceMillis()))
+            .withDetail(
+                "REFUSALS", "refusals", info -> List.copyOf(info.getSaved().getRefusalsList()))
             .withDetail("LATE AT", "lateAt", info -> Cells.orNull(info.getUnsaved().getNode()))
             .withDetail("WHY", "lateWhy", info -> Cells.orNull(info.getUnsaved().getWhy()));
 
@@ -321,6 +333,13 @@ public final class BackupCommand extends CommandGroup {
 
     private static String unsavedFile(Unsaved file) {
       return file.getWhat() + ": " + file.getWhy();
+    }
+
+    static List<String> refusals(BackupsReply reply) {
+      return reply.getGroupsList().stream()
+          .flatMap(group -> group.getSaved().getRefusalsList().stream())
+          .distinct()
+          .toList();
     }
 
     /// Describes an overdue backup of a group, with the reason if it is known.
@@ -371,6 +390,7 @@ public final class BackupCommand extends CommandGroup {
       reply.getGroupsList().stream()
           .filter(SavedGroupInfo::hasUnsaved)
           .forEach(group -> session.print(Printable.of(describeOverdue(group))));
+      refusals(reply).forEach(session::warn);
       if (reply.hasDrill()) {
         var drill = reply.getDrill();
         session.print(

@@ -10,10 +10,17 @@ public final class NodeVersions {
   /// The feature level of version 0.2.0.
   private static final int LEVEL_OF_0_2 = 11;
 
+  public static final int LEVEL_OF_0_3 = 12;
+
   private NodeVersions() {}
 
   /// @throws CommandFailure if a live node is older than version 0.2.0
   public static void requireSupport(CommandSession session, String option)
+      throws InterruptedException {
+    requireSupport(session, option, LEVEL_OF_0_2);
+  }
+
+  public static void requireSupport(CommandSession session, String option, int featureLevel)
       throws InterruptedException {
     for (var node :
         session
@@ -21,7 +28,7 @@ public final class NodeVersions {
             .call(admin -> admin.getStatus(StatusRequest.getDefaultInstance()))
             .getNodesList()) {
       if (node.getLiveness() != Liveness.SILENT
-          && node.getMetadata().getFeatureLevel() < LEVEL_OF_0_2) {
+          && node.getMetadata().getFeatureLevel() < featureLevel) {
         throw CommandFailure.refused(
             "node %s does not support %s; upgrade all nodes first"
                 .formatted(node.getMetadata().getName(), option));

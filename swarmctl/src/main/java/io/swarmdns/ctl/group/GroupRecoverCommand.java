@@ -3,6 +3,7 @@ package io.swarmdns.ctl.group;
 import io.swarmdns.ctl.backup.BackupZoneDownloader;
 import io.swarmdns.ctl.backup.BranchOption;
 import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.NodeVersions;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.outcome.CommandFailure;
@@ -73,6 +74,13 @@ final class GroupRecoverCommand extends SwarmCommand {
       description = "Import the zones that an unfinished --from-backup has left in this directory.")
   private @Nullable Path resume;
 
+  @Option(
+      names = "--cut-before",
+      paramLabel = "INDEX",
+      description =
+          "With --from: drop this log entry, which a software defect prevents from being applied, and all later ones.")
+  private @Nullable Long cutBefore;
+
   @Mixin private final BranchOption branches = new BranchOption();
   @Mixin private YesOption yes = new YesOption();
 
@@ -80,6 +88,12 @@ final class GroupRecoverCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     if (key == null && !branches.ids().isEmpty()) {
       throw CommandFailure.usage("--branch requires --from-backup --key FILE");
+    }
+    if (cutBefore != null) {
+      if (node.isEmpty() || cutBefore < 1) {
+        throw CommandFailure.usage("--cut-before requires a positive index, and --from NODE");
+      }
+      NodeVersions.requireSupport(session, "--cut-before", NodeVersions.LEVEL_OF_0_3);
     }
     if (resume != null) {
       if (fromBackup || !node.isEmpty() || key != null || withoutMissing) {
@@ -95,7 +109,12 @@ final class GroupRecoverCommand extends SwarmCommand {
           "--from-backup requires --key FILE; if there is no backup, use"
               + " --without-missing to abandon the group's zones");
     }
-    var request = RecoverGroupRequest.newBuilder().setGroup(group).setNode(node).build();
+    var request =
+        RecoverGroupRequest.newBuilder()
+            .setGroup(group)
+            .setNode(node)
+            .setCutBefore(cutBefore == null ? 0 : cutBefore)
+            .build();
     var plan =
         session
             .cluster()

@@ -7,6 +7,7 @@ import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.output.Terminal;
+import io.swarmdns.proto.ClusterProblem;
 import io.swarmdns.proto.JobInfo;
 import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.StatusWarning;
@@ -15,6 +16,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /// Displays the status of the cluster and its nodes.
@@ -47,6 +49,20 @@ final class ClusterStatusView {
           .with("ZONE", "zone", warning -> Cells.orNull(warning.getZone()))
           .with("NODES", "nodes", warning -> List.copyOf(warning.getNodesList()))
           .with("TEXT", "text", StatusWarning::getText);
+
+  private static final Columns<ClusterProblem> PROBLEMS =
+      Columns.<ClusterProblem>none()
+          .with("CODE", "code", ClusterProblem::getCode)
+          .with(
+              "SEVERITY",
+              "severity",
+              problem -> problem.getSeverity().name().toLowerCase(Locale.ROOT))
+          .with("SUBJECT", "subject", ClusterProblem::getSubject)
+          .with("NODES", "nodes", problem -> List.copyOf(problem.getNodesList()))
+          .with("SINCE", "since", problem -> Cells.time(problem.getSinceMillis()))
+          .with("MESSAGE", "message", ClusterProblem::getMessage)
+          .with("REMEDY", "remedy", ClusterProblem::getRemedy)
+          .with("MANUAL", "manual", problem -> Cells.orNull(problem.getManual()));
 
   private static final int SILENT_MAX = 5;
 
@@ -101,6 +117,11 @@ final class ClusterStatusView {
           "except for zones in placement groups that are stalled: "
               + Cells.abbreviate(status.getStalledGroupsList()));
     }
+    if (isEditable(status)
+        && status.getProblemsList().stream()
+            .anyMatch(problem -> problem.getCode().equals("key-seal"))) {
+      facts.add("except for signed zones");
+    }
     if (status.getExpiredZones() > 0) {
       facts.add(
           status.getExpiredZones() + " zones have expired, and queries for them get SERVFAIL");
@@ -138,6 +159,11 @@ final class ClusterStatusView {
     var colours = new Colours(terminal);
     var verdict = summary(status);
     terminal.out().println(isEditable(status) ? verdict : colours.bad(verdict));
+    status.getProblemsList().stream()
+        .filter(problem -> problem.getSeverity() == ClusterProblem.Severity.CRITICAL)
+        .map(problem -> "critical: %s (%s)".formatted(problem.getTitle(), problem.getSubject()))
+        .distinct()
+        .forEach(line -> terminal.out().println(colours.bad(Printable.of(line))));
     terminal.out().println();
     COLUMNS.printDetails(terminal, status);
     terminal.out().println();
@@ -154,6 +180,12 @@ final class ClusterStatusView {
     json.field("editable", isEditable(status));
     NodeColumns.COLUMNS.array(json, "nodes", NodeColumns.rows(status));
     WARNINGS.array(json, "warning_details", status.getWarningDetailsList());
+    if (status.getProblemsCount() == 0 && status.getWarningsCount() > 0) {
+      // An earlier release has replied, and an empty list would claim that all is well.
+      json.field("problems", null);
+    } else {
+      PROBLEMS.array(json, "problems", status.getProblemsList());
+    }
     JOBS.array(json, "jobs", status.getJobsList());
     json.field("warnings", List.copyOf(status.getWarningsList()));
     json.endObject().end();

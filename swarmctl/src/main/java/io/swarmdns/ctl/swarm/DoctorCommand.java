@@ -46,7 +46,12 @@ public final class DoctorCommand extends SwarmCommand {
             .call(admin -> admin.withDeadlineAfter(TIMEOUT).doctor(request))
             .getChecksList();
     for (var check : checks) {
-      session.print(Printable.of("%-8s %s".formatted(state(check), check.getTitle())));
+      session.print(
+          Printable.of(
+              "%-8s %s"
+                  .formatted(
+                      check.getUnchecked().isEmpty() ? state(check) : check.getUnchecked() + ":",
+                      check.getTitle())));
       for (var finding : check.getFindingsList()) {
         session.print("         - " + Printable.of(finding.getText()));
         if (!finding.getCommand().isEmpty()) {
@@ -74,6 +79,7 @@ public final class DoctorCommand extends SwarmCommand {
           .field("code", check.getCode())
           .field("title", check.getTitle())
           .field("state", state(check))
+          .field("unchecked", Cells.orNull(check.getUnchecked()))
           .array("findings");
       check
           .getFindingsList()

@@ -8,6 +8,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.proto.ManagedCertificate;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TaskMonitor;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -28,10 +29,12 @@ public record CertificateJob(AdminContext context, BindableService service) {
     context
         .timer()
         .repeatOn(
+            "certificate order",
             context.workers(),
             INTERVAL,
             INTERVAL,
-            Context.ROOT.withValue(Caller.KEY, new Caller.LocalOwner()).wrap(this::runIfDue));
+            Context.ROOT.withValue(Caller.KEY, new Caller.LocalOwner()).wrap(this::runIfDue)::run)
+        .allow(TaskMonitor.LONG_STEP);
   }
 
   private void runIfDue() {
@@ -70,7 +73,8 @@ public record CertificateJob(AdminContext context, BindableService service) {
         progress.save(ManagedCertificate.Builder::clearChallenges);
       }
     } catch (IOException | StatusRuntimeException e) {
-      LOG.warn("cannot finish the certificate order, retrying: {}", ExceptionText.of(e));
+      TaskMonitor.failRun(
+          LOG, "cannot finish the certificate order, retrying: {}", ExceptionText.of(e));
       progress.sleep(RETRY);
     }
   }

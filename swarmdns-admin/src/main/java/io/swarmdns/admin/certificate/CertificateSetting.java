@@ -43,6 +43,7 @@ public final class CertificateSetting {
                     ? "the TLS certificate is valid until %s, and its replacement could not be obtained"
                         .formatted(Instant.ofEpochMilli(it.getIssued().getExpiresMillis()))
                     : "the requested TLS certificate could not be obtained")
-                + "; for the cause, run swarmctl certificate show");
+                + (it.getFailure().isEmpty() ? "" : " (" + it.getFailure() + ")")
+                + "; for details, run swarmctl certificate show");
   }
 }

@@ -17,6 +17,7 @@ import io.swarmdns.proto.TlsCertificateRequest;
 import io.swarmdns.proto.Wait;
 import io.swarmdns.proto.ZoneAtSecondary;
 import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import java.io.IOException;
@@ -174,7 +175,8 @@ final class ChallengeRecords {
               != Status.Code.FAILED_PRECONDITION) {
             throw new IOException(Refusals.text(refused));
           }
-          LOG.warn(
+          TaskMonitor.failRun(
+              LOG,
               "cannot delete the ACME challenge from zone {}: {}",
               zone.getKey(),
               Refusals.text(refused));

@@ -2,9 +2,12 @@ package io.swarmdns.admin.dnssec;
 
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.authority.dnssec.hsm.Hsm;
+import io.swarmdns.authority.dnssec.keys.HsmMonitor;
 import io.swarmdns.authority.dnssec.keys.HsmZoneKeys;
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.Role;
+import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.ZoneSigning;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.HashSet;
@@ -48,21 +51,25 @@ public record HsmReport(AdminContext context) {
         .orElse(signing);
   }
 
-  /// Returns a warning for each primary node that lacks access to HSM keys that another node can
-  /// use. Also returns a warning if this node's own HSM is configured but fails.
-  public List<String> warnings() {
+  /// Warns about the primary nodes that cannot use all keys, unless they publish the reason
+  /// themselves.
+  public List<StatusWarning> warnings() {
     var primaries = primaries();
     var usable = new HashSet<Integer>();
     primaries.forEach(node -> usable.addAll(node.getDeviceGroupsList()));
     return primaries.stream()
         .filter(node ->
+            node.getTroublesList().stream()
+                .noneMatch(own -> own.getCode().equals(ProblemKind.HSM.code())))
+        .filter(node ->
             !node.getDeviceGroupsList().containsAll(usable)
                 || localFailure(node.getName()).isPresent())
+        .map(NodeMetadata::getName)
         .map(node ->
-            "node %s cannot use all DNSSEC keys that are stored in the HSM: %s"
-                .formatted(
-                    node.getName(),
-                    localFailure(node.getName()).orElse("see that node's log for the reason")))
+            ProblemKind.HSM.warning(
+                "node " + node,
+                HsmMonitor.describe(
+                    node, localFailure(node).orElse("see that node's log for the reason"))))
         .toList();
   }
 

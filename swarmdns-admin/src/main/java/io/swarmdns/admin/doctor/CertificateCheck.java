@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 /// @param hosts has already checked the zones
 record CertificateCheck(Settings settings, NameServerCheck hosts) {
   void run(List<NodeExamination> nodes, Checklist list) {
+    if (nodes.stream().allMatch(NodeExamination::getUnencryptedOnly)) {
+      list.markUnchecked(Checklist.Item.CERTIFICATE, Checklist.NOT_APPLICABLE);
+    }
     var primaries =
         settings.nodes().entrySet().stream()
             .filter(node -> node.getValue().getRole() == Role.PRIMARY)

@@ -11,9 +11,13 @@ import java.util.Map;
 
 /// Collects the findings of the doctor's checks. Not thread-safe.
 final class Checklist {
+  static final String NOT_APPLICABLE = "not applicable";
+  static final String UNKNOWN = "unknown";
+
   private static final int FINDINGS_MAX = 20;
 
   private final Map<Item, List<Entry>> entries = new EnumMap<>(Item.class);
+  private final Map<Item, String> unchecked = new EnumMap<>(Item.class);
 
   enum Item {
     STATUS("The cluster is healthy"),
@@ -38,6 +42,16 @@ final class Checklist {
     entries.computeIfAbsent(item, _ -> new ArrayList<>()).add(new Entry(state, text, command));
   }
 
+  boolean hasFindings(Item item) {
+    return entries.containsKey(item);
+  }
+
+  /// Records that nothing could be checked. The state stays PASSED, so the exit code is not
+  /// affected.
+  void markUnchecked(Item item, String verdict) {
+    unchecked.put(item, verdict);
+  }
+
   DoctorReport toMessage() {
     var report = DoctorReport.newBuilder();
     for (var item : Item.values()) {
@@ -50,6 +64,7 @@ final class Checklist {
               .addChecksBuilder()
               .setCode(item.name().toLowerCase(Locale.ROOT).replace('_', '-'))
               .setTitle(item.title)
+              .setUnchecked(found.isEmpty() ? unchecked.getOrDefault(item, "") : "")
               .setState(found.isEmpty() ? State.PASSED : found.getFirst().state());
       found.stream()
           .limit(FINDINGS_MAX)

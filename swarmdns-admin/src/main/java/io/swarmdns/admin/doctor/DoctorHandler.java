@@ -7,11 +7,13 @@ import io.swarmdns.admin.doctor.Checklist.Item;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminChannel;
 import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.BackupsReply;
 import io.swarmdns.proto.BackupsRequest;
 import io.swarmdns.proto.CheckZoneRequest;
+import io.swarmdns.proto.ClusterProblem;
 import io.swarmdns.proto.DoctorCheck.State;
 import io.swarmdns.proto.DoctorReport;
 import io.swarmdns.proto.DoctorRequest;
@@ -40,8 +42,6 @@ public record DoctorHandler(AdminContext context, BindableService service) {
   private static final int ZONES_MAX = 1_000;
   private static final Duration ZONES_TIME_MAX = Duration.ofSeconds(10);
   private static final Duration DRILL_AGE_MAX = Duration.ofDays(90);
-  private static final Set<String> FAILING_WARNINGS =
-      Set.of("no-leader", "group-without-leader", "node-unreachable", "disk-full");
 
   public DoctorReport report(Actor actor, DoctorRequest request) throws IOException {
     actor.require(request.getExternal() ? Level.EDITOR : Level.READER).requireAllZones();
@@ -50,14 +50,7 @@ public record DoctorHandler(AdminContext context, BindableService service) {
       var admin = channel.stub();
       var status = admin.getStatus(StatusRequest.getDefaultInstance());
       var zones = admin.listZones(ListZonesRequest.newBuilder().setPageSize(ZONES_MAX).build());
-      status.getWarningDetailsList().stream()
-          .filter(warning -> !warning.getCode().equals("no-backups"))
-          .forEach(warning ->
-              list.add(
-                  warning.getCode().equals("tls-certificate") ? Item.CERTIFICATE : Item.STATUS,
-                  FAILING_WARNINGS.contains(warning.getCode()) ? State.FAILED : State.WARNING,
-                  warning.getText(),
-                  ""));
+      status.getProblemsList().forEach(problem -> addProblem(problem, list));
       checkBackups(admin.getBackups(BackupsRequest.getDefaultInstance()), list);
       var nameServers = new NameServerCheck(new ClusterRecords(context, admin), status);
       checkZones(admin, request, zones, nameServers, list);
@@ -75,12 +68,44 @@ public record DoctorHandler(AdminContext context, BindableService service) {
     return list.toMessage();
   }
 
+  private static void addProblem(ClusterProblem problem, Checklist list) {
+    var kind = ProblemKind.of(problem.getCode()).orElse(null);
+    if (kind == ProblemKind.NO_BACKUPS) {
+      return; // The check of the backups reports it.
+    }
+    var item =
+        switch (kind) {
+          case TLS_CERTIFICATE -> Item.CERTIFICATE;
+          case VAULT_UNUSABLE, VAULT_INCOMPLETE -> Item.BACKUP;
+          case null, default -> Item.STATUS;
+        };
+    var text =
+        problem.getNodesCount() == 0
+            ? problem.getMessage()
+            : "at %s: %s. %s"
+                .formatted(
+                    String.join(", ", problem.getNodesList()),
+                    problem.getMessage(),
+                    problem.getRemedy());
+    list.add(
+        item,
+        problem.getSeverity() == ClusterProblem.Severity.CRITICAL ? State.FAILED : State.WARNING,
+        text,
+        "");
+  }
+
   private void checkBackups(BackupsReply backups, Checklist list) {
     if (backups.getRecipientsCount() == 0) {
       list.add(Item.BACKUP, State.FAILED, "no backups are created", "swarmctl backup setup NAME");
     }
+    if (!list.hasFindings(Item.BACKUP)) {
+      backups.getGroupsList().stream()
+          .flatMap(group -> group.getSaved().getRefusalsList().stream())
+          .distinct()
+          .forEach(refusal -> list.add(Item.BACKUP, State.FAILED, refusal, ""));
+    }
     // A copy is listed under the name of its node, or under the location of its external vault.
-    if (backups.getRecipientsCount() > 0
+    if (!list.hasFindings(Item.BACKUP)
         && backups.getGroupsList().stream()
             .anyMatch(group ->
                 group.getSaved().getNodesList().stream().allMatch(place -> !place.contains("/")))) {
@@ -144,7 +169,9 @@ public record DoctorHandler(AdminContext context, BindableService service) {
                       setting.getAddress() + " serves none of the sampled zones",
                       "swarmctl secondary show ZONE"));
     }
-    if (!samples.isEmpty()) {
+    if (samples.isEmpty()) {
+      list.markUnchecked(Item.SECONDARIES, Checklist.NOT_APPLICABLE);
+    } else {
       for (var node :
           examineAll(
               admin,
@@ -257,6 +284,10 @@ public record DoctorHandler(AdminContext context, BindableService service) {
         }
       }
     }
+    if (checked == 0) {
+      list.markUnchecked(Item.ZONES, Checklist.NOT_APPLICABLE);
+    }
+    nameServers.unchecked().ifPresent(verdict -> list.markUnchecked(Item.NAME_SERVERS, verdict));
     if (checked < zones.getZonesCount() || zones.getMore()) {
       for (var item : List.of(Item.ZONES, Item.NAME_SERVERS)) {
         list.add(

@@ -72,6 +72,17 @@ final class NameServerCheck {
         : Optional.empty();
   }
 
+  /// Returns the verdict if no name server has a known address.
+  Optional<String> unchecked() {
+    if (addressesByName.isEmpty()) {
+      return Optional.of(Checklist.NOT_APPLICABLE);
+    }
+    boolean isAnyKnown =
+        addressesByName.entrySet().stream()
+            .anyMatch(host -> !host.getValue().contains(host.getKey()));
+    return isAnyKnown ? Optional.empty() : Optional.of(Checklist.UNKNOWN);
+  }
+
   /// Returns the host names that lead to a node, from the NS records that were checked so far.
   List<String> namesOf(String node) {
     return addressesByName.entrySet().stream()

@@ -21,10 +21,12 @@ public record NodeExaminer(AdminContext context) {
     if (request.getOriginsCount() > ZONES_MAX) {
       throw Arguments.invalid("at most " + ZONES_MAX + " zones can be examined");
     }
+    var services = context.nodeInfo().trustByService().get();
     var facts =
-        NodeExamination.newBuilder()
-            .setNode(context.node())
-            .addAllUntrustedServices(context.nodeInfo().untrustedServices().get());
+        NodeExamination.newBuilder().setNode(context.node()).setUnencryptedOnly(services.isEmpty());
+    services.entrySet().stream()
+        .filter(service -> !service.getValue())
+        .forEach(service -> facts.addUntrustedServices(service.getKey()));
     var data = context.dataDirectory().toAbsolutePath().normalize();
     Stream.of(
             data.resolveSibling("swarm-root.key"),

@@ -1,5 +1,6 @@
 package io.swarmdns.admin.node;
 
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.backup.BackupSigners;
 import io.swarmdns.cluster.backup.ForkWarning;
@@ -23,8 +24,7 @@ final class BackupWarnings {
     var warnings = new ArrayList<StatusWarning>();
     if (!isStandalone && settings.all(Kind.BACKUP_RECIPIENT).isEmpty()) {
       warnings.add(
-          StatusWarnings.coded(
-              "no-backups",
+          ProblemKind.NO_BACKUPS.warning(
               "backups are not set up; run swarmctl backup"
                   + " keygen, then swarmctl backup recipients add"));
     }
@@ -33,11 +33,12 @@ final class BackupWarnings {
         .savedGroups()
         .forEach((group, saved) ->
             ForkWarning.of(group, saved.getFork(), now)
-                .ifPresent(text -> warnings.add(StatusWarnings.coded("backup-fork", text))));
+                .ifPresent(
+                    text -> warnings.add(ProblemKind.BACKUP_FORK.warning("group " + group, text))));
     for (var unsaved : settings.backups().unsaved()) {
       warnings.add(
           StatusWarnings.ofNode(
-              "backup-failed",
+              ProblemKind.BACKUP_FAILED,
               unsaved.getNode(),
               unsaved.getSinceMillis(),
               unsaved.getWhat()
@@ -51,8 +52,7 @@ final class BackupWarnings {
         .filter(late -> late.compareTo(BACKUP_OVERDUE_MIN) > 0)
         .ifPresent(late ->
             warnings.add(
-                StatusWarnings.coded(
-                    "backup-overdue",
+                ProblemKind.BACKUP_OVERDUE.warning(
                     "a backup is "
                         + late.toMinutes()
                         + " minutes overdue; swarmctl backup list shows the placement group and the reason")));
@@ -62,8 +62,7 @@ final class BackupWarnings {
         .ifPresent(warnings::add);
     if (isSignerUntested(settings)) {
       warnings.add(
-          StatusWarnings.coded(
-              "backup-signer-untested",
+          ProblemKind.BACKUP_SIGNER_UNTESTED.warning(
               "the nodes have signed backups with different keys, so a backup key may reject new backups; run swarmctl backup drill with each backup key, and see swarmctl issuer repair --help if one fails"));
     }
     return warnings;
@@ -86,7 +85,7 @@ final class BackupWarnings {
     var difference = "the restored data differs for placement groups " + drill.getDifferingList();
     return Optional.of(
         StatusWarnings.ofNode(
-            "drill-failed",
+            ProblemKind.DRILL_FAILED,
             drill.getNode(),
             drill.getTimeMillis(),
             "the last restore drill failed ("

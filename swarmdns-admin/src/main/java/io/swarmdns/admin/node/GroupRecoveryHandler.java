@@ -9,6 +9,7 @@ import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.LostZoneNames;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.proto.NodeMetadata;
+import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.proto.RecoverGroupReply;
 import io.swarmdns.proto.RecoverGroupRequest;
 import io.swarmdns.proto.Role;
@@ -49,6 +50,9 @@ public record GroupRecoveryHandler(AdminContext context) {
     boolean hasCopy = !request.getNode().isEmpty();
     var node = hasCopy ? request.getNode() : anyPrimary();
     var reply = hasCopy ? fromNode(quorum, node) : withoutCopy(quorum);
+    new GroupCutCheck(context.clusterSettings(), quorum)
+        .consequence(request)
+        .ifPresent(reply::addConsequences);
     if (!request.getDryRun()) {
       int founding = quorum.placed().getFounding();
       context.change(
@@ -58,7 +62,14 @@ public record GroupRecoveryHandler(AdminContext context) {
               throw Arguments.failedPrecondition(
                   "placement group " + group + " has already been recovered by another request");
             }
-            return GroupPlacement.recover(now, group, node, hasCopy ? founding : 0);
+            return GroupPlacement.recover(
+                now,
+                group,
+                node,
+                PlacedGroup.Recovery.newBuilder()
+                    .setSourceFounding(hasCopy ? founding : 0)
+                    .setCutBefore(request.getCutBefore())
+                    .build());
           });
       releaseNames(actor, reply.getZonesList());
     }

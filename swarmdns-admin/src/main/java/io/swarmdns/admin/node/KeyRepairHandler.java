@@ -7,11 +7,11 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.backup.BackupSigners;
 import io.swarmdns.cluster.backup.DnssecKeyEscrow;
-import io.swarmdns.cluster.backup.IssuerKeyReconciler;
 import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.proto.RepairKeysReply;
 import io.swarmdns.proto.RepairKeysRequest;
@@ -145,8 +145,7 @@ public record KeyRepairHandler(AdminContext context) {
           boolean reportsLoss =
               context.nodes().of(name).stream()
                   .flatMap(state -> state.metadata().getTroublesList().stream())
-                  .anyMatch(
-                      trouble -> trouble.getCode().equals(IssuerKeyReconciler.UNREADABLE_SEAL));
+                  .anyMatch(trouble -> trouble.getCode().equals(ProblemKind.KEY_SEAL.code()));
           if (node.getRole() == Role.PRIMARY && !name.equals(context.node()) && !reportsLoss) {
             throw Arguments.failedPrecondition(
                 "nothing was changed, because the primary node %s may still be able to decrypt the keys; upgrade it, start it and wait a minute, or remove it from the cluster"

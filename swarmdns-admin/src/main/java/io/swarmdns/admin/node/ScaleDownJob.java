@@ -6,6 +6,7 @@ import io.swarmdns.gossip.identity.BootstrapPeer;
 import io.swarmdns.gossip.identity.BootstrapPlan;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TaskMonitor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +40,9 @@ public final class ScaleDownJob {
   /// Starts polling, if a size file is configured. The job acts only on the leader.
   public void start() {
     if (plan.sizeFile().isPresent()) {
-      context.timer().repeatOn(context.workers(), POLL_INTERVAL, POLL_INTERVAL, this::poll);
+      context
+          .timer()
+          .repeatOn("scaling", context.workers(), POLL_INTERVAL, POLL_INTERVAL, this::poll);
     }
   }
 
@@ -59,8 +62,10 @@ public final class ScaleDownJob {
         }
       }
     } catch (IOException e) {
-      LOG.warn(
-          "cannot use swarm.bootstrap.size-file, so no node is removed: {}", ExceptionText.of(e));
+      TaskMonitor.failRun(
+          LOG,
+          "cannot use swarm.bootstrap.size-file, so no node is removed: {}",
+          ExceptionText.of(e));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
@@ -76,7 +81,8 @@ public final class ScaleDownJob {
     var settings = context.clusterSettings();
     var blocker = NodeRemovalCheck.of(context).blocker(node, settings);
     if (blocker.isPresent()) {
-      LOG.warn(
+      TaskMonitor.failRun(
+          LOG,
           "cannot remove node {}, because {}; start the node again and drain it",
           node,
           blocker.get());
@@ -95,7 +101,7 @@ public final class ScaleDownJob {
                             NodeHandler.removalChange(
                                 now, member, "the cluster was scaled down", context.clock())));
     if (outcome instanceof SettingsWriter.Outcome.Failed(var _, var reason)) {
-      LOG.warn("cannot remove node {}, retrying: {}", node, reason);
+      TaskMonitor.failRun(LOG, "cannot remove node {}, retrying: {}", node, reason);
     } else if (!context.clusterSettings().nodes().containsKey(node)) {
       LOG.info("removed node {}, because the cluster was scaled down", node);
     }

@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
+import io.swarmdns.cluster.status.ProblemList;
 import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.proto.SwarmStatus;
 import java.util.concurrent.RejectedExecutionException;
@@ -37,7 +38,12 @@ public final class StatusHandler {
   public StatusHandler(AdminContext context, GroupHandlerRegistry groups) {
     this.context = context;
     report =
-        new StatusReport(context, context.nodes(), groups, context.clock().monotonic().millis());
+        new StatusReport(
+            context,
+            context.nodes(),
+            groups,
+            new ProblemList(),
+            context.clock().monotonic().millis());
   }
 
   public SwarmStatus get() {

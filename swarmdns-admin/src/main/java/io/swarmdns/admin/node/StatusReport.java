@@ -9,6 +9,7 @@ import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.cluster.status.ProblemList;
 import io.swarmdns.gossip.identity.ClusterId;
 import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.gossip.relay.PeerPheromone;
@@ -27,7 +28,11 @@ import java.util.stream.Stream;
 ///
 /// @param startedMillis the time at which this node started to receive gossip
 record StatusReport(
-    AdminContext context, NodeTable nodes, GroupHandlerRegistry groupHandlers, long startedMillis) {
+    AdminContext context,
+    NodeTable nodes,
+    GroupHandlerRegistry groupHandlers,
+    ProblemList problems,
+    long startedMillis) {
 
   SwarmStatus build() {
     var log = context.log().status();
@@ -91,6 +96,7 @@ record StatusReport(
     }
     var warnings = StatusWarnings.of(context, status.build(), quorums);
     return status
+        .addAllProblems(problems.update(warnings, status.getTimeMillis()))
         .addAllWarningDetails(warnings)
         .addAllWarnings(warnings.stream().map(StatusWarnings::sentence).toList())
         .build();

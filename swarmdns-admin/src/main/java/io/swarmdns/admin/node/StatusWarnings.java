@@ -10,7 +10,9 @@ import io.swarmdns.authority.dnssec.operator.SigningReport;
 import io.swarmdns.authority.guard.GuardWarnings;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.GroupRoster;
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.cluster.status.ProblemList;
 import io.swarmdns.gossip.identity.Certificates;
 import io.swarmdns.gossip.identity.ClockSkew;
 import io.swarmdns.gossip.log.LogHealth;
@@ -28,10 +30,12 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -72,7 +76,13 @@ final class StatusWarnings {
   }
 
   private List<StatusWarning> collect(List<GroupQuorum> quorums) {
-    clocks.warning().ifPresent(text -> add("clock-skew", text));
+    clocks
+        .warning()
+        .ifPresent(text ->
+            add(
+                ProblemKind.CLOCK_SKEW,
+                "node " + String.join(", ", new TreeSet<>(clocks.skewedNodes().keySet())),
+                text));
     if (status.getNodesList().stream()
         .map(NodeStatus::getMetadata)
         .anyMatch(node -> node.getFenced() && node.getName().equals(status.getAskedNode()))) {
@@ -87,17 +97,23 @@ final class StatusWarnings {
     addGossipedWarnings();
     checkVoters(quorums);
     checkVoteHandover(quorums);
-    ofGeoDatabases(status).ifPresent(text -> add("geo-databases", text));
+    ofGeoDatabases(status).ifPresent(text -> add(ProblemKind.GEO_DATABASES, text));
     checkIssuer();
     checkAdministrators();
-    CertificateSetting.warning(settings, now).ifPresent(text -> add("tls-certificate", text));
+    CertificateSetting.warning(settings, now)
+        .ifPresent(text -> add(ProblemKind.TLS_CERTIFICATE, text));
     warnings.addAll(BackupWarnings.of(settings, isStandalone, now));
     quorums.forEach(quorum ->
         quorum
             .warning()
             .ifPresent(text ->
-                add(quorum.isLeaderless() ? "group-without-leader" : "placement-group", text)));
-    addAll("hsm", new HsmReport(context).warnings());
+                add(
+                    quorum.isLeaderless()
+                        ? ProblemKind.GROUP_WITHOUT_LEADER
+                        : ProblemKind.PLACEMENT_GROUP,
+                    "group " + quorum.group(),
+                    text)));
+    warnings.addAll(new HsmReport(context).warnings());
     new GuardWarnings(settings, now.toEpochMilli())
         .all()
         .limit(COUNT_MAX / 2)
@@ -106,26 +122,37 @@ final class StatusWarnings {
     warnings.addAll(new SigningReport(settings).problems(now));
     context.parents().missingDelegations().limit(COUNT_MAX).forEach(warnings::add);
     new ViewWarnings(context).all().limit(COUNT_MAX).forEach(warnings::add);
-    return Stream.concat(warnings.stream().limit(COUNT_MAX), new SteeringWarnings(context).all())
-        .toList();
+    return Stream.concat(limited().stream(), new SteeringWarnings(context).all()).toList();
   }
 
-  private void add(String code, String text) {
-    warnings.add(coded(code, text));
+  /// Keeps the first warning of each kind beyond the limit, so that one kind cannot hide another.
+  private List<StatusWarning> limited() {
+    var codes = new HashSet<String>();
+    var kept = new ArrayList<StatusWarning>();
+    for (var warning : warnings) {
+      if (codes.add(warning.getCode()) || kept.size() < COUNT_MAX) {
+        kept.add(warning);
+      }
+    }
+    return kept;
   }
 
-  static StatusWarning coded(String code, String text) {
-    return StatusWarning.newBuilder().setCode(code).setText(text).build();
+  private void add(ProblemKind kind, String text) {
+    warnings.add(kind.warning(text));
   }
 
-  private void addAll(String code, List<String> texts) {
-    texts.forEach(text -> add(code, text));
+  private void add(ProblemKind kind, String subject, String text) {
+    warnings.add(kind.warning(subject, text));
+  }
+
+  private void addAll(ProblemKind kind, List<String> texts) {
+    texts.forEach(text -> add(kind, text));
   }
 
   private void checkLeader() {
     if (status.getLeader().isEmpty()) {
       add(
-          "no-leader",
+          ProblemKind.NO_LEADER,
           status.getAskedNode()
               + " knows of no leader, so it cannot accept changes; it still answers queries. "
               + leaderAdvice());
@@ -133,6 +160,13 @@ final class StatusWarnings {
   }
 
   private String leaderAdvice() {
+    if (status.getNodesList().stream()
+        .flatMap(node -> node.getMetadata().getTroublesList().stream())
+        .anyMatch(own ->
+            own.getCode().equals(ProblemKind.ENTRY_FAILED.code())
+                && own.getSubject().equals("group 0"))) {
+      return "See the warning about a software defect";
+    }
     if (!health.isRunning()) {
       return "The replicated log is not running on this node";
     }
@@ -162,7 +196,8 @@ final class StatusWarnings {
     var node = status.getAskedNode();
     if (status.getLeaderSilentSeconds() > 0) {
       add(
-          "not-in-sync",
+          ProblemKind.NOT_IN_SYNC,
+          "node " + node,
           node
               + " has not been in sync with a leader for "
               + status.getLeaderSilentSeconds()
@@ -173,14 +208,16 @@ final class StatusWarnings {
     }
     if (context.state().upgradeNeeded()) {
       add(
-          "upgrade-needed",
+          ProblemKind.UPGRADE_NEEDED,
+          "node " + node,
           node
               + " has stopped replicating, because the log contains an entry"
               + " from a newer version of SwarmDNS; upgrade this node");
     }
     if (health instanceof LogHealth.Removed) {
       add(
-          "removed",
+          ProblemKind.REMOVED,
+          "node " + node,
           node + " was removed from the cluster; stop the node, or join it again with a new token");
     }
   }
@@ -194,11 +231,7 @@ final class StatusWarnings {
         for (var warning : node.getMetadata().getTroublesList()) {
           byText.merge(
               warning.getText(),
-              ofNode(
-                  warning.getCode(),
-                  node.getMetadata().getName(),
-                  warning.getSinceMillis(),
-                  warning.getText()),
+              ProblemList.warning(node.getMetadata().getName(), warning),
               (one, other) ->
                   one.toBuilder()
                       .mergeFrom(other)
@@ -210,9 +243,9 @@ final class StatusWarnings {
     warnings.addAll(byText.values());
   }
 
-  static StatusWarning ofNode(String code, String node, long sinceMillis, String text) {
+  static StatusWarning ofNode(ProblemKind kind, String node, long sinceMillis, String text) {
     return StatusWarning.newBuilder()
-        .setCode(code)
+        .setCode(kind.code())
         .addNodes(node)
         .setSinceMillis(sinceMillis)
         .setText(text)
@@ -259,7 +292,8 @@ final class StatusWarnings {
         .forEach((name, end) -> {
           if (!isStandalone && end.isBefore(now.plus(ADMINISTRATOR_EXPIRY_NOTICE))) {
             add(
-                "administrator-expiry",
+                ProblemKind.ADMINISTRATOR_EXPIRY,
+                "administrator " + name,
                 "the certificate of administrator "
                     + name
                     + (end.isBefore(now) ? " expired on " : " expires on ")
@@ -279,7 +313,7 @@ final class StatusWarnings {
     var rootExpiry = context.rootCertificate().getNotAfter().toInstant();
     if (rootExpiry.isBefore(now.plus(ROOT_EXPIRY_NOTICE))) {
       add(
-          "root-expiry",
+          ProblemKind.ROOT_EXPIRY,
           "the cluster's root certificate ends on %s, and no certificate can outlast it; restore a backup into a new cluster with swarmdnsd restore, and join the nodes to that cluster"
               .formatted(LocalDate.ofInstant(rootExpiry, ZoneOffset.UTC)));
     }
@@ -290,12 +324,12 @@ final class StatusWarnings {
     }
     if (!Certificates.isValidAt(IssuerHandler.effective(context), now)) {
       add(
-          "issuer-expiry",
+          ProblemKind.ISSUER_EXPIRY,
           "the cluster's issuing certificate, which ends on %s, is not valid now; check the clock, run swarmdnsd renew-issuer on each primary node, and then run swarmctl issuer replace. Both commands require the root key"
               .formatted(date));
     } else if (issuerExpiry.isBefore(now.plus(ISSUER_EXPIRY_NOTICE))) {
       add(
-          "issuer-expiry",
+          ProblemKind.ISSUER_EXPIRY,
           "the cluster's issuing certificate expires on %s, after which the nodes can no longer authenticate each other; replace it with swarmctl issuer replace, which requires the root key"
               .formatted(date));
     }
@@ -307,29 +341,39 @@ final class StatusWarnings {
       boolean isAlive = node.getLiveness() != Liveness.SILENT;
       var metadata = node.getMetadata();
       if (!isAlive) {
-        add("node-unreachable", name + " is unreachable: " + unreachableAdvice(name));
+        add(
+            ProblemKind.NODE_UNREACHABLE,
+            "node " + name,
+            name + " is unreachable: " + unreachableAdvice(name));
       }
       if (metadata.getDiskFull()
           && isAlive
           // Older versions do not publish warnings through gossip.
           && metadata.getTroublesCount() == 0) {
         add(
-            "disk-full",
+            ProblemKind.DISK_FULL,
+            "node " + name,
             "the disk of "
                 + name
                 + " is full, so the node cannot accept changes; free disk space on that node");
       }
       if (metadata.getNoBackupRoom() && isAlive) {
         add(
-            "backup-space",
+            ProblemKind.BACKUP_SPACE,
+            "node " + name,
             name
                 + " has no space for more backups; free disk space on"
                 + " that node, or increase its backup.quota");
       }
       long lag = status.getCommittedIndex() - node.getAppliedIndex();
-      if (isAlive && metadata.getPhase() == Phase.INITIALIZE && lag > 0) {
+      if (isAlive
+          && metadata.getPhase() == Phase.INITIALIZE
+          && lag > 0
+          && metadata.getTroublesList().stream()
+              .noneMatch(own -> own.getCode().equals(ProblemKind.ENTRY_FAILED.code()))) {
         add(
-            "catching-up",
+            ProblemKind.CATCHING_UP,
+            "node " + name,
             name
                 + " is catching up, and relays queries to other nodes in the"
                 + " meantime. If its LAG does not decrease, check the node's log"
@@ -338,7 +382,8 @@ final class StatusWarnings {
       }
       if (node.getDigestDiffers()) {
         add(
-            "diverged",
+            ProblemKind.DIVERGED,
+            "node " + name,
             "the zone data on "
                 + name
                 + " differs from that on "
@@ -381,7 +426,7 @@ final class StatusWarnings {
     int wanted = status.getWantedVoters();
     if (voters.size() < wanted) {
       add(
-          "few-voters",
+          ProblemKind.FEW_VOTERS,
           "the cluster has only "
               + voters.size()
               + " of the desired "
@@ -390,7 +435,7 @@ final class StatusWarnings {
     }
     if (voters.size() % 2 == 0) {
       add(
-          "even-voters",
+          ProblemKind.EVEN_VOTERS,
           "the cluster has "
               + voters.size()
               + " voters, and an even number tolerates no more failures than "
@@ -399,7 +444,7 @@ final class StatusWarnings {
     }
     if (wanted > Settings.EMPTY.wantedVoters() && voters.size() >= wanted) {
       VoterWarnings.ofSmallGroups(GroupRoster.tooSmallFor(settings, wanted), wanted)
-          .ifPresent(text -> add("small-groups", text));
+          .ifPresent(text -> add(ProblemKind.SMALL_GROUPS, text));
     }
     checkRegions(voters, quorums);
   }
@@ -413,7 +458,8 @@ final class StatusWarnings {
             settings.nodes().getOrDefault(name, EnrolledNode.getDefaultInstance()).getNonVoting())
         .forEach(name ->
             add(
-                "vote-handover",
+                ProblemKind.VOTE_HANDOVER,
+                "node " + name,
                 "node " + name + " is still handing over its votes; wait before you scale down"));
   }
 
@@ -422,7 +468,7 @@ final class StatusWarnings {
         voters.stream().map(node -> node.getMetadata().getRegion()).collect(Collectors.toSet());
     if (voters.size() > 1 && regions.size() == 1) {
       add(
-          "one-region",
+          ProblemKind.ONE_REGION,
           "all voters are in one region ("
               + regions.iterator().next()
               + "), so no changes are possible if that region fails; add a"
@@ -432,6 +478,6 @@ final class StatusWarnings {
     var byGroup = new TreeMap<Integer, List<String>>();
     byGroup.put(0, voters.stream().map(node -> node.getMetadata().getName()).toList());
     quorums.forEach(quorum -> byGroup.put(quorum.group(), quorum.voters()));
-    addAll("region-majority", VoterWarnings.ofRegions(status, byGroup));
+    addAll(ProblemKind.REGION_MAJORITY, VoterWarnings.ofRegions(status, byGroup));
   }
 }

@@ -9,6 +9,7 @@ import io.swarmdns.gossip.identity.BootstrapPeer;
 import io.swarmdns.gossip.identity.BootstrapPlan;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.system.TaskMonitor;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +45,7 @@ final class VotersFileJob {
       }
     } else if (context.settings().tryChange("node " + context.node(), now -> change(now, voters))
         instanceof SettingsWriter.Outcome.Failed(var _, var reason)) {
-      LOG.warn("cannot change the number of voters, retrying: {}", reason);
+      TaskMonitor.failRun(LOG, "cannot change the number of voters, retrying: {}", reason);
     }
   }
 

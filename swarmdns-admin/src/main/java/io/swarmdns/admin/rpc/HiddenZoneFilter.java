@@ -6,8 +6,10 @@ import com.google.protobuf.Message;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.ChangeMark;
 import io.swarmdns.proto.CheckSpec;
+import io.swarmdns.proto.ClusterProblem;
 import io.swarmdns.proto.FieldAnnotations;
 import io.swarmdns.proto.HistoryEntry;
+import io.swarmdns.proto.NodeTrouble;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;
@@ -112,6 +114,11 @@ record HiddenZoneFilter(ZoneVisibility visibility) {
     return switch (value) {
       case StatusWarning warning when visibility.mentionsHiddenZone(warning.getText()) ->
           Optional.empty();
+      case ClusterProblem problem
+          when visibility.mentionsHiddenZone(
+              String.join(" ", problem.getSubject(), problem.getMessage(), problem.getRemedy())) ->
+          Optional.empty();
+      case NodeTrouble own when visibility.mentionsHiddenZone(own.getText()) -> Optional.empty();
       case Message part -> redact(part);
       case String text when field.isRepeated() ->
           Optional.of(text).filter(_ -> !visibility.mentionsHiddenZone(text));

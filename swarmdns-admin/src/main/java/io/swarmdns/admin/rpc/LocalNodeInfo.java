@@ -3,7 +3,7 @@ package io.swarmdns.admin.rpc;
 import io.swarmdns.cluster.stats.NodeStatistics;
 import io.swarmdns.gossip.identity.BootstrapPlan;
 import io.swarmdns.proto.SignerKeys;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -11,15 +11,14 @@ import java.util.function.Supplier;
 /// Information about this node that the daemon supplies to the admin service.
 ///
 /// @param webUiUrl the URL of the node's web page; empty if the page is disabled
-/// @param untrustedServices the configuration sections of the services with a self-signed or
-///   expired certificate
+/// @param trustByService for each encrypted service, whether clients can verify its certificate
 /// @param queries the number of queries that the node has received
 /// @param backupSigner the public keys of the node's backup signer; empty if the node signs no
 ///   backups
 /// @param diskReserveBytes the free disk space below which the node rejects changes
 public record LocalNodeInfo(
     Supplier<Optional<String>> webUiUrl,
-    Supplier<List<String>> untrustedServices,
+    Supplier<Map<String, Boolean>> trustByService,
     LongSupplier queries,
     Supplier<Optional<SignerKeys>> backupSigner,
     LongSupplier diskReserveBytes,

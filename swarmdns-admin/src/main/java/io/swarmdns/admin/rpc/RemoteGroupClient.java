@@ -6,10 +6,10 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.cluster.replica.PeerPoller;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -53,7 +53,7 @@ public record RemoteGroupClient(IntFunction<List<Channel>> nodes, Supplier<Setti
   /// Calls all other nodes of the group, and returns the replies of those that are reachable.
   /// Blocks.
   public <T> List<T> callAll(int group, Function<AdminBlockingStub, T> question) {
-    return channels(group).stream().flatMap(node -> call(node, question).stream()).toList();
+    return PeerPoller.callAll(channels(group), node -> call(node, question));
   }
 
   /// Returns the replies of all other reachable nodes, or an empty list if the current call was
@@ -62,17 +62,18 @@ public record RemoteGroupClient(IntFunction<List<Channel>> nodes, Supplier<Setti
     if (ForwardedCallInterceptor.group().isPresent()) {
       return List.of();
     }
-    var replies = new ArrayList<T>();
-    for (var node : channels(0)) {
-      try {
-        call(node, question).ifPresent(replies::add);
-      } catch (StatusRuntimeException e) {
-        if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-          throw e;
-        }
-      }
-    }
-    return replies;
+    return PeerPoller.callAll(
+        channels(0),
+        node -> {
+          try {
+            return call(node, question);
+          } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+              throw e;
+            }
+            return Optional.<T>empty();
+          }
+        });
   }
 
   /// Returns empty if the node is unavailable or the call times out.

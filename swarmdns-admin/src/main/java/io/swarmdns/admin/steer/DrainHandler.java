@@ -4,11 +4,11 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.SettingsChanges;
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.DrainSettings;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.SteeringSettings;
 import io.swarmdns.cluster.health.KnownPlan;
-import io.swarmdns.cluster.health.NodeDrains;
 import io.swarmdns.proto.DrainTargetsRequest;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -263,7 +263,7 @@ public record DrainHandler(AdminContext context) {
     return !node.equals(context.node())
         && context.gossip().apply(node).stream()
             .flatMap(state -> state.metadata().getTroublesList().stream())
-            .anyMatch(warning -> warning.getCode().equals(NodeDrains.WARNING_KIND));
+            .anyMatch(warning -> warning.getCode().equals(ProblemKind.NODE_DRAINS.code()));
   }
 
   private String notDrained(Actor actor, String text, String zone) {

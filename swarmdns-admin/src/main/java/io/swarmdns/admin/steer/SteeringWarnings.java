@@ -1,6 +1,7 @@
 package io.swarmdns.admin.steer;
 
 import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.DrainSettings;
 import io.swarmdns.authority.settings.SteeringSettings;
 import io.swarmdns.proto.SettingKey;
@@ -29,8 +30,8 @@ public record SteeringWarnings(AdminContext context) {
     var drains =
         DrainSettings.all(context.clusterSettings()).stream()
             .map(drain ->
-                warning(
-                        "drain",
+                ProblemKind.DRAIN
+                    .warning(
                         DrainSettings.describe(drain)
                             + (drain.getUntilMillis() > 0
                                     && drain.getUntilMillis() < context.clock().millis()
@@ -51,28 +52,25 @@ public record SteeringWarnings(AdminContext context) {
     var plans = context.steering().plans().get();
     return Stream.of(
             first(
-                "no-healthy-target",
+                ProblemKind.NO_HEALTHY_TARGET,
                 plans.stream().flatMap(known -> effects.lastResort(known).stream())),
             first(
-                "drain-bypassed", plans.stream().flatMap(known -> effects.bypass(known).stream())),
-            first("target-down", context.steering().pools().get().downTargets()),
-            first("target-forced", forced()),
-            first("rule-cannot-match", rules),
+                ProblemKind.DRAIN_BYPASSED,
+                plans.stream().flatMap(known -> effects.bypass(known).stream())),
+            first(ProblemKind.TARGET_DOWN, context.steering().pools().get().downTargets()),
+            first(ProblemKind.TARGET_FORCED, forced()),
+            first(ProblemKind.RULE_CANNOT_MATCH, rules),
             drains)
         .flatMap(Function.identity());
   }
 
-  private static Stream<StatusWarning> first(String code, Stream<String> texts) {
+  private static Stream<StatusWarning> first(ProblemKind kind, Stream<String> texts) {
     var all = texts.distinct().sorted().toList();
     return Stream.concat(
             all.stream().limit(LISTED_MAX),
             Stream.of("there are " + (all.size() - LISTED_MAX) + " more warnings of this kind")
                 .filter(_ -> all.size() > LISTED_MAX))
-        .map(text -> warning(code, text));
-  }
-
-  private static StatusWarning warning(String code, String text) {
-    return StatusWarning.newBuilder().setCode(code).setText(text).build();
+        .map(kind::warning);
   }
 
   private Stream<String> forced() {

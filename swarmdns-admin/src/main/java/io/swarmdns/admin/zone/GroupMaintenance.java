@@ -6,6 +6,7 @@ import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.OrphanCleaner;
 import io.swarmdns.authority.submit.ZoneMove;
 import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.store.ZoneStore;
 import java.time.Duration;
 import java.util.HashMap;
@@ -32,7 +33,10 @@ public final class GroupMaintenance {
   }
 
   public void start() {
-    context.timer().repeatOn(context.workers(), INTERVAL, INTERVAL, this::runOnce);
+    context
+        .timer()
+        .repeatOn("group maintenance", context.workers(), INTERVAL, INTERVAL, this::runOnce)
+        .allow(TaskMonitor.LONG_STEP);
   }
 
   /// Runs one cleanup on the calling thread. Calls to other nodes are made with the permissions of

@@ -4,10 +4,10 @@ import io.swarmdns.authority.acl.Acl;
 import io.swarmdns.authority.acl.MetadataAcl;
 import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.notify.NotifySet;
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.MetadataEntries;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.ViewSettings;
-import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Setting;
@@ -56,8 +56,7 @@ record InheritanceWarnings(Settings settings, ZoneId own, ZoneId inherited) {
         .filter(requester -> !acl.decide(Grant.Verb.QUERY, own, requester).allowed())
         .limit(1)
         .map(requester ->
-            ZoneMessages.warning(
-                "overlay-lacks-query-grant",
+            ProblemKind.OVERLAY_LACKS_QUERY_GRANT.warning(
                 own,
                 ("the query grants of %s do not cover the overlay %s, so clients of its view, for example %s, are answered from the base zone;"
                         + " allow their queries in the overlay's settings on the web page, or run swarmctl grant query %2$s with --from or --key")
@@ -70,8 +69,7 @@ record InheritanceWarnings(Settings settings, ZoneId own, ZoneId inherited) {
         .filter(requester -> !acl.decidePrerequisites(own, requester).allowed())
         .limit(1)
         .map(requester ->
-            ZoneMessages.warning(
-                "overlay-refuses-updates",
+            ProblemKind.OVERLAY_REFUSES_UPDATES.warning(
                 own,
                 ("the update grants of %s do not cover the overlay %s, so updates from its view are refused, for example from %s; for"
                         + " internal records, run swarmctl grant update %2$s; for public records such as ACME challenges, exclude the client from the view with swarmctl view set %s")
@@ -82,8 +80,7 @@ record InheritanceWarnings(Settings settings, ZoneId own, ZoneId inherited) {
     return updaters()
         .limit(1)
         .map(requester ->
-            ZoneMessages.warning(
-                "updates-reach-inherited-zone",
+            ProblemKind.UPDATES_REACH_INHERITED_ZONE.warning(
                 own,
                 ("without %s, updates from its view change %s, for example from %s; if their records are internal,"
                         + " keep or undelete the view's zone, or revoke the update grant")
@@ -97,12 +94,14 @@ record InheritanceWarnings(Settings settings, ZoneId own, ZoneId inherited) {
     return servers.stream()
         .limit(1)
         .map(_ ->
-            ZoneMessages.warning(
-                "forced-transfer",
-                own,
-                ("secondary servers keep their copies of %s, because the cluster cannot raise the serial of %s;"
-                        + " force a transfer in that view on %s, for example with rndc retransfer")
-                    .formatted(own, inherited, String.join(", ", servers))));
+            StatusWarning.newBuilder()
+                .setCode("forced-transfer")
+                .setZone(own.toString())
+                .setText(
+                    ("secondary servers keep their copies of %s, because the cluster cannot raise the serial of %s;"
+                            + " force a transfer in that view on %s, for example with rndc retransfer")
+                        .formatted(own, inherited, String.join(", ", servers)))
+                .build());
   }
 
   /// Returns samples of the view's requesters that may update the inherited zone.

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.zone;
 
 import io.swarmdns.authority.acl.PrivateChildren;
-import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.zone.input.ReverseNames;
@@ -67,7 +67,7 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
 
   private StatusWarning fixedFamily(RRsetChange mark) {
     return warning(
-        "alias-family",
+        ProblemKind.ALIAS_FAMILY,
         "%s has its own %s records, so its ALIAS record supplies only the other address family; to replace one with the other, use swarmctl record set --replace"
             .formatted(
                 mark.owner(),
@@ -110,7 +110,7 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
         .limit(1)
         .map(first ->
             warning(
-                "public-in-private-zone",
+                ProblemKind.PUBLIC_IN_PRIVATE_ZONE,
                 "%s is inside the private zone %s, but has public records in %s; move internal records into the private zone"
                     .formatted(first + andMore(found), child, zone.id())));
   }
@@ -129,7 +129,7 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
         .limit(1)
         .map(first ->
             warning(
-                "public-in-view-zone",
+                ProblemKind.PUBLIC_IN_VIEW_ZONE,
                 "%s is public in %s, but missing in the view's zone %s; move an internal record there, or add a public one to both zones"
                     .formatted(first + andMore(found), zone.id(), child.id())));
   }
@@ -156,7 +156,7 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
               .limit(1)
               .map(first ->
                   warning(
-                      "inherited-address",
+                      ProblemKind.INHERITED_ADDRESS,
                       ("%s overrides the %s records of %s, but inherits the %s records, so some clients reach the public address;"
                               + " set them too, or hide them with: swarmctl record delete %1$s %5$s %4$s")
                           .formatted(
@@ -175,7 +175,7 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
         ? Stream.empty()
         : Stream.of(
             warning(
-                "ptr-range",
+                ProblemKind.PTR_RANGE,
                 "the name of "
                     + zone.id()
                     + " does not state its address range, so automatic PTR records are missing; repeat swarmctl zone ptr with --network NETWORK"));
@@ -185,7 +185,7 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
     return names.size() > 1 ? " (and " + (names.size() - 1) + " more)" : "";
   }
 
-  private StatusWarning warning(String code, String text) {
-    return ZoneMessages.warning(code, zone.id(), text);
+  private StatusWarning warning(ProblemKind kind, String text) {
+    return kind.warning(zone.id(), text);
   }
 }

@@ -6,9 +6,9 @@ import io.swarmdns.authority.acl.PrivateChildren;
 import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.notify.InheritedSerialJob;
 import io.swarmdns.authority.notify.NotifySet;
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.authority.state.DeletedZone;
-import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.name.ZoneId;
@@ -190,8 +190,7 @@ public record ViewWarnings(AdminContext context) {
                     .match(server.address(), Views.UNKNOWN_ADDRESS, server.key())
                     .equals(own.view()))
             .map(server ->
-                ZoneMessages.warning(
-                    "secondary-in-view",
+                ProblemKind.SECONDARY_IN_VIEW.warning(
                     own,
                     ("the secondary server %s was added for %s, but selects %s, which it would publish if a grant allows the transfer;"
                             + " exclude its key or address from the view, or add the server with --view")
@@ -231,7 +230,7 @@ public record ViewWarnings(AdminContext context) {
     var unsigned =
         new ValidationWarnings(context)
             .ofTwin(zone.id())
-            .map(text -> ZoneMessages.warning("unsigned-twin", zone.id(), text));
+            .map(text -> ProblemKind.UNSIGNED_TWIN.warning(zone.id(), text));
     return Stream.of(unsigned.stream(), ofAccess(zone), ofPublicParent(zone), records(zone).all())
         .flatMap(Function.identity());
   }

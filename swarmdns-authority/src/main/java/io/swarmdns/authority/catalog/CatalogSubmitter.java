@@ -12,6 +12,7 @@ import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
+import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -103,7 +104,8 @@ record CatalogSubmitter(JobContext context) {
   }
 
   private static boolean failed(ZoneEdit.Builder edit, String reason) {
-    LOG.warn("updating catalog {} failed and will be retried: {}", edit.getOrigin(), reason);
+    TaskMonitor.failRun(
+        LOG, "updating catalog {} failed and will be retried: {}", edit.getOrigin(), reason);
     return false;
   }
 }

@@ -1,8 +1,8 @@
 package io.swarmdns.authority.catalog;
 
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.CatalogStanding;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.StatusWarning;
@@ -21,8 +21,7 @@ public final class CatalogWarnings {
         .flatMap(setting ->
             problem(setting.getKey().getName(), setting.getCatalogStanding()).stream()
                 .map(text ->
-                    ZoneMessages.warning(
-                        "catalog", ZoneId.parse(setting.getKey().getName()), text)))
+                    ProblemKind.CATALOG.warning(ZoneId.parse(setting.getKey().getName()), text)))
         .toList();
   }
 

@@ -13,6 +13,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -99,7 +100,8 @@ final class MemberZoneRemover {
           context.nameRegistry(group).submit(deletion("catalog " + each.getKey(), each.getValue()));
       if (!(outcome instanceof EditOutcome.Committed)) {
         all = false;
-        LOG.warn(
+        TaskMonitor.failRun(
+            LOG,
             "deleting {} former member zones of catalog {} failed and will be retried: {}",
             each.getValue().size(),
             each.getKey(),

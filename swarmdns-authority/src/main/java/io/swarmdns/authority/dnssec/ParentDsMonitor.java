@@ -7,6 +7,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.system.NodeClock;
+import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,6 +63,10 @@ public final class ParentDsMonitor {
         ds.filter(found -> waits || isNews(setting, found))
             .map(found -> withDs(zone, setting, found, cluster.get(), clock.millis()))
             .orElse(setting);
+    if (waits && ds.isEmpty() && !lookup.failures().isEmpty()) {
+      TaskMonitor.failRun(
+          "cannot query the parent zone for DS records: " + lookup.failures().getFirst());
+    }
     var before = new KnownDs(zone, setting).warnings();
     new KnownDs(zone, next)
         .warnings().stream()

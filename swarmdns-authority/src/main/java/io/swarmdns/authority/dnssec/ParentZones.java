@@ -5,8 +5,8 @@ import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.RRsetClient.Result;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.TransferFailed;
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.ViewSettings;
-import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.StatusWarning;
@@ -253,7 +253,7 @@ public record ParentZones(
         .flatMap(zone ->
             missingDelegation(zone)
                 .filter(_ -> enclosing(zone).filter(parent -> reveals(parent, zone)).isEmpty())
-                .map(text -> ZoneMessages.warning("missing-delegation", zone, text))
+                .map(text -> ProblemKind.MISSING_DELEGATION.warning(zone, text))
                 .stream());
   }
 

@@ -1,8 +1,8 @@
 package io.swarmdns.authority.guard;
 
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.PrimaryContact;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -21,8 +21,8 @@ public record GuardWarnings(Settings settings, long nowMillis) {
         settings.all(Kind.GUARD_SUSPENSION).stream()
             .filter(each -> each.getGuardEvent().getTimeMillis() > nowMillis)
             .map(each ->
-                ZoneMessages.warning(
-                    "guard-suspended", zone(each), Protection.describeSuspension(each)));
+                ProblemKind.GUARD_SUSPENDED.warning(
+                    zone(each), Protection.describeSuspension(each)));
     return Stream.of(heldTransfers(), refusals(), suspended).flatMap(Function.identity());
   }
 
@@ -32,15 +32,14 @@ public record GuardWarnings(Settings settings, long nowMillis) {
         .filter(each ->
             Protection.of(settings, zone(each)).hasGuards()
                 && settings.primaryContact(zone(each)).filter(PrimaryContact::getHeld).isEmpty())
-        .map(each -> ZoneMessages.warning("guard-refusal", zone(each), ofRefusal(each)));
+        .map(each -> ProblemKind.GUARD_REFUSAL.warning(zone(each), ofRefusal(each)));
   }
 
   public Stream<StatusWarning> heldTransfers() {
     return settings.all(Kind.PRIMARY_CONTACT).stream()
         .filter(each -> each.getPrimaryContact().getHeld())
         .map(each ->
-            ZoneMessages.warning(
-                "transfer-held",
+            ProblemKind.TRANSFER_HELD.warning(
                 ZoneId.parse(each.getKey().getName()),
                 "zone %s keeps its last version, because %s"
                     .formatted(each.getKey().getName(), each.getPrimaryContact().getFailure())));

@@ -1,20 +1,27 @@
 package io.swarmdns.authority.jobs;
 
+import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TaskFailure;
+import io.swarmdns.system.TaskMonitor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -117,6 +124,12 @@ public final class JobScheduler {
 
   public synchronized List<JobStatus> status() {
     return jobs.stream().map(KeyedJob::status).toList();
+  }
+
+  /// Returns the jobs that keep failing or hang. A run fails if it throws, or calls
+  /// [TaskMonitor#failRun].
+  public synchronized List<TaskFailure> failures() {
+    return jobs.stream().flatMap(job -> job.failure().stream()).toList();
   }
 
   /// Waits until no run is due or in progress. A test calls this after it has advanced the clock.
@@ -250,6 +263,13 @@ public final class JobScheduler {
     private final Map<K, Long> running = new HashMap<>();
 
     private final Map<K, Integer> consecutiveFailures = new HashMap<>();
+
+    /// Has an entry for each key that is running or waits for a retry.
+    private final Map<K, TaskMonitor> monitors = new TreeMap<>();
+
+    /// The keys that have failed twice in a row. The second attempt can be hours after the first.
+    private final Set<K> failedAgain = new HashSet<>();
+
     private Optional<Long> lastSuccessMillis = Optional.empty();
     private volatile int heldBack;
     private volatile BiConsumer<K, RuntimeException> failureListener;
@@ -331,6 +351,7 @@ public final class JobScheduler {
       ranked.remove(key);
       if (deadlineMillis == NO_DEADLINE) {
         waiting.remove(key);
+        forgetFailure(key);
       } else {
         waiting.put(key, deadlineMillis);
       }
@@ -352,20 +373,54 @@ public final class JobScheduler {
       var key = ranked.next(NO_DEADLINE - 1).or(() -> waiting.next(nowMillis)).orElseThrow();
       lastStartMillis = nowMillis;
       running.put(key, NO_DEADLINE);
-      return () -> executor.execute(() -> run(key));
+      var monitor =
+          monitors.computeIfAbsent(
+              key,
+              _ ->
+                  new TaskMonitor(name, () -> TimeUnit.MILLISECONDS.toNanos(nowMillis()))
+                      .allow(TaskMonitor.LONG_STEP));
+      return () -> executor.execute(() -> run(key, monitor));
     }
 
-    private void run(K key) {
-      Duration next = null;
-      try {
-        next = task.run(key);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt(); // The node is shutting down.
-      } catch (RuntimeException e) {
-        failureListener.accept(key, e);
-      } finally {
-        finish(key, next);
+    private void run(K key, TaskMonitor monitor) {
+      var next = new AtomicReference<@Nullable Duration>();
+      boolean wasFailing = monitor.isFailing();
+      monitor.run(() -> {
+        try {
+          next.set(task.run(key));
+        } catch (RuntimeException e) {
+          monitor.failed(ExceptionText.of(e));
+          failureListener.accept(key, e);
+        }
+      });
+      synchronized (JobScheduler.this) {
+        if (!monitor.isFailing()) {
+          forgetFailure(key);
+        } else if (wasFailing) {
+          failedAgain.add(key);
+        }
+        finish(key, next.get());
       }
+    }
+
+    private void forgetFailure(K key) {
+      monitors.remove(key);
+      failedAgain.remove(key);
+    }
+
+    /// Names only the first key, because one cause often affects thousands.
+    private Optional<TaskFailure> failure() {
+      for (var entry : monitors.entrySet()) {
+        var key = entry.getKey();
+        var failure = entry.getValue().failure();
+        if (failure.isPresent() && (failedAgain.contains(key) || entry.getValue().isHanging())) {
+          var subject = key + (failedAgain.size() > 1 ? " (and others)" : "");
+          return key.equals(name)
+              ? failure
+              : Optional.of(new TaskFailure(name, subject + ": " + failure.get().cause()));
+        }
+      }
+      return Optional.empty();
     }
 
     /// @param next the delay that the run returned, or null if it failed
@@ -373,6 +428,8 @@ public final class JobScheduler {
       synchronized (JobScheduler.this) {
         if (next != null) {
           consecutiveFailures.remove(key);
+        }
+        if (next != null && !monitors.containsKey(key)) {
           lastSuccessMillis = Optional.of(nowMillis());
         }
         long requested = Objects.requireNonNull(running.remove(key));

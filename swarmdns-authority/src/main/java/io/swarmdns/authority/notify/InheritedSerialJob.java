@@ -11,6 +11,7 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.DerivationSubmitter;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.SettingKey;
+import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.InView;
@@ -120,6 +121,7 @@ public final class InheritedSerialJob implements GroupEvents.Listener {
       var group = context.ledGroup(id).filter(_ -> !id.equals(deleted.zone()));
       try (var zone = group.flatMap(it -> it.store().lease(id)).orElse(null)) {
         if (zone != null && !succeed(group.orElseThrow(), zone.get(), deleted)) {
+          TaskMonitor.failRun("cannot raise the serial of " + id);
           return RETRY;
         }
       }

@@ -314,6 +314,15 @@ public final class GroupPlacement {
   ///   node keeps; 0 if the node starts empty
   public static SettingsChange.Builder recover(
       Settings settings, int group, String node, int sourceFounding) {
+    return recover(
+        settings,
+        group,
+        node,
+        PlacedGroup.Recovery.newBuilder().setSourceFounding(sourceFounding).build());
+  }
+
+  public static SettingsChange.Builder recover(
+      Settings settings, int group, String node, PlacedGroup.Recovery recovery) {
     var change = SettingsChange.newBuilder();
     new GroupPlacement(settings, List.of(), _ -> false)
         .replace(
@@ -323,7 +332,7 @@ public final class GroupPlacement {
                 .addNodes(node)
                 .setFounded(true)
                 .setFounding(settings.group(group).getFounding() + 1)
-                .setRecovery(PlacedGroup.Recovery.newBuilder().setSourceFounding(sourceFounding)));
+                .setRecovery(recovery));
     return change;
   }
 

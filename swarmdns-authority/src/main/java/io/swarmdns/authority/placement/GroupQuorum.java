@@ -94,12 +94,17 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
   /// Returns the live primary nodes from which the group can be recovered, starting with the most
   /// recent copy.
   public List<Holder> sources() {
-    return alive(report -> report.getVoters() > 0).stream()
+    return alive(report -> report.getVoters() > 0 || report.getHaltedIndex() > 0).stream()
         .filter(holder -> holder.role() == Role.PRIMARY)
         .sorted(
             Comparator.comparingLong(
                 (Holder holder) -> -report(holder).orElseThrow().getLastIndex()))
         .toList();
+  }
+
+  /// Returns the live holders that cannot apply an entry because of a software defect.
+  public List<Holder> halted() {
+    return alive(report -> report.getHaltedIndex() > 0);
   }
 
   /// Whether the live voters other than the given node form a majority. Returns true if this cannot
@@ -179,7 +184,10 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
               + ". "
               + leaderAdvice());
     }
-    var cutOff = alive(QuorumReport::getLeaderless).stream().map(Holder::name).toList();
+    var cutOff =
+        alive(report -> report.getLeaderless() && report.getHaltedIndex() == 0).stream()
+            .map(Holder::name)
+            .toList();
     if (hasLeader() && !cutOff.isEmpty()) {
       return Optional.of(
           "the leader of "
@@ -199,6 +207,9 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
   }
 
   private String leaderAdvice() {
+    if (!halted().isEmpty()) {
+      return "See the warning about a software defect";
+    }
     // A node whose log is not running reports no vote, although its copy may be intact.
     var full = holders.stream().filter(GroupQuorum::isFull).map(Holder::name).toList();
     if (!full.isEmpty()) {

@@ -9,6 +9,8 @@ import io.swarmdns.gossip.log.Successors;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.Role;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TaskFailure;
+import io.swarmdns.system.TaskMonitor;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -35,6 +37,7 @@ public final class MembershipReconciler {
   private static final Logger LOG = LoggerFactory.getLogger(MembershipReconciler.class);
 
   private final ReplicatedLog log;
+  private final TaskMonitor monitor = new TaskMonitor("membership change");
   private final Supplier<GroupRoster> roster;
   private final Supplier<Collection<GossipNode>> gossipNodes;
   private final String self;
@@ -76,6 +79,7 @@ public final class MembershipReconciler {
     var status = log.status();
     if (!status.isLeader()) {
       silentSince.clear();
+      monitor.succeeded();
       inFlight = null;
       return;
     }
@@ -87,6 +91,7 @@ public final class MembershipReconciler {
     if (change.isPresent()) {
       begin(change.get());
     } else {
+      monitor.succeeded();
       transferIfDraining(status, nodes);
     }
   }
@@ -101,6 +106,11 @@ public final class MembershipReconciler {
             LOG.warn("cannot change the members of the replicated log: {}", text);
           }
           lastFailure = text;
+          if (failure == null) {
+            monitor.succeeded();
+          } else {
+            monitor.failed(change.describe() + ": " + text);
+          }
         });
   }
 
@@ -278,5 +288,9 @@ public final class MembershipReconciler {
           LOG.info("this node is draining: transferring leadership to {}", successor);
           inFlight = log.transferLeadership(successor);
         });
+  }
+
+  public Optional<TaskFailure> failure() {
+    return monitor.failure();
   }
 }

@@ -94,6 +94,9 @@ public final class FeatureLevel {
   /// From this level on, data expires by the retention time, and the leader logs each expiry.
   public static final int RETENTION_TIME = 12;
 
+  /// Gossiped warnings have a subject, and the recovery of a placement group can cut its log.
+  public static final int PROBLEMS = 12;
+
   /// The highest feature level that this build supports.
   public static final int CURRENT = 12;
 

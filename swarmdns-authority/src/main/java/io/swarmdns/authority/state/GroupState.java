@@ -6,6 +6,7 @@ import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.SettingReferences;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.settings.SettingsValidator;
+import io.swarmdns.gossip.log.EntryFailedException;
 import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.gossip.log.LogStateMachine;
 import io.swarmdns.proto.AuditEntry;
@@ -26,6 +27,7 @@ import io.swarmdns.zone.store.ZoneVersion;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,6 +39,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,6 +74,9 @@ public final class GroupState extends GroupContents implements LogStateMachine {
   private volatile long applyingIndex = -1;
   private volatile LogPosition held = LogPosition.NOTHING;
   private volatile boolean upgradeNeeded;
+
+  /// Set while the state may contain a part of an entry.
+  private volatile @Nullable EntryFailedException defect;
 
   /// The highest [FeatureLevel] of all applied entries. Accessed only by the thread that applies
   /// log entries.
@@ -297,7 +303,12 @@ public final class GroupState extends GroupContents implements LogStateMachine {
     }
   }
 
+  /// @throws EntryFailedException for this and every later entry, until the state is replaced
   public void apply(long term, long index, LogEntry entry) {
+    var earlier = defect;
+    if (earlier != null) {
+      throw earlier;
+    }
     if (upgradeNeeded) {
       return;
     }
@@ -315,6 +326,37 @@ public final class GroupState extends GroupContents implements LogStateMachine {
     level = Math.max(level, entry.getFormat());
     var results = new HashMap<ByteString, ApplyResult>();
     var audited = new ArrayList<AuditEntry.Builder>();
+    try {
+      applyBody(index, entry, results, audited);
+      setPosition(term, index, entry.getTimeMillis());
+    } catch (UncheckedIOException e) {
+      throw e; // The disk has failed, and the entry is repeated when the log is reopened.
+    } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError e) {
+      var failure = new EntryFailedException(index, EntryText.of(entry), e);
+      defect = failure;
+      throw failure;
+    }
+    held = new LogPosition(term, index);
+    if (!audited.isEmpty()) {
+      audit.ifPresent(listener -> runIsolated(() -> listener.onChanges(audited)));
+    }
+    listeners.forEach(listener -> runIsolated(() -> listener.applied(position, results)));
+  }
+
+  /// The state is complete, so a failing listener need not stop the log.
+  private static void runIsolated(Runnable notification) {
+    try {
+      notification.run();
+    } catch (RuntimeException e) {
+      LOG.error("a component has missed a change; restart this node", e);
+    }
+  }
+
+  private void applyBody(
+      long index,
+      LogEntry entry,
+      Map<ByteString, ApplyResult> results,
+      List<AuditEntry.Builder> audited) {
     applier.begin(entry);
     applyingIndex = index;
     applier.publishProposed(entry);
@@ -333,12 +375,6 @@ public final class GroupState extends GroupContents implements LogStateMachine {
     if (level >= FeatureLevel.ONE_HISTORY) {
       lineage.append(index, entry);
     }
-    setPosition(term, index, entry.getTimeMillis());
-    held = new LogPosition(term, index);
-    if (!audited.isEmpty()) {
-      audit.ifPresent(listener -> listener.onChanges(audited));
-    }
-    listeners.forEach(listener -> listener.applied(position, results));
   }
 
   private void setPosition(long term, long index, long timeMillis) {
@@ -401,10 +437,10 @@ public final class GroupState extends GroupContents implements LogStateMachine {
 
   /// Returns a snapshot of the state, or empty in two cases: while a large zone is being uploaded,
   /// because snapshots do not include upload parts; and if this node has stopped applying entries
-  /// because it needs an upgrade.
+  /// because it needs an upgrade or an entry has failed.
   @Override
   public Optional<LogSnapshot> snapshot() {
-    if (!uploads.isEmpty() || upgradeNeeded) {
+    if (!uploads.isEmpty() || upgradeNeeded || defect != null) {
       return Optional.empty();
     }
     var frozen = images.map(cache -> cache.savingAfter(freeze())).orElseGet(this::freeze);
@@ -503,6 +539,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
       ixfrJournal.ifPresent(file -> zones.restoreJournal(file.read()));
       ledger.replaceBy(restored.requests());
       uploads.clear();
+      defect = null;
       level = restored.level();
       lineage.reset(restored.lineage());
       setSettings(restored.settings().withOrder(restored.settingsOrder()));
@@ -547,6 +584,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
     zones.clear();
     ledger.replaceBy(Map.of());
     uploads.clear();
+    defect = null;
     level = FeatureLevel.FIRST;
     lineage.reset(Lineage.getDefaultInstance());
     setSettings(Settings.EMPTY);

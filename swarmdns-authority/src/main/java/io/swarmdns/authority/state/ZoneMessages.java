@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.swarmdns.proto.RRsetChanges;
 import io.swarmdns.proto.Refused;
-import io.swarmdns.proto.StatusWarning;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneState;
 import io.swarmdns.zone.name.DomainName;
@@ -197,9 +196,5 @@ public final class ZoneMessages {
         .setOrigin(zone)
         .addProblems(TextProblem.newBuilder().setMessage(problem).setAdvice(advice))
         .build();
-  }
-
-  public static StatusWarning warning(String code, ZoneId zone, String text) {
-    return StatusWarning.newBuilder().setCode(code).setZone(zone.toString()).setText(text).build();
   }
 }

@@ -65,7 +65,14 @@ public final class OrphanCleaner {
     }
     repairPrivacy(leads ? privacy.incomplete() : Set.of());
     if (leads && group.number() == 0) {
-      clusterSettings.tryChange(author, now -> new DeletedZoneSerials(now).pruning());
+      pruneSerials();
+    }
+  }
+
+  /// One change removes only a limited number of serials.
+  private void pruneSerials() throws InterruptedException {
+    while (new DeletedZoneSerials(group.state().settings()).pruning().isPresent()) {
+      clusterSettings.change(author, now -> new DeletedZoneSerials(now).pruning());
     }
   }
 

@@ -7,6 +7,7 @@ import io.swarmdns.proto.PrimaryContact;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.util.HashMap;
@@ -59,8 +60,9 @@ final class PrimaryContactTracker {
     for (var batch = nextBatch(); !batch.isEmpty(); batch = nextBatch()) {
       var now = batch;
       if (settings.tryChange(author, cluster -> change(cluster, now))
-          instanceof SettingsWriter.Outcome.Failed) {
-        break;
+          instanceof SettingsWriter.Outcome.Failed(var _, var reason)) {
+        TaskMonitor.failRun(reason);
+        return Duration.ofSeconds(1);
       }
       synchronized (this) {
         now.forEach(saved -> unsaved.remove(saved.getKey(), saved.getValue()));

@@ -58,6 +58,7 @@ public final class MonitoredCluster implements AutoCloseable {
       Files.writeString(files(number).resolve("customers.db"), "saved with each backup\n");
       certify(number, Duration.ofDays(90));
     }
+    Files.createDirectories(directory.resolve("vault"));
     Files.writeString(followedFile(), zoneText(Duration.ofDays(14)));
     for (int number = 1; number <= NODES; number++) {
       join(number);
@@ -101,7 +102,7 @@ public final class MonitoredCluster implements AutoCloseable {
           follow: %2$s
         zones: {directory: "%3$s/zones"}
         tls: {enabled: true, addresses: [%4$s], certificate: "%3$s/tls.pem", private-key: "%3$s/tls.key"}
-        backup: {include: ["%3$s/customers.db"]}
+        backup: {include: ["%3$s/customers.db"], vaults: ["%3$s/../vault"]}
         """
             .formatted(number, number == 1, files(number), network.address(number));
     var home =

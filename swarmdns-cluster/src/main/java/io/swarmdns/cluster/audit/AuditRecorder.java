@@ -3,10 +3,13 @@ package io.swarmdns.cluster.audit;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TaskFailure;
+import io.swarmdns.system.TaskMonitor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +35,7 @@ public final class AuditRecorder implements GroupState.AuditListener {
   /// `failing` is set.
   private long retryNanos;
 
-  private boolean failing;
+  private final TaskMonitor monitor = new TaskMonitor("audit log");
 
   /// @param files the audit files of this group
   /// @param logsAuditFor given the name of the node through which a change was submitted, tests
@@ -62,20 +65,20 @@ public final class AuditRecorder implements GroupState.AuditListener {
     if (numbered.isEmpty()) {
       return;
     }
-    if (!failing || System.nanoTime() - retryNanos > 0) {
+    if (!monitor.isFailing() || System.nanoTime() - retryNanos > 0) {
       try {
         if (!to.append(numbered)) {
           return; // the node is replaying its log
         }
-        failing = false;
+        monitor.succeeded();
       } catch (IOException e) {
-        if (!failing) {
+        if (!monitor.isFailing()) {
           LOG.warn(
               "cannot write the audit log; changes are not recorded on"
                   + " this node until writing succeeds again: {}",
               ExceptionText.of(e));
         }
-        failing = true;
+        monitor.failed("the last change was not recorded: " + ExceptionText.of(e));
         retryNanos = System.nanoTime() + RETRY_INTERVAL.toNanos();
       }
     }
@@ -84,5 +87,9 @@ public final class AuditRecorder implements GroupState.AuditListener {
         logger.log(change);
       }
     }
+  }
+
+  public Optional<TaskFailure> failure() {
+    return monitor.failure();
   }
 }

@@ -20,6 +20,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TaskMonitor;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -81,7 +82,10 @@ public final class BackupCopyReconciler {
 
   /// Starts checking the copies periodically, until the node shuts down.
   public void start() {
-    context.timer().repeatOn(context.workers(), POLL_INTERVAL, POLL_INTERVAL, this::reconcile);
+    context
+        .timer()
+        .repeatOn("backup copies", context.workers(), POLL_INTERVAL, POLL_INTERVAL, this::reconcile)
+        .allow(TaskMonitor.LONG_STEP);
   }
 
   private void reconcile() {
@@ -97,7 +101,8 @@ public final class BackupCopyReconciler {
         }
       }
     } catch (IOException | RuntimeException e) {
-      LOG.warn("cannot check or replace the copies of backups: {}", ExceptionText.of(e));
+      TaskMonitor.failRun(
+          LOG, "cannot check or replace the copies of backups: {}", ExceptionText.of(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -116,7 +121,9 @@ public final class BackupCopyReconciler {
     Collection<NodePlacement> places = context.peers().placementNodes();
     var now = context.clock().monotonic().instant();
     var before = lastChecks.get(group);
-    if (before != null && before.isCurrent(saved, Set.copyOf(places), now)) {
+    if (before != null
+        && !holders.lacksExternalCopy(saved)
+        && before.isCurrent(saved, Set.copyOf(places), now)) {
       return;
     }
     var all = new JoinedVault(vaults(saved.getNodesList()), new ObjectChecks(signer));
@@ -137,6 +144,7 @@ public final class BackupCopyReconciler {
 
   private static boolean differs(SavedGroup saved, SavedGroup.Builder next) {
     return saved.getSpread() != next.getSpread()
+        || saved.getRefusalsCount() != next.getRefusalsCount()
         || !new HashSet<>(saved.getNodesList()).equals(new HashSet<>(next.getNodesList()));
   }
 

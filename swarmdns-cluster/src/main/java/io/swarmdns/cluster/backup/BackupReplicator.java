@@ -31,6 +31,7 @@ final class BackupReplicator {
   private final List<NodePlacement> places;
   private final List<NodePlacement> external;
   private final Function<String, Optional<? extends Vault>> vaults;
+  private final List<String> refusals = new ArrayList<>();
 
   /// Selects the nodes that receive a copy.
   enum Scope {
@@ -103,7 +104,7 @@ final class BackupReplicator {
     var vault = vaults.apply(to.node());
     if (vault.isEmpty()) {
       if (external.contains(to)) {
-        LOG.warn("cannot copy the backup to {}: the vault is not available", to.node());
+        recordRefusal(to, "the vault does not respond");
       }
       return false;
     }
@@ -113,8 +114,16 @@ final class BackupReplicator {
       }
       return true;
     } catch (IOException e) {
-      LOG.warn("cannot copy the backup to {}: {}", to.node(), ExceptionText.of(e));
+      recordRefusal(to, ExceptionText.of(e).replace(to.node() + ": ", ""));
       return false;
+    }
+  }
+
+  private void recordRefusal(NodePlacement to, String cause) {
+    var text = "cannot copy the backup to " + to.node() + ": " + cause;
+    LOG.warn("{}", text);
+    if (external.contains(to)) {
+      refusals.add(text);
     }
   }
 
@@ -131,7 +140,7 @@ final class BackupReplicator {
   /// Stores the holders of a backup in `state`, together with the number of their regions and the
   /// [Spread], which rates how well the copies are distributed.
   void recordHolders(List<NodePlacement> have, SavedGroup.Builder state) {
-    state.clearNodes();
+    state.clearNodes().clearRefusals().addAllRefusals(refusals);
     have.forEach(place -> state.addNodes(place.node()));
     state.setRegions(regions(have));
     state.setSpread(spread(have));

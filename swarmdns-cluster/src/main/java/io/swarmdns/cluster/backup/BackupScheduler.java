@@ -22,6 +22,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.LowPriorityThread;
+import io.swarmdns.system.TaskMonitor;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -57,6 +58,7 @@ public final class BackupScheduler {
   private final BackupFailureTracker failures;
   private final VaultSpaceMonitor spaceMonitor;
   private final AtomicBoolean saving = new AtomicBoolean();
+  private final TaskMonitor monitor = new TaskMonitor("backup").allow(TaskMonitor.LONG_STEP);
 
   /// @param every the interval between the backups of a group that has changed
   /// @param journalDelay the delay before an edit is saved in the journal
@@ -92,14 +94,22 @@ public final class BackupScheduler {
   /// Starts making backups when they are due, until the node shuts down.
   public void start() {
     var timer = context.timer();
-    timer.repeat(Duration.ZERO, POLL_INTERVAL, this::poll);
-    timer.repeatOn(context.workers(), Duration.ZERO, SPACE_CHECK_INTERVAL, spaceMonitor::check);
+    timer.watch(monitor);
+    timer.repeat("backup schedule", Duration.ZERO, POLL_INTERVAL, this::poll);
+    timer.repeatOn(
+        "backup space check",
+        context.workers(),
+        Duration.ZERO,
+        SPACE_CHECK_INTERVAL,
+        spaceMonitor::check);
   }
 
   private void poll() {
     journals.poll();
-    if (!dueGroups().isEmpty() && saving.compareAndSet(false, true)) {
-      LowPriorityThread.start("backup", this::saveDue);
+    if (dueGroups().isEmpty()) {
+      monitor.succeeded();
+    } else if (saving.compareAndSet(false, true)) {
+      LowPriorityThread.start("backup", () -> monitor.run(this::saveDue));
     }
   }
 
@@ -324,7 +334,8 @@ public final class BackupScheduler {
               return Optional.of(change);
             });
     if (outcome instanceof SettingsWriter.Outcome.Failed(var _, var why)) {
-      LOG.warn(
+      TaskMonitor.failRun(
+          LOG,
           "the backup of placement group {} was created, but could"
               + " not be recorded in the cluster's settings: {}",
           group,

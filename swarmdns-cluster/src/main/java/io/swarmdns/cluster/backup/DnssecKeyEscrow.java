@@ -16,6 +16,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.WrappedKey;
+import io.swarmdns.system.TaskMonitor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +44,7 @@ public final class DnssecKeyEscrow {
   private final ClusterContext context;
   private final SettingsWriter settings;
   private final AtomicBoolean isRetryDue = new AtomicBoolean();
+  private final TaskMonitor monitor = new TaskMonitor("key escrow");
 
   public DnssecKeyEscrow(ClusterContext context) {
     this.context = context;
@@ -51,7 +53,8 @@ public final class DnssecKeyEscrow {
 
   /// Starts watching for changes of the relevant settings and of leadership.
   public void start() {
-    context.timer().repeat(RETRY, RETRY, this::retry);
+    context.timer().watch(monitor);
+    context.timer().repeat("key escrow schedule", RETRY, RETRY, this::retry);
     context
         .state()
         .subscribeSettings((_, keys) -> {
@@ -72,16 +75,20 @@ public final class DnssecKeyEscrow {
 
   private void trigger() {
     try {
-      context.workers().execute(this::reconcile);
+      context.workers().execute(this::run);
     } catch (RejectedExecutionException e) {
       LOG.debug("skipping the escrow of DNSSEC keys: the node is shutting down");
     }
   }
 
   private void retry() {
-    if (isRetryDue.getAndSet(false)) {
+    if (isRetryDue.getAndSet(false) || monitor.isFailing()) {
       trigger();
     }
+  }
+
+  private synchronized void run() {
+    monitor.run(this::reconcile);
   }
 
   private void reconcile() {
@@ -90,8 +97,9 @@ public final class DnssecKeyEscrow {
     }
     try {
       var outcome = settings.tryChange("node " + context.name(), this::change);
-      if (outcome instanceof SettingsWriter.Outcome.Failed
-          || !context.zoneKeys().isSealReadable()) {
+      if (outcome instanceof SettingsWriter.Outcome.Failed(var _, var reason)) {
+        monitor.failed(reason);
+      } else if (!context.zoneKeys().isSealReadable()) {
         isRetryDue.set(true);
       }
     } catch (InterruptedException e) {

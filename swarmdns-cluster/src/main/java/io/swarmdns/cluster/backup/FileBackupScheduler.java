@@ -20,6 +20,7 @@ import io.swarmdns.proto.SignedPoint;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.proto.Unsaved;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TaskMonitor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,6 +46,7 @@ public final class FileBackupScheduler {
   private final Options options;
   private final SettingsWriter settings;
   private final AtomicBoolean saving = new AtomicBoolean();
+  private final TaskMonitor monitor = new TaskMonitor("file backup").allow(TaskMonitor.LONG_STEP);
   private volatile long notBeforeMillis;
   private volatile int failedRequest;
 
@@ -70,13 +72,16 @@ public final class FileBackupScheduler {
   /// Starts making file backups when they are due, until the node shuts down.
   public void start() {
     if (!options.included().isEmpty()) {
-      context.timer().repeat(POLL_INTERVAL, POLL_INTERVAL, this::poll);
+      context.timer().watch(monitor);
+      context.timer().repeat("file backup schedule", POLL_INTERVAL, POLL_INTERVAL, this::poll);
     }
   }
 
   private void poll() {
-    if (isDue(context.state().settings()) && saving.compareAndSet(false, true)) {
-      context.workers().execute(this::save);
+    if (!isDue(context.state().settings())) {
+      monitor.succeeded();
+    } else if (saving.compareAndSet(false, true)) {
+      context.workers().execute(() -> monitor.run(this::save));
     }
   }
 
@@ -203,8 +208,10 @@ public final class FileBackupScheduler {
                     SettingsChange.newBuilder()
                         .addSet(Setting.newBuilder().setKey(key).setSavedGroup(state))));
     if (outcome instanceof SettingsWriter.Outcome.Failed(var _, var why)) {
-      LOG.warn(
-          "cannot record the status of this node's file backup in the cluster's settings: {}", why);
+      TaskMonitor.failRun(
+          LOG,
+          "cannot record the status of this node's file backup in the cluster's settings: {}",
+          why);
     }
   }
 }

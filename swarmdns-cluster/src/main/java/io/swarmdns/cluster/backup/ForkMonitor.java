@@ -143,7 +143,9 @@ final class ForkMonitor {
     try {
       var listed =
           new ListedVault(
-              holders.vault(holder).orElseThrow(() -> new IOException("the vault is unreachable")));
+              holders
+                  .destination(holder)
+                  .orElseThrow(() -> new IOException("the vault is unreachable")));
       listed.addGroup(group);
       return Optional.of(listed);
     } catch (IOException e) {

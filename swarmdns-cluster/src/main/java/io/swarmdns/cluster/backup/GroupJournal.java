@@ -188,7 +188,7 @@ final class GroupJournal {
         new JournalSession.Context(
             context.name(),
             tools.vault,
-            tools.holders::vault,
+            tools.holders::destination,
             tools.holders::region,
             context.workers(),
             tools.failures,

@@ -2,6 +2,7 @@ package io.swarmdns.cluster.backup;
 
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.node.ClusterContext;
@@ -12,6 +13,7 @@ import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TaskMonitor;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
@@ -26,8 +28,6 @@ import org.slf4j.LoggerFactory;
 /// this node lacks. Up to version 0.2.0, a node could lose such keys, and then signed backups with
 /// the current issuing key. Runs on one thread at a time.
 public final class IssuerKeyReconciler {
-  /// The code of the warning that a node cannot decrypt the private keys.
-  public static final String UNREADABLE_SEAL = "key-seal";
 
   private static final Logger LOG = LoggerFactory.getLogger(IssuerKeyReconciler.class);
   private static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -40,7 +40,9 @@ public final class IssuerKeyReconciler {
 
   public void start() {
     if (context.trust().identity().issuerKey().isPresent()) {
-      context.timer().repeatOn(context.workers(), INTERVAL, INTERVAL, this::run);
+      context
+          .timer()
+          .repeatOn("issuing key exchange", context.workers(), INTERVAL, INTERVAL, this::run);
     }
   }
 
@@ -65,8 +67,10 @@ public final class IssuerKeyReconciler {
         context.settingsWriter().change("node " + context.name(), this::firstPublication);
       }
     } catch (IOException | GeneralSecurityException | StatusRuntimeException e) {
-      LOG.warn(
-          "cannot update the issuing keys or the backup signer, retrying: {}", ExceptionText.of(e));
+      TaskMonitor.failRun(
+          LOG,
+          "cannot update the issuing keys or the backup signer, retrying: {}",
+          ExceptionText.of(e));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
@@ -156,25 +160,21 @@ public final class IssuerKeyReconciler {
     if (IssuingKeyService.isMissingAt(context)) {
       return List.of(
           new NodeWarning(
-              "issuer-key",
-              "the node has not received the current issuing key",
-              "Start a primary node that has it, or run swarmctl issuer replace again"));
+              ProblemKind.ISSUER_KEY, "the node has not received the current issuing key"));
     }
     var warnings = new ArrayList<NodeWarning>();
     if (!context.zoneKeys().isSealReadable()) {
       warnings.add(
           new NodeWarning(
-              UNREADABLE_SEAL,
-              "the private DNSSEC and ACME keys cannot be decrypted, so signatures will expire",
-              "Run swarmctl issuer repair --key FILE with a backup key"));
+              ProblemKind.KEY_SEAL,
+              "the private DNSSEC and ACME keys cannot be decrypted, so signatures will expire"));
     }
     if (!hasRightSigner(context.state().settings())) {
       warnings.add(
           new NodeWarning(
-              "backup-signer",
+              ProblemKind.BACKUP_SIGNER,
               "the node signs backups with the key %s, which older backup keys do not trust"
-                  .formatted(BackupSigners.text(BackupSigners.fingerprint(own().signer()))),
-              "Start and upgrade all primary nodes. If this warning remains, see swarmctl issuer repair --help"));
+                  .formatted(BackupSigners.text(BackupSigners.fingerprint(own().signer())))));
     }
     return warnings;
   }

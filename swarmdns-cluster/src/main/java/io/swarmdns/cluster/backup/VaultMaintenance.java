@@ -14,6 +14,7 @@ import io.swarmdns.backup.vault.Retention;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TaskMonitor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +35,10 @@ public final class VaultMaintenance {
 
   private static final Duration INITIAL_DELAY = Duration.ofMinutes(2);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
-  private static final Duration LOCK_INTERVAL = Duration.ofHours(1);
+  private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
+
+  /// Verifying a large vault takes hours at the rate limit.
+  private static final Duration RUN_MAX = Duration.ofDays(1);
 
   /// External vaults are pruned rarely, because object stores charge per request.
   private static final Duration EXTERNAL_PRUNE_INTERVAL = Duration.ofDays(1);
@@ -43,6 +47,7 @@ public final class VaultMaintenance {
   private final DirectoryVault vault;
   private final VaultRegistry holders;
   private final Options options;
+  private final TaskMonitor monitor = new TaskMonitor("vault maintenance").allow(RUN_MAX);
 
   // Accessed by one thread at a time. The seconds are on the scale of BackupAges.
   private long nextRunMillis;
@@ -75,10 +80,11 @@ public final class VaultMaintenance {
                 .map(time -> time.state().getRetentionMillis())
                 .orElseGet(context.clock()::millis)
             / 1000;
-    context.timer().repeatOn(context.workers(), POLL_INTERVAL, POLL_INTERVAL, this::poll);
     context
         .timer()
-        .repeatOn(context.workers(), Duration.ZERO, LOCK_INTERVAL, holders::refreshLocks);
+        .repeatOn("vault schedule", context.workers(), POLL_INTERVAL, POLL_INTERVAL, this::poll)
+        .allow(RUN_MAX);
+    context.timer().watch(monitor);
   }
 
   private Duration interval() {
@@ -92,8 +98,11 @@ public final class VaultMaintenance {
     if (now >= nextRunMillis
         || ages.filter(it -> it.nowSeconds() - prunedSeconds > EXTERNAL_PRUNE_INTERVAL.toSeconds())
             .isPresent()) {
-      nextRunMillis = now + interval().toMillis();
-      maintain(ages);
+      boolean wasFailing = monitor.isFailing();
+      monitor.run(() -> maintain(ages));
+      // The first retry is immediate, because a peer may have pruned an object during the run.
+      var retry = wasFailing ? RETRY_INTERVAL : Duration.ZERO;
+      nextRunMillis = now + (monitor.isFailing() ? retry : interval()).toMillis();
     }
   }
 
@@ -122,7 +131,8 @@ public final class VaultMaintenance {
         repair(signer.get(), ages);
       }
     } catch (IOException | RuntimeException e) {
-      LOG.warn("maintenance of this node's backup vault failed: {}", ExceptionText.of(e));
+      TaskMonitor.failRun(
+          LOG, "maintenance of this node's backup vault failed: {}", ExceptionText.of(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

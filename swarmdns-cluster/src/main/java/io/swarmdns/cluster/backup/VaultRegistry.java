@@ -1,15 +1,16 @@
 package io.swarmdns.cluster.backup;
 
 import io.swarmdns.authority.placement.NodePlacement;
-import io.swarmdns.backup.archive.SwarmPart;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.OwnVault;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.backup.vault.VaultPlace;
 import io.swarmdns.cluster.node.ClusterContext;
+import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.proto.Role;
-import io.swarmdns.system.ExceptionText;
-import io.swarmdns.system.RateLimitedLogger;
+import io.swarmdns.proto.SavedGroup;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.system.TaskMonitor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -17,26 +18,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.LoggerFactory;
 
 /// Finds the holders of backups by name: this node, other nodes, and the external vaults in the
 /// configuration. The name of an external vault is its location. Thread-safe.
 public final class VaultRegistry {
-  private static final RateLimitedLogger LOG =
-      new RateLimitedLogger(LoggerFactory.getLogger(VaultRegistry.class));
-
-  /// Applies to a bucket that refuses to report its default retention.
-  private static final Duration ASSUMED_LOCK = Duration.ofDays(2);
 
   private final ClusterContext context;
   private final DirectoryVault vault;
-  private final Map<String, VaultPlace> external;
-  private final Map<String, OwnVault> opened = new ConcurrentHashMap<>();
-  private final Map<String, Duration> locks = new ConcurrentHashMap<>();
+  private final Map<String, VaultCheck> external = new TreeMap<>();
 
   /// @param vault this node's vault
   /// @param external the external vaults, which receive every backup
@@ -44,13 +35,11 @@ public final class VaultRegistry {
       ClusterContext context, DirectoryVault vault, Collection<VaultPlace> external) {
     this.context = context;
     this.vault = vault;
-    this.external =
-        external.stream()
-            .collect(Collectors.toMap(VaultPlace::toString, Function.identity(), (a, _) -> a));
+    var cluster = BackupSigners.identity(context.trust().identity().subject().cluster());
     for (var place : external) {
-      if (place instanceof VaultPlace.Bucket bucket && bucket.lockDays() > 0) {
-        locks.put(place.toString(), Duration.ofDays(bucket.lockDays()));
-      }
+      this.external.putIfAbsent(
+          place.toString(),
+          new VaultCheck(new ExternalVault(place, cluster, System::nanoTime), System::nanoTime));
     }
   }
 
@@ -71,25 +60,26 @@ public final class VaultRegistry {
         .filter(vault -> !(vault instanceof RemoteVault remote) || remote.isReachable());
   }
 
-  private Optional<OwnVault> externalVault(String name) {
-    var place = external.get(name);
-    if (place == null || !place.isThere()) {
-      return Optional.empty();
-    }
-    var known = opened.get(name);
-    return known == null ? open(name, place) : Optional.of(known);
+  /// Like [#vault(String)], but an unavailable external vault fails with its reason.
+  Optional<Vault> destination(String holder) {
+    return external.containsKey(holder)
+        ? responsive(holder).map(Function.identity())
+        : vault(holder);
   }
 
-  private Optional<OwnVault> open(String name, VaultPlace place) {
+  /// A hung vault is skipped, so that it does not delay the copies to the other holders.
+  private Optional<ExternalVault> responsive(String name) {
+    return Optional.ofNullable(external.get(name))
+        .filter(check -> !check.isHanging())
+        .map(VaultCheck::vault);
+  }
+
+  private Optional<OwnVault> externalVault(String name) {
+    var found = responsive(name);
     try {
-      var cluster = BackupSigners.identity(context.trust().identity().subject().cluster());
-      var vault = SwarmPart.of(place.open(), cluster);
-      opened.put(name, vault);
-      return Optional.of(vault);
-    } catch (IOException e) {
-      LOG.warn(
-          "cannot open vault {}, so no backups are copied there: {}", place, ExceptionText.of(e));
-      return Optional.empty();
+      return found.isPresent() ? Optional.of(found.get().open()) : Optional.empty();
+    } catch (IOException _) {
+      return Optional.empty(); // The vault's check reports the cause.
     }
   }
 
@@ -102,30 +92,42 @@ public final class VaultRegistry {
     return available;
   }
 
-  /// Queries the buckets for their default retention. Blocks.
-  void refreshLocks() {
-    externalVaults()
-        .forEach((name, bucket) -> {
-          try {
-            long seconds = bucket.lockSeconds();
-            if (seconds > 0) {
-              locks.put(name, Duration.ofSeconds(seconds));
-            } else if (seconds == OwnVault.UNKNOWN_LOCK
-                && locks.putIfAbsent(name, ASSUMED_LOCK) == null) {
-              LOG.warn(
-                  "{} may lock objects, so unchanged data is backed up daily; allow s3:GetBucketObjectLockConfiguration",
-                  name);
-            }
-          } catch (IOException e) {
-            LOG.warn(
-                "cannot read the Object Lock configuration of {}: {}", name, ExceptionText.of(e));
-          }
-        });
+  /// Checks the external vaults until the node shuts down.
+  public void startChecks() {
+    external.forEach((name, check) ->
+        context
+            .timer()
+            .repeatOn(
+                "check of vault " + name,
+                context.workers(),
+                Duration.ZERO,
+                VaultCheck.POLL_INTERVAL,
+                () -> check.poll(expected()))
+            .allow(TaskMonitor.LONG_STEP));
+  }
+
+  /// Outdated settings may name backups that have expired.
+  private VaultCheck.Expected expected() {
+    return context.log().status().hasLeaderContact()
+        ? VaultCheck.Expected.of(context.state().settings())
+        : VaultCheck.Expected.NOTHING;
+  }
+
+  public List<NodeWarning> warnings() {
+    return context.state().settings().all(SettingKey.Kind.BACKUP_RECIPIENT).isEmpty()
+        ? List.of()
+        : external.values().stream().flatMap(check -> check.warning().stream()).toList();
+  }
+
+  /// Returns whether an external vault may lack parts of a backup.
+  boolean lacksExternalCopy(SavedGroup saved) {
+    return !saved.getNodesList().containsAll(external.keySet())
+        || external.values().stream().anyMatch(VaultCheck::isIncomplete);
   }
 
   /// Returns the periods for which the buckets lock new objects, shortest first.
   List<Duration> locks() {
-    return locks.values().stream().sorted().toList();
+    return external.values().stream().flatMap(check -> check.lock().stream()).sorted().toList();
   }
 
   /// Returns the reachable vaults of other nodes and the reachable external vaults.
@@ -163,6 +165,7 @@ public final class VaultRegistry {
   /// Describes the external vaults as backup nodes, for the placement of copies.
   private List<NodePlacement> external() {
     return external.values().stream()
+        .map(check -> check.vault().place())
         .map(place ->
             new NodePlacement(place.toString(), Role.BACKUP, place.region(), "", true, false))
         .toList();
@@ -195,6 +198,6 @@ public final class VaultRegistry {
 
   private BackupReplicator replicator(int group, int wanted, BackupReplicator.Scope reach) {
     return new BackupReplicator(
-        group, wanted, reach, context.peers().placementNodes(), external(), this::vault);
+        group, wanted, reach, context.peers().placementNodes(), external(), this::destination);
   }
 }

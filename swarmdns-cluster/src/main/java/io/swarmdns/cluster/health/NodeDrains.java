@@ -1,6 +1,7 @@
 package io.swarmdns.cluster.health;
 
 import com.google.protobuf.TextFormat;
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.DrainSettings;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
@@ -31,7 +32,6 @@ import org.slf4j.LoggerFactory;
 /// The drains that this node's answers follow: the cluster's drains, and the node's own, which a
 /// file keeps across restarts. Thread-safe.
 public final class NodeDrains implements MetricSource {
-  public static final String WARNING_KIND = "node-drains";
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeDrains.class);
 
@@ -133,7 +133,7 @@ public final class NodeDrains implements MetricSource {
             .limit(1)
             .map(first ->
                 new NodeWarning(
-                    WARNING_KIND,
+                    ProblemKind.NODE_DRAINS,
                     DrainSettings.describe(first)
                         + own.stream()
                             .skip(1)
@@ -145,7 +145,7 @@ public final class NodeDrains implements MetricSource {
             .limit(1)
             .map(first ->
                 new NodeWarning(
-                    "lifted-drains",
+                    ProblemKind.LIFTED_DRAINS,
                     "this node ignores the cluster's drain of " + DrainSettings.subject(first),
                     "Repeat the drain, or end it everywhere with: "
                         + DrainSettings.undrainCommand(first)));

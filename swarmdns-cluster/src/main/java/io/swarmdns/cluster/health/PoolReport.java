@@ -2,6 +2,7 @@ package io.swarmdns.cluster.health;
 
 import io.swarmdns.authority.health.CheckStatus;
 import io.swarmdns.authority.health.Verdict;
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.cluster.status.MetricSource;
@@ -132,23 +133,22 @@ public final class PoolReport implements MetricSource {
     if (!poolsDown.isEmpty()) {
       warnings.add(
           new NodeWarning(
-              "pools-down",
-              "all targets are down in pool " + poolsDown.getFirst() + andMore(poolsDown.size()),
-              "Answers use the next pool, or all targets if no pool is healthy."
-                  + " For the errors, run swarmctl explain with a steered name"));
+                  ProblemKind.POOLS_DOWN,
+                  "all targets are down in pool "
+                      + poolsDown.getFirst()
+                      + andMore(poolsDown.size()))
+              .about("pool " + poolsDown.getFirst()));
     }
     var stale = staleTargets().toList();
     if (!stale.isEmpty()) {
       var first = stale.getFirst();
       warnings.add(
           new NodeWarning(
-              "checks-stale",
+              ProblemKind.CHECKS_STALE,
               "no health check result for "
                   + first.describe()
                   + first.error()
-                  + andMore(stale.size()),
-              "The target keeps its last state. Make sure that a primary node is reachable"
-                  + " and is allowed to check the target"));
+                  + andMore(stale.size())));
     }
     return warnings;
   }

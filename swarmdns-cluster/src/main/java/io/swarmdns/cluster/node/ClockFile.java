@@ -4,6 +4,7 @@ import io.swarmdns.cluster.replica.LeaderContact;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.gossip.identity.PrivateFiles;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TaskMonitor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,6 +76,7 @@ public final class ClockFile implements AutoCloseable {
             ExceptionText.of(e));
       }
       isFailing = true;
+      TaskMonitor.failRun("cannot write " + file + ": " + ExceptionText.of(e));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.swarmdns.cluster.node;
 
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.gossip.identity.ClockSkew;
 import io.swarmdns.system.NodeClock;
@@ -57,8 +58,9 @@ public final class ClockMonitor implements NodeClock, AutoCloseable {
   }
 
   public void start(SharedTimer timer) {
-    timer.repeat(POLL_INTERVAL, POLL_INTERVAL, this::poll);
-    timer.repeatOn(Thread::startVirtualThread, Duration.ZERO, SAVE_INTERVAL, this::save);
+    timer.repeat("clock check", POLL_INTERVAL, POLL_INTERVAL, this::poll);
+    timer.repeatOn(
+        "clock file", Thread::startVirtualThread, Duration.ZERO, SAVE_INTERVAL, this::save);
   }
 
   /// Adds a listener for steps of the clock. It must not block.
@@ -181,9 +183,8 @@ public final class ClockMonitor implements NodeClock, AutoCloseable {
     return isInDoubt()
         ? Optional.of(
             new NodeWarning(
-                "clock-doubt",
-                "the clock is in doubt after a step, a downtime or a disagreement, so key rollovers and automatic deletion are paused",
-                "Correct the clock if it is wrong. Otherwise wait for a day, or run swarmctl clock confirm"))
+                ProblemKind.CLOCK_DOUBT,
+                "the clock is in doubt after a step, a downtime or a disagreement, so key rollovers and automatic deletion are paused"))
         : Optional.empty();
   }
 

@@ -1,16 +1,17 @@
 package io.swarmdns.cluster.node;
 
 import io.swarmdns.cluster.recovery.RecoveryMonitor;
+import io.swarmdns.cluster.replica.PeerPoller;
 import io.swarmdns.gossip.identity.ClockSkew;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.NodeStatusClient;
 import io.swarmdns.system.SharedTimer;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -31,6 +32,9 @@ public final class ClockSkewMonitor {
 
   /// Enough nodes to expect a majority with correct clocks.
   private static final int POLLED_NODES_MAX = 16;
+
+  /// Unreachable nodes time out only a few at a time.
+  private static final Duration POLL_MAX = Duration.ofMinutes(5);
 
   private static final Logger LOG = LoggerFactory.getLogger(ClockSkewMonitor.class);
 
@@ -59,10 +63,26 @@ public final class ClockSkewMonitor {
   /// Creates a monitor for all members of the log of group 0, including members that are
   /// unreachable on their other ports.
   public static ClockSkewMonitor of(ClusterContext context) {
+    var poller = context.poller();
     var identity = context.trust().identity();
     var standing = new NodeStatusClient(identity, context.clock());
     return new ClockSkewMonitor(
-        context.name(), () -> controlPorts(context), standing::clock, context.workers());
+        context.name(),
+        () -> controlPorts(context),
+        control ->
+            offset(poller, control, context.clock())
+                .or(() -> poller.connect(() -> standing.clock(control))),
+        context.workers());
+  }
+
+  private static Optional<NodeStatusClient.ClockOffset> offset(
+      PeerPoller poller, HostPort control, InstantSource clock) {
+    long sentMillis = clock.millis();
+    var reply = poller.ping(control).filter(peer -> peer.message().getTimeMillis() != 0);
+    long middleMillis = (sentMillis + clock.millis()) / 2;
+    return reply.map(peer ->
+        new NodeStatusClient.ClockOffset(
+            peer.node(), Duration.ofMillis(peer.message().getTimeMillis() - middleMillis)));
   }
 
   static List<HostPort> controlPorts(ClusterContext context) {
@@ -84,13 +104,9 @@ public final class ClockSkewMonitor {
   /// Queries the nodes in parallel. Blocks for a few seconds if a node does not respond.
   ClockSkew poll() {
     var answers =
-        controlPorts.get().stream()
-            .limit(POLLED_NODES_MAX)
-            .map(control -> CompletableFuture.supplyAsync(() -> query.apply(control), workers))
-            .toList();
+        PeerPoller.callAll(controlPorts.get().stream().limit(POLLED_NODES_MAX).toList(), query);
     var ahead = new HashMap<String, Duration>();
-    answers.forEach(
-        answer -> answer.join().ifPresent(clock -> ahead.put(clock.node(), clock.offset())));
+    answers.forEach(clock -> ahead.put(clock.node(), clock.offset()));
     ahead.put(name, Duration.ZERO);
     var now = new ClockSkew(ahead);
     var warning = now.warning();
@@ -106,26 +122,21 @@ public final class ClockSkewMonitor {
   /// Polls periodically and after each step of the clock, until the timer is shut down.
   public void start(SharedTimer timer, ClockMonitor clock) {
     clock.onStep(() -> nextPollMillis.set(0));
-    timer.repeatOn(
-        workers,
-        INITIAL_DELAY,
-        INITIAL_DELAY,
-        () -> {
-          long dueMillis = nextPollMillis.get();
-          if (clock.monotonic().millis() >= dueMillis) {
-            var delay = pollAndGetDelay();
-            clock.setAgreement(last.agreementOf(name));
-            nextPollMillis.compareAndSet(dueMillis, clock.monotonic().millis() + delay.toMillis());
-          }
-        });
-  }
-
-  private Duration pollAndGetDelay() {
-    try {
-      return poll().warning().isPresent() ? SKEWED_POLL_INTERVAL : POLL_INTERVAL;
-    } catch (RuntimeException e) {
-      LOG.warn("cannot query the other nodes for their time", e);
-      return POLL_INTERVAL;
-    }
+    timer
+        .repeatOn(
+            "clock comparison",
+            workers,
+            INITIAL_DELAY,
+            INITIAL_DELAY,
+            () -> {
+              long dueMillis = nextPollMillis.get();
+              if (clock.monotonic().millis() >= dueMillis) {
+                var delay = poll().warning().isPresent() ? SKEWED_POLL_INTERVAL : POLL_INTERVAL;
+                clock.setAgreement(last.agreementOf(name));
+                nextPollMillis.compareAndSet(
+                    dueMillis, clock.monotonic().millis() + delay.toMillis());
+              }
+            })
+        .allow(POLL_MAX);
   }
 }

@@ -3,6 +3,7 @@ package io.swarmdns.cluster.node;
 import io.swarmdns.authority.edit.StallDetector;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.ChangeSources;
 import io.swarmdns.authority.submit.GroupContext;
@@ -67,14 +68,14 @@ public record ClusterHealth(ClusterContext context, ClockSkewMonitor clocks) {
         .filter(group -> group.editorStalled().getAsBoolean())
         .map(group ->
             new NodeWarning(
-                "editor " + group.number(),
-                "the editor of placement group "
-                    + group.number()
-                    + " has made no progress for more than "
-                    + StallDetector.STALL_AFTER.toSeconds()
-                    + " s",
-                "Changes fail until another voter leads the group. Check this"
-                    + " node's log, disk and HSM, then restart the node"))
+                    ProblemKind.EDITOR_STALLED,
+                    "the editor of placement group "
+                        + group.number()
+                        + " has made no progress for more than "
+                        + StallDetector.STALL_AFTER.toSeconds()
+                        + " s")
+                .about("group " + group.number())
+                .withReleasedCode("editor " + group.number()))
         .toList();
   }
 
@@ -95,23 +96,17 @@ public record ClusterHealth(ClusterContext context, ClockSkewMonitor clocks) {
         .findFirst()
         .map(group ->
             new NodeWarning(
-                "leader-link",
-                "changes cannot be forwarded to the leader of placement group " + group.number(),
-                "Check that this node reaches the leader's peer port, also with large packets"));
+                    ProblemKind.LEADER_LINK,
+                    "changes cannot be forwarded to the leader of placement group "
+                        + group.number())
+                .about("group " + group.number()));
   }
 
   private static NodeWarning warning(WriteDelay delay) {
     return switch (delay) {
-      case SLOW_DISK ->
-          new NodeWarning(
-              "slow-disk",
-              "the disk hangs or is very slow",
-              "Check the disk of the data directory; the node still answers queries");
+      case SLOW_DISK -> new NodeWarning(ProblemKind.SLOW_DISK, "the disk hangs or is very slow");
       case NO_COMMITS ->
-          new NodeWarning(
-              "no-commits",
-              "the leader cannot commit changes",
-              "Check the voters' disks, and that the network between the voters passes large packets");
+          new NodeWarning(ProblemKind.NO_COMMITS, "the leader cannot commit changes");
     };
   }
 
@@ -125,7 +120,7 @@ public record ClusterHealth(ClusterContext context, ClockSkewMonitor clocks) {
         .isPresent();
   }
 
-  private Stream<GroupContext> localGroups() {
+  public Stream<GroupContext> localGroups() {
     return Stream.concat(Stream.of(0), context.state().settings().groups().keySet().stream())
         .flatMap(number -> context.groups().apply(number).stream());
   }

@@ -4,11 +4,13 @@ import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
+import io.swarmdns.authority.dnssec.keys.HsmMonitor;
 import io.swarmdns.authority.leader.EditCounts;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.leader.PeerGroupDispatcher;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.ServedZoneUpdater;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.GroupState;
@@ -25,6 +27,7 @@ import io.swarmdns.cluster.replica.LeaderContact;
 import io.swarmdns.cluster.replica.LocalGroup;
 import io.swarmdns.cluster.replica.LocalGroups;
 import io.swarmdns.cluster.replica.LostChangesReport;
+import io.swarmdns.cluster.replica.PeerPoller;
 import io.swarmdns.cluster.replica.Peers;
 import io.swarmdns.cluster.status.ClusterSummary;
 import io.swarmdns.cluster.status.NodeState;
@@ -49,6 +52,8 @@ import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.Role;
 import io.swarmdns.system.AdaptivePoller;
 import io.swarmdns.system.SharedTimer;
+import io.swarmdns.system.TaskFailure;
+import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.ServedZones;
 import java.io.IOException;
@@ -111,6 +116,9 @@ public final class ClusterNode implements AutoCloseable {
   private final Runnable evict;
   private int idleTicks;
   private volatile @Nullable JoinedNode joined;
+  private final PeerPoller poller =
+      new PeerPoller(
+          address -> Optional.ofNullable(joined).flatMap(now -> now.peers().connection(address)));
 
   /// @param zones the node's zones, which no other component may change
   /// @param stateListener is notified of each change of state
@@ -178,12 +186,13 @@ public final class ClusterNode implements AutoCloseable {
         };
     announcement = new GossipAnnouncement(name, options, admission, files.members());
     var seeds = announcement.seeds();
-    recovery = new RecoveryMonitor(context, groups, seeds);
+    recovery = new RecoveryMonitor(context, groups, seeds, poller);
     removal =
-        new RemovalHandler(files, recoveries, trust, seeds, this::settings, clock, workers, evict);
+        new RemovalHandler(
+            files, recoveries, trust, seeds, poller, this::settings, clock, workers, evict);
     duplicates =
         new DuplicateNodeGuard(
-            files, trust, new HostPort(options.host(), options.peerPort()), seeds, random);
+            files, trust, new HostPort(options.host(), options.peerPort()), seeds, poller, random);
     if (!options.isStandalone()) {
       duplicates.checkAtStart();
     }
@@ -343,11 +352,12 @@ public final class ClusterNode implements AutoCloseable {
           signing.transferLeadershipWithoutHsm(groups, peers);
         });
     var reconciler = new SettingsReconciler(context, rootGroup.group().editor(), admission, files);
-    ticker.start(() -> tick(reconciler, settingsWriter));
+    var supervision = timer.watch(new TaskMonitor("cluster supervision"));
+    ticker.start(() -> supervision.run(() -> tick(reconciler, settingsWriter)));
     ticker.pollNow(); // A sole voter is ready at once.
 
     var saving = LeaderContact.SAVE_INTERVAL;
-    timer.repeatOn(workers, saving, saving, groups::saveLeaderContact);
+    timer.repeatOn("leader contact file", workers, saving, saving, groups::saveLeaderContact);
   }
 
   /// Returns the gRPC services that this node offers on its peer port.
@@ -378,6 +388,7 @@ public final class ClusterNode implements AutoCloseable {
         signing.signer(),
         held.apply(0).orElseThrow(),
         peers,
+        poller,
         held,
         new GroupLeaderClients(held, peers, nodes, timer, workers),
         relay::pheromones,
@@ -443,6 +454,19 @@ public final class ClusterNode implements AutoCloseable {
   /// Returns whether the HSM for DNSSEC keys works, or empty if no HSM is configured.
   public Optional<Boolean> isHsmAvailable() {
     return signing.isHsmAvailable();
+  }
+
+  public Optional<NodeWarning> hsmWarning() {
+    return signing
+        .hsmMonitor()
+        .failure()
+        .filter(_ -> admission.role() == Role.PRIMARY)
+        .map(reason -> new NodeWarning(ProblemKind.HSM, HsmMonitor.describe(name, reason)));
+  }
+
+  /// See [LocalGroups#failures].
+  public List<TaskFailure> failures() {
+    return groups.failures();
   }
 
   /// Returns the current warnings for the operator, as sentences.

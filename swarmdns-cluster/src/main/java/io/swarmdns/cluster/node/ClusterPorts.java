@@ -90,6 +90,7 @@ final class ClusterPorts implements AutoCloseable {
         new CertificateRenewal(
             trust, context.files().identity(), source, context.timer(), context.clock());
     renewal = started;
+    context.timer().watch(started.monitor());
     started.start();
     context.clock().onStep(started::checkNow);
     state.subscribeSettings((_, changed) -> {

@@ -87,7 +87,7 @@ record ClusterSummaryCollector(
       case LogHealth.Ok _ -> ClusterSummary.LogState.OK;
       case LogHealth.Repaired _ -> ClusterSummary.LogState.REPAIRED;
       case LogHealth.DiskShortage _ -> ClusterSummary.LogState.LOW;
-      case LogHealth.Stopped _ -> ClusterSummary.LogState.STOPPED;
+      case LogHealth.Stopped _, LogHealth.Halted _ -> ClusterSummary.LogState.STOPPED;
       case LogHealth.Removed _ -> ClusterSummary.LogState.REMOVED;
     };
   }

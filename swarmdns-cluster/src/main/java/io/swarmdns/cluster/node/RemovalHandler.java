@@ -2,6 +2,7 @@ package io.swarmdns.cluster.node;
 
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.replica.LeaderContact;
+import io.swarmdns.cluster.replica.PeerPoller;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.cluster.storage.RecoveryFile;
 import io.swarmdns.gossip.identity.ClusterTrust;
@@ -45,6 +46,7 @@ final class RemovalHandler {
       RecoveryFile recoveries,
       ClusterTrust trust,
       List<HostPort> seeds,
+      PeerPoller poller,
       Supplier<Settings> settings,
       InstantSource clock,
       Executor workers,
@@ -61,7 +63,16 @@ final class RemovalHandler {
     var client = new NodeStatusClient(identity, clock);
     monitor =
         new RemovalMonitor(
-            control -> client.query(control, recoveries.state().getRecoveriesList()::equals),
+
+            // A peer that accepts an authenticated call has not revoked this node.
+            control ->
+                poller
+                    .ping(control)
+                    .map(peer ->
+                        new NodeStatusClient.RevocationStatus(peer.node(), /* revoked= */ false))
+                    .or(() ->
+                        poller.connect(() ->
+                            client.query(control, recoveries.state().getRecoveriesList()::equals))),
             this::otherNodes,
             () -> controlPorts(known),
             workers,

@@ -1,5 +1,6 @@
 package io.swarmdns.cluster.node;
 
+import io.swarmdns.cluster.replica.PeerPoller;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.NodeStatusClient.RevocationStatus;
 import java.time.Duration;
@@ -71,11 +72,8 @@ final class RemovalMonitor {
   private void poll() {
     try {
       var replies =
-          controlPorts.get().stream()
-              .distinct()
-              .limit(POLLED_NODES_MAX)
-              .flatMap(control -> query.apply(control).stream())
-              .toList();
+          PeerPoller.callAll(
+              controlPorts.get().stream().distinct().limit(POLLED_NODES_MAX).toList(), query);
       if (isRemoved(others.get(), replies)) {
         onRemoved.run();
       }

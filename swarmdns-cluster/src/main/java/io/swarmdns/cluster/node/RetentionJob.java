@@ -13,6 +13,7 @@ import io.swarmdns.backup.vault.Lineages;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.system.NodeClock;
+import io.swarmdns.system.TaskMonitor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -59,7 +60,10 @@ public final class RetentionJob {
             hasDeletions.set(true);
           }
         });
-    context.timer().repeatOn(context.workers(), POLL_INTERVAL, POLL_INTERVAL, this::poll);
+    context
+        .timer()
+        .repeatOn("retention", context.workers(), POLL_INTERVAL, POLL_INTERVAL, this::poll)
+        .allow(TaskMonitor.LONG_STEP);
   }
 
   private Settings cluster() {
@@ -89,7 +93,8 @@ public final class RetentionJob {
       }
     } catch (StatusRuntimeException e) {
       isSweepDue.set(true);
-      LOG.warn(
+      TaskMonitor.failRun(
+          LOG,
           "cannot update the retention time or expire deleted zones, retrying: {}",
           e.getStatus().getDescription());
     } catch (InterruptedException _) {

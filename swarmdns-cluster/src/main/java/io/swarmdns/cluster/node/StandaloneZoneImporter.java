@@ -5,6 +5,7 @@ import io.swarmdns.authority.submit.ZoneAdoption;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.store.Zone;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -44,7 +45,8 @@ public final class StandaloneZoneImporter {
         }
       }
     } catch (IOException e) {
-      LOG.error(
+      TaskMonitor.failRun(
+          LOG,
           "cannot read {}, so the zones from this node's"
               + " standalone operation are not imported: {}",
           standaloneFiles.log(),

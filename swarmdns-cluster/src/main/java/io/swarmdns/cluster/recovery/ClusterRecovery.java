@@ -62,7 +62,8 @@ public final class ClusterRecovery {
     var cluster = files.identity().load().subject().cluster();
     try (var offline = new OfflineGroupState()) {
       RatisRecovery.replay(files.log(), LogLocation.id(cluster, 0, 0), offline.state());
-      new RecoveryRecorder(files, files.identity().load()).begin(offline.state().settings());
+      new RecoveryRecorder(files, files.identity().load())
+          .begin(offline.state().settings(), Long.MAX_VALUE);
       var serials = new RecoverySerials(offline.state().settings(), Instant.now());
       // The marker comes last, so that a repeated run still sees the time of the last change.
       return Stream.concat(serials.entries(offline.state()).stream(), serials.marker().stream())

@@ -2,7 +2,7 @@ package io.swarmdns.cluster.recovery;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
-import io.grpc.StatusRuntimeException;
+import io.swarmdns.cluster.replica.PeerPoller;
 import io.swarmdns.cluster.replica.Peers;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.gossip.channel.PeerChannels;
@@ -13,7 +13,6 @@ import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.gossip.membership.SwimMembership;
 import io.swarmdns.proto.IdentifyReply;
 import io.swarmdns.proto.IdentifyRequest;
-import io.swarmdns.proto.RecoveryGrpc;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -26,14 +25,10 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +42,7 @@ import org.slf4j.LoggerFactory;
 /// process detects the original and stops, the peers' gossip ignores the duplicate. Thread-safe.
 public final class DuplicateNodeGuard {
   private static final Logger LOG = LoggerFactory.getLogger(DuplicateNodeGuard.class);
-  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
+
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
   /// How long the warning about a duplicate lasts. A supervisor may keep restarting the clone, so
@@ -57,12 +52,13 @@ public final class DuplicateNodeGuard {
   private static final int PROCESS_ID_BYTES = 16;
   private static final int ADDRESSES_MAX = 16;
 
-  /// The number of peers in a repeated check. Each call needs a TLS handshake, and all nodes lose
+  /// The number of peers in a repeated check. A call can need a TLS handshake, and all nodes lose
   /// their leader together, so calls to all peers could overload a large cluster.
   private static final int SAMPLE_SIZE = 3;
 
   private final ClusterFiles files;
   private final ClusterTrust trust;
+  private final PeerPoller poller;
   private final String name;
   private final HostPort address;
   private final Set<HostPort> peerAddresses = new LinkedHashSet<>();
@@ -84,7 +80,9 @@ public final class DuplicateNodeGuard {
       ClusterTrust trust,
       HostPort address,
       List<HostPort> seeds,
+      PeerPoller poller,
       SecureRandom random) {
+    this.poller = poller;
     this.files = files;
     this.trust = trust;
     this.address = address;
@@ -132,7 +130,7 @@ public final class DuplicateNodeGuard {
   /// they get stale answers.
   private void warmUp() {
     try (var channels = new PeerChannels(trust)) {
-      var _ = identifyAll(samplePeers(), channels::toAnyNode);
+      var _ = identifyAll(samplePeers(), channels);
     } catch (IOException e) {
       LOG.debug("cannot connect to the peers to warm up TLS", e);
     }
@@ -222,12 +220,12 @@ public final class DuplicateNodeGuard {
     // attempt.
     try (var channels = new PeerChannels(trust)) {
       var suspects = new LinkedHashSet<HostPort>();
-      identifyAll(candidates, channels::toAnyNode)
-          .values()
+      identifyAll(candidates, channels)
           .forEach(reply -> HostPort.parse(reply.getMemberAddress()).ifPresent(suspects::add));
-      return identifyAll(suspects, at -> channels.toNode(name, at)).entrySet().stream()
-          .filter(answer -> takesPrecedence(answer.getValue()))
-          .map(Map.Entry::getKey)
+      return PeerPoller.callAll(
+              suspects,
+              at -> connect(channels.toNode(name, at)).filter(this::takesPrecedence).map(_ -> at))
+          .stream()
           .findFirst();
     }
   }
@@ -240,28 +238,26 @@ public final class DuplicateNodeGuard {
         && (other.getHearsLeader() || other.getUptimeMillis() > uptimeMillis());
   }
 
-  private Map<HostPort, IdentifyReply> identifyAll(
-      Collection<HostPort> addresses, Function<HostPort, Channel> channels) {
-    var request =
-        IdentifyRequest.newBuilder().setProcessId(processId).setAddress(address.toString()).build();
-    var replies = new ConcurrentHashMap<HostPort, IdentifyReply>();
-    try (var calls = Executors.newVirtualThreadPerTaskExecutor()) {
-      addresses.stream()
-          .limit(ADDRESSES_MAX)
-          .forEach(at ->
-              calls.execute(() -> {
-                try {
-                  replies.put(
-                      at,
-                      RecoveryGrpc.newBlockingStub(channels.apply(at))
-                          .withDeadlineAfter(CALL_TIMEOUT)
-                          .identify(request));
-                } catch (StatusRuntimeException e) {
-                  LOG.debug("no response to the identity check at {}: {}", at, e.getStatus());
-                }
-              }));
-    }
-    return replies;
+  /// Queries any node, on an existing connection if there is one.
+  private List<IdentifyReply> identifyAll(Collection<HostPort> addresses, PeerChannels separate) {
+    return PeerPoller.callAll(
+        addresses.stream().limit(ADDRESSES_MAX).toList(),
+        at ->
+            poller
+                .identify(at, request())
+                .map(PeerPoller.Reply::message)
+                .or(() -> connect(separate.toAnyNode(at))));
+  }
+
+  private Optional<IdentifyReply> connect(Channel node) {
+    return poller.connect(() -> PeerPoller.identify(node, request()));
+  }
+
+  private IdentifyRequest request() {
+    return IdentifyRequest.newBuilder()
+        .setProcessId(processId)
+        .setAddress(address.toString())
+        .build();
   }
 
   private long uptimeMillis() {
@@ -280,6 +276,7 @@ public final class DuplicateNodeGuard {
     return IdentifyReply.newBuilder()
         .setProcessId(processId)
         .setUptimeMillis(uptimeMillis())
+        .setTimeMillis(System.currentTimeMillis())
         .setHearsLeader(hasLeaderContact)
         .setMemberAddress(member.map(HostPort::toString).orElse(""))
         .build();

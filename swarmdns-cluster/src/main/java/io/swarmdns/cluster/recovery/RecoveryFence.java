@@ -1,5 +1,6 @@
 package io.swarmdns.cluster.recovery;
 
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.cluster.recovery.RecoveryDecision.Action;
 import io.swarmdns.cluster.recovery.RecoveryDecision.Situation;
 import io.swarmdns.cluster.replica.GroupReplica;
@@ -135,7 +136,7 @@ final class RecoveryFence {
         .map(RecoveryState::getFence)
         .map(fence ->
             new NodeWarning(
-                "fenced",
+                ProblemKind.FENCED,
                 "this node is fenced, because a second cluster was "
                     + describe(fence.getRecovery())
                     + ". This node rejects changes, and answers queries from outdated zones",
@@ -149,19 +150,23 @@ final class RecoveryFence {
     var subject = node + " runs in a second cluster, which ";
     if (Collections.indexOfSubList(file.state().getRecoveriesList(), recoveries) == 0) {
       return new NodeWarning(
-          node + " left behind, fenced: " + theirs.getFenced(),
-          subject + "was left behind when this cluster was " + describe(file.last()),
-          theirs.getFenced()
-              ? "That node is fenced and serves outdated zones; swarmctl status there shows how to rejoin"
-              : "That node is not fenced and may accept changes. Stop it, or upgrade it if it runs an"
-                  + " older version; swarmctl status there then shows how to rejoin");
+              ProblemKind.SECOND_CLUSTER,
+              subject + "was left behind when this cluster was " + describe(file.last()),
+              theirs.getFenced()
+                  ? "That node is fenced and serves outdated zones; swarmctl status there shows how to rejoin"
+                  : "That node is not fenced and may accept changes. Stop it, or upgrade it if it runs an"
+                      + " older version; swarmctl status there then shows how to rejoin")
+          .about("node " + node)
+          .withReleasedCode(node + " left behind, fenced: " + theirs.getFenced());
     }
     boolean canRejoin = !context.trust().isRevoked(peer) && decision().canRejoin(theirs);
     return new NodeWarning(
-        node + " recovered",
-        subject + "was " + describe(recoveries.getLast()),
-        "Both clusters may accept changes, so choose one and stop the other. "
-            + (canRejoin ? keepingData() : withoutData()));
+            ProblemKind.SECOND_CLUSTER,
+            subject + "was " + describe(recoveries.getLast()),
+            "Both clusters may accept changes, so choose one and stop the other. "
+                + (canRejoin ? keepingData() : withoutData()))
+        .about("node " + node)
+        .withReleasedCode(node + " recovered");
   }
 
   private static String describe(RecoveryRecord recovery) {

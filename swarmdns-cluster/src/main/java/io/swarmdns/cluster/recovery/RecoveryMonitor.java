@@ -4,6 +4,7 @@ import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.cluster.replica.GroupReplica;
 import io.swarmdns.cluster.replica.LocalGroup;
 import io.swarmdns.cluster.replica.LocalGroups;
+import io.swarmdns.cluster.replica.PeerPoller;
 import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.cluster.storage.RecoveryFile;
 import io.swarmdns.gossip.identity.HostPort;
@@ -48,6 +49,8 @@ public final class RecoveryMonitor {
   private final RecoveryFile file;
   private final RecoveryFence fence;
   private final NodeStatusClient client;
+  private final PeerPoller poller;
+  private final Set<HostPort> polling = ConcurrentHashMap.newKeySet();
 
   /// The control addresses of callers from the other side, by enrolment ID.
   private final Map<String, HostPort> callers = new ConcurrentHashMap<>();
@@ -59,7 +62,9 @@ public final class RecoveryMonitor {
   private final Set<HostPort> confirmed = ConcurrentHashMap.newKeySet();
 
   /// @param seeds the peer addresses to query while this node has no leader
-  public RecoveryMonitor(LocalGroup.Context context, LocalGroups groups, List<HostPort> seeds) {
+  public RecoveryMonitor(
+      LocalGroup.Context context, LocalGroups groups, List<HostPort> seeds, PeerPoller poller) {
+    this.poller = poller;
     this.context = context;
     this.groups = groups;
     this.seeds =
@@ -92,6 +97,7 @@ public final class RecoveryMonitor {
         RecoveryStanding.newBuilder()
             .addAllRecoveries(file.state().getRecoveriesList())
             .setEnrolled(isEnrolled)
+            .setLastIndex(root.state().position().index())
             .setHasLeader(root.status().hasLeaderContact())
             .setFenced(file.state().hasFence());
     settings.groups().forEach((group, placed) -> reply.putFoundings(group, placed.getFounding()));
@@ -107,9 +113,18 @@ public final class RecoveryMonitor {
     long now = System.nanoTime();
     for (var address : missing) {
       long due = dueNanos.computeIfAbsent(address, _ -> now + FIRST_POLL_DELAY.toNanos());
-      if (now - due >= 0 && groups.isLoaded()) {
+      if (now - due >= 0 && groups.isLoaded() && polling.add(address)) {
         dueNanos.put(address, now + POLL_INTERVAL.toNanos());
-        context.shared().workers().execute(() -> poll(address, gossip));
+        context
+            .shared()
+            .workers()
+            .execute(() -> {
+              try {
+                poll(address, gossip);
+              } finally {
+                polling.remove(address);
+              }
+            });
       }
     }
   }
@@ -153,11 +168,12 @@ public final class RecoveryMonitor {
 
   private void poll(HostPort address, SwimMembership gossip) {
     var standing =
-        client.standing(
-            address,
-            StandingRequest.newBuilder()
-                .setRecovery(file.last().getId())
-                .setAddress(ownAddress().toString()));
+        poller.connect(() ->
+            client.standing(
+                address,
+                StandingRequest.newBuilder()
+                    .setRecovery(file.last().getId())
+                    .setAddress(ownAddress().toString())));
     if (standing.isPresent()) {
       var peer = standing.get();
       fence.handle(peer.certificate(), peer.reply().getRecovery());

@@ -3,6 +3,7 @@ package io.swarmdns.cluster.recovery;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.replica.GroupRecovery;
+import io.swarmdns.cluster.replica.PeerPoller;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.cluster.storage.LogLocation;
 import io.swarmdns.cluster.storage.RecoveryFile;
@@ -18,6 +19,7 @@ import io.swarmdns.proto.StandingRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -26,7 +28,9 @@ import java.util.UUID;
 /// is changed, so the node never runs as the only voter without it.
 record RecoveryRecorder(ClusterFiles files, Identity identity) {
   /// Adds a record, unless an interrupted run has already added one.
-  void begin(Settings settings) throws IOException {
+  ///
+  /// @param lastKeptIndex limits the branch point if the log is about to be cut
+  void begin(Settings settings, long lastKeptIndex) throws IOException {
     var file = new RecoveryFile(files);
     if (file.state().getIncomplete() || files.isStandalone()) {
       return;
@@ -43,7 +47,12 @@ record RecoveryRecorder(ClusterFiles files, Identity identity) {
             .setNode(subject.name())
             .setTimeMillis(System.currentTimeMillis())
             .addAllLostVoters(lostVoters(others))
-            .putGroups(0, branchPoint(0, end));
+            .putGroups(
+                0,
+                branchPoint(
+                    0,
+                    new RatisRecovery.LogEnd(
+                        end.term(), Math.min(end.index(), lastKeptIndex), end.members())));
     for (var group : settings.groups().entrySet()) {
       recovery.putGroups(
           group.getKey(), branchPoint(group.getKey(), group.getValue().getFounding()));
@@ -69,21 +78,31 @@ record RecoveryRecorder(ClusterFiles files, Identity identity) {
 
   /// A voter has survived if it is running and has no leader.
   private List<String> lostVoters(List<LogMember> members) {
-    var client = new NodeStatusClient(identity, InstantSource.system());
-    return members.parallelStream()
-        .filter(member -> member.vote().isVoting())
-        .filter(member ->
-            RecoveryMonitor.controlAddress(member)
-                .flatMap(address ->
-                    client.standing(address, StandingRequest.newBuilder().setRecovery("")))
-                .filter(peer -> peer.node().equals(PeerIds.node(member.peerId())))
-                .filter(peer ->
-                    peer.reply().hasRecovery() && !peer.reply().getRecovery().getHasLeader())
-                .isEmpty())
+    var voters = members.stream().filter(member -> member.vote().isVoting()).toList();
+    var survivors =
+        standings(voters).stream()
+            .filter(
+                peer -> peer.reply().hasRecovery() && !peer.reply().getRecovery().getHasLeader())
+            .map(NodeStatusClient.Standing::node)
+            .toList();
+    return voters.stream()
         .map(member -> PeerIds.node(member.peerId()))
+        .filter(node -> !survivors.contains(node))
         .distinct()
         .sorted()
         .toList();
+  }
+
+  /// Returns the replies of the reachable members.
+  List<NodeStatusClient.Standing> standings(Collection<LogMember> members) {
+    var client = new NodeStatusClient(identity, InstantSource.system());
+    return PeerPoller.callAll(
+        members,
+        member ->
+            RecoveryMonitor.controlAddress(member)
+                .flatMap(address ->
+                    client.standing(address, StandingRequest.newBuilder().setRecovery("")))
+                .filter(peer -> peer.node().equals(PeerIds.node(member.peerId()))));
   }
 
   private BranchPoint branchPoint(int group, int founding) throws IOException {

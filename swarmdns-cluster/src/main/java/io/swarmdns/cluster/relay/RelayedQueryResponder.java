@@ -2,9 +2,11 @@ package io.swarmdns.cluster.relay;
 
 import io.swarmdns.gossip.relay.ClientQuery;
 import io.swarmdns.gossip.relay.RelayedQueryHandler;
+import io.swarmdns.system.RateLimitedLogger;
 import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.answer.Batch.Transport;
+import io.swarmdns.zone.answer.QueriesFailedException;
 import io.swarmdns.zone.answer.Responder;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.DomainName;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 
 /// Answers the queries that other nodes relay to this node. The responses match those of a direct
 /// query, because the same kind of engine is used, with the original client's address and transport
@@ -24,6 +27,9 @@ import java.util.function.Consumer;
 /// All callers share one engine under a lock. One engine is sufficient, because relayed queries may
 /// use at most one processor core. Thread-safe.
 public final class RelayedQueryResponder implements RelayedQueryHandler, AutoCloseable {
+  private static final RateLimitedLogger LOG =
+      new RateLimitedLogger(LoggerFactory.getLogger(RelayedQueryResponder.class));
+
   /// The number of queries that the engine processes in one batch.
   private static final int SLOTS = 32;
 
@@ -79,7 +85,11 @@ public final class RelayedQueryResponder implements RelayedQueryHandler, AutoClo
       var buffer = bufferFor(queries.get(from));
       int taken = buffer.load(queries, from);
       options.accept(buffer.batch);
-      engine.answer(buffer.batch);
+      try {
+        engine.answer(buffer.batch);
+      } catch (QueriesFailedException e) {
+        LOG.warn("internal error in the query engine; a relayed query was not answered", e);
+      }
       buffer.outcomes(outcomes);
       from += taken;
     }

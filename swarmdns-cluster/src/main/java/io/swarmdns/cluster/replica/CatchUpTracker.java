@@ -104,7 +104,8 @@ final class CatchUpTracker {
         switch (freshness) {
           case STARTING -> {
             boolean targetUnknown = isolated && (!isMember || targetIndex == UNKNOWN);
-            boolean done = caughtUp || log.appliedIndex() >= targetIndex || targetUnknown;
+            boolean done =
+                caughtUp || log.appliedIndex() >= targetIndex || targetUnknown || log.isHalted();
             yield !done ? Freshness.STARTING : caughtUp ? Freshness.CURRENT : Freshness.BEHIND;
           }
           case BEHIND ->
@@ -133,9 +134,11 @@ final class CatchUpTracker {
         && (freshness != Freshness.CURRENT || now - leaderNanos > ELECTION_MAX.toNanos());
   }
 
-  /// Returns whether a full disk has stopped the log, but no other node can get ahead either.
+  /// Returns whether a full disk or a defect has stopped the log, but no other node can get ahead
+  /// either.
   static boolean isHaltedEverywhere(LogStatus log, PeerComparison.Result peers) {
-    return log.health() instanceof LogHealth.DiskFull && peers == PeerComparison.Result.HALTED;
+    return (log.health() instanceof LogHealth.DiskFull || log.isHalted())
+        && peers == PeerComparison.Result.HALTED;
   }
 
   static boolean isMember(LogStatus log) {

@@ -16,6 +16,7 @@ import io.swarmdns.gossip.identity.PrivateFiles;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogMember.Vote;
 import io.swarmdns.gossip.log.LogStatus;
+import io.swarmdns.gossip.log.ratis.LogCut;
 import io.swarmdns.gossip.log.ratis.LogSeeder;
 import io.swarmdns.gossip.log.ratis.RatisRecovery;
 import io.swarmdns.proto.PlacedGroup;
@@ -125,10 +126,7 @@ public final class GroupRecovery {
                 place.group(),
                 source,
                 context.files().fencedGroups().resolve(place.group() + "." + source));
-        RatisRecovery.replay(
-            copy.log(),
-            copy.logId(context.trust().identity().subject().cluster()),
-            offline.state());
+        replay(context, copy, placed.getRecovery().getCutBefore(), offline);
         raiseSerials(offline.state(), serials);
       }
       serials.marker().ifPresent(entry -> offline.state().apply(LogSeeder.TERM, seedIndex, entry));
@@ -147,6 +145,19 @@ public final class GroupRecovery {
           offline.store().current().size());
     }
     Files.move(partial, directory, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private static void replay(
+      LocalGroup.Context context, Copy copy, long cutBefore, OfflineGroupState into)
+      throws IOException {
+    var id = copy.logId(context.trust().identity().subject().cluster());
+    if (cutBefore == 0) {
+      RatisRecovery.replay(copy.log(), id, into.state());
+    } else {
+      var cut = new LogCut(copy.log(), id, cutBefore);
+      cut.replayKept(into.state());
+      LostChangesReport.exportDropped(context.files().lostChanges(), copy.group(), into, cut);
+    }
   }
 
   private static void raiseSerials(GroupState state, RecoverySerials serials) {
@@ -174,7 +185,8 @@ public final class GroupRecovery {
   static boolean execute(
       Path directory, GroupQuorum quorum, LogStatus log, String node, SettingsWriter settingsWriter)
       throws IOException, InterruptedException {
-    if (log.hasLeaderContact()) {
+    // After a defect, only the operator may decide to drop entries.
+    if (log.hasLeaderContact() || !quorum.halted().isEmpty()) {
       Files.deleteIfExists(directory.resolve(REQUEST));
       return true;
     }

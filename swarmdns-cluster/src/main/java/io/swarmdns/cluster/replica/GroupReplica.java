@@ -35,6 +35,7 @@ import io.swarmdns.proto.BranchPoint;
 import io.swarmdns.proto.CheckReplicaReply;
 import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.system.NodeClock;
+import io.swarmdns.system.TaskFailure;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.ZoneStore;
@@ -51,6 +52,7 @@ import java.util.function.Function;
 import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// This node's replica of a placement group: the replicated state, the local copy of the log, and
@@ -373,7 +375,13 @@ public final class GroupReplica implements AutoCloseable {
         number,
         state,
         store,
-        sink -> new CommittedChanges(log()).readAfter(point, sink));
+        sink -> {
+          if (!status().isHalted()) {
+            new CommittedChanges(log()).readAfter(point, sink);
+          } else if (CommittedChanges.isBeyond(point, state.heldTerm(), state.heldIndex())) {
+            sink.purged(); // A halted log cannot be read.
+          }
+        });
   }
 
   /// See [DivergenceMonitor#failure].
@@ -381,6 +389,12 @@ public final class GroupReplica implements AutoCloseable {
     return Optional.ofNullable(started)
         .flatMap(now -> now.divergence.failure())
         .or(snapshotConflicts::failure);
+  }
+
+  Stream<TaskFailure> failures() {
+    return Stream.concat(
+        Stream.ofNullable(joined).flatMap(now -> now.log.failures().stream()),
+        Stream.ofNullable(reconciler).flatMap(members -> members.failure().stream()));
   }
 
   /// Returns whether the group's leader is known to have this node's committed entries.
@@ -448,8 +462,9 @@ public final class GroupReplica implements AutoCloseable {
     var obsolete = recoveries.getObsoletePeerId();
     if (number == 0 && obsolete.equals(peerId()) && isReplayed()) {
       hasDiverged =
-          CommittedChanges.isBeyond(
-              recoveries.getBranchPoint(), state.heldTerm(), state.heldIndex());
+          status().isHalted()
+              || CommittedChanges.isBeyond(
+                  recoveries.getBranchPoint(), state.heldTerm(), state.heldIndex());
       supervisor.replaceAfterRecovery(
           obsolete, hasDiverged ? LogOpener.StatePolicy.DISCARD : LogOpener.StatePolicy.KEEP);
     }
@@ -507,7 +522,8 @@ public final class GroupReplica implements AutoCloseable {
 
   /// See [CatchUpTracker#isHaltedEverywhere].
   boolean isHaltedEverywhere() {
-    return CatchUpTracker.isHaltedEverywhere(status(), comparePeers());
+    return CatchUpTracker.isHaltedEverywhere(status(), comparePeers())
+        || (status().isHalted() && comparePeers() == PeerComparison.Result.ALONE);
   }
 
   /// Transfers leadership to another voter. Call this while the other nodes are still reachable.

@@ -2,6 +2,7 @@ package io.swarmdns.cluster.replica;
 
 import io.swarmdns.gossip.identity.PrivateFiles;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TaskMonitor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,6 +156,7 @@ public final class LeaderContact {
         LOG.warn("cannot save the time of the last contact with a leader: {}", ExceptionText.of(e));
       }
       failing = true;
+      TaskMonitor.failRun(ExceptionText.of(e));
     }
   }
 }

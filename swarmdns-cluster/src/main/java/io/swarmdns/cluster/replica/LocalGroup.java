@@ -29,6 +29,7 @@ import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.system.TaskFailure;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.ServedZones;
@@ -43,6 +44,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,6 +68,7 @@ public final class LocalGroup implements AutoCloseable {
   private final LeaderChangeLogger leaderLogger;
   private final LeaderlessZoneExpiry expiry;
   private final QuorumMonitor quorum;
+  private final AuditRecorder audit;
   private final AtomicBoolean reportingSettled = new AtomicBoolean();
 
   /// Whether this node had a copy of the group before it started, or has caught up with the group
@@ -118,10 +121,8 @@ public final class LocalGroup implements AutoCloseable {
         context.settings().get().zoneDefaults().getDatedSerials()
             ? SerialArithmetic.ofDay(LocalDate.now(ZoneOffset.UTC))
             : last);
-    group
-        .state()
-        .audit(
-            new AuditRecorder(auditFiles, location.group(), this::logsAuditFor, context.audit()));
+    audit = new AuditRecorder(auditFiles, location.group(), this::logsAuditFor, context.audit());
+    group.state().audit(audit);
     store.signBy(context.signer());
     group
         .state()
@@ -380,6 +381,11 @@ public final class LocalGroup implements AutoCloseable {
             held.log().writeDelays().contains(WriteDelay.NO_COMMITS)
                 || (held.editorStalled().getAsBoolean() && held.log().status().isLeader()))
         .isPresent();
+  }
+
+  Stream<TaskFailure> failures() {
+    return Stream.concat(group.failures(), audit.failure().stream())
+        .map(failure -> new TaskFailure(failure.task() + " of group " + number(), failure.cause()));
   }
 
   /// Returns this node's replica of the group.

@@ -12,6 +12,8 @@ import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.FileTrees;
+import io.swarmdns.system.TaskFailure;
+import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.ZoneStore;
@@ -54,6 +56,8 @@ public final class LocalGroups implements LocalCopies, AutoCloseable {
   private final LocalGroup rootGroup;
   private final LocalGroup.Context context;
   private final Supplier<ZoneStore> stores;
+  private final TaskMonitor monitor =
+      new TaskMonitor("group placement").allow(TaskMonitor.LONG_STEP);
   private final Map<Integer, LocalGroup> groups = new ConcurrentSkipListMap<>();
 
   /// Opens and drops groups, which can take seconds. Thread priorities are assigned by name, and
@@ -158,11 +162,11 @@ public final class LocalGroups implements LocalCopies, AutoCloseable {
       starter.add(group);
       listener.run();
     } catch (IOException | RuntimeException e) {
-      LOG.error(
+      TaskMonitor.failRun(
+          LOG,
           "cannot open placement group {}: {}. Queries for its zones are relayed to other nodes",
           number,
           ExceptionText.of(e));
-      retryNanos = System.nanoTime() + RETRY_INTERVAL.toNanos() | 1;
     }
   }
 
@@ -198,7 +202,8 @@ public final class LocalGroups implements LocalCopies, AutoCloseable {
       var freshness = group.freshness();
       if (freshness != Freshness.CURRENT) {
         var log = group.group().status();
-        lacksOnlyLeaders &= CatchUpTracker.isMember(log) && !log.hasLeaderContact();
+        lacksOnlyLeaders &=
+            log.isHalted() || (CatchUpTracker.isMember(log) && !log.hasLeaderContact());
         worst = Collections.min(List.of(worst, freshness));
       }
     }
@@ -274,10 +279,10 @@ public final class LocalGroups implements LocalCopies, AutoCloseable {
     lastWasCurrent = isCurrent;
     try {
       if (isCurrent) {
-        executor.execute(() -> applyPlacement(settings));
+        execute(() -> applyPlacement(settings));
       } else {
         opening.incrementAndGet();
-        executor.execute(() -> openExisting(settings));
+        execute(() -> openExisting(settings));
       }
     } catch (RejectedExecutionException e) {
       LOG.debug("not updating the placement groups: the node is shutting down");
@@ -302,6 +307,22 @@ public final class LocalGroups implements LocalCopies, AutoCloseable {
     if (!closed && !groups.containsKey(number)) {
       open(number, placed);
     }
+  }
+
+  private void execute(TaskMonitor.Work work) {
+    executor.execute(() -> {
+      monitor.run(work);
+      if (monitor.isFailing()) {
+        retryNanos = (System.nanoTime() + RETRY_INTERVAL.toNanos()) | 1;
+      }
+    });
+  }
+
+  /// Returns the groups' background tasks that keep failing or hang.
+  public List<TaskFailure> failures() {
+    return Stream.concat(
+            monitor.failure().stream(), groups.values().stream().flatMap(LocalGroup::failures))
+        .toList();
   }
 
   /// Opens the groups that are assigned to this node, and drops all other groups.
@@ -342,9 +363,11 @@ public final class LocalGroups implements LocalCopies, AutoCloseable {
       GroupRecovery.fence(context.files(), settings);
       return true;
     } catch (IOException e) {
-      LOG.error(
-          "cannot move the old log of a placement group away, retrying: {}", ExceptionText.of(e));
-      retryNanos = System.nanoTime() + RETRY_INTERVAL.toNanos() | 1;
+      TaskMonitor.failRun(
+          LOG,
+          "cannot move the old log of a placement group away, retrying: {}",
+          ExceptionText.of(e));
+
       return false;
     }
   }
@@ -381,7 +404,8 @@ public final class LocalGroups implements LocalCopies, AutoCloseable {
         }
       }
     } catch (IOException e) {
-      LOG.warn(
+      TaskMonitor.failRun(
+          LOG,
           "cannot delete the files of a placement group that this node no longer holds: {}",
           ExceptionText.of(e));
     }

@@ -1,10 +1,14 @@
 package io.swarmdns.cluster.replica;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.cluster.storage.OfflineGroupState;
 import io.swarmdns.gossip.identity.PrivateFiles;
+import io.swarmdns.gossip.log.ratis.LogCut;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.proto.SettingKey;
+import io.swarmdns.system.ExceptionText;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.DerivedData;
@@ -42,11 +46,12 @@ public final class LostChangesReport implements CommittedChanges.EntrySink {
   private final ZoneTextWriter records;
   private final Set<ZoneId> wholeZones = new LinkedHashSet<>();
   private int changes;
+  private boolean isApplied = true;
 
   /// Reads the entries to report.
   @FunctionalInterface
   interface Source {
-    void read(CommittedChanges.EntrySink sink) throws IOException;
+    void read(LostChangesReport sink) throws IOException;
   }
 
   private LostChangesReport(GroupState state, ZoneStore store, Writer out) {
@@ -87,6 +92,30 @@ public final class LostChangesReport implements CommittedChanges.EntrySink {
     var file = directory.resolve("group-" + group + "-" + state.position().timeMillis() + ".txt");
     Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
     LOG.error("the cluster has lost {} committed changes; they are listed in {}", changes, file);
+  }
+
+  /// Reports the entries that a cut drops.
+  ///
+  /// @param kept the state before the first of these entries
+  public static void exportDropped(Path directory, int group, OfflineGroupState kept, LogCut cut)
+      throws IOException {
+    export(
+        directory,
+        group,
+        kept.state(),
+        kept.store(),
+        sink -> cut.readDropped(sink::acceptUnapplied));
+  }
+
+  /// The entry may be malformed, and the state has none of its content.
+  private void acceptUnapplied(long index, byte[] bytes) throws IOException {
+    isApplied = false;
+    try {
+      accept(index, LogEntry.parseFrom(bytes));
+    } catch (InvalidProtocolBufferException | RuntimeException e) {
+      changes++;
+      comment("entry " + index + " cannot be shown: " + ExceptionText.of(e));
+    }
   }
 
   /// The reports that the operator has not deleted yet.
@@ -144,6 +173,8 @@ public final class LostChangesReport implements CommittedChanges.EntrySink {
     var id = ZoneMessages.zone(result.getOrigin());
     if (!result.hasAfter()) {
       comment("zone " + id + " deleted");
+    } else if (!result.hasChanges() && !isApplied) {
+      comment("zone " + id + " created or replaced; its content is only in the saved log");
     } else if (!result.hasChanges()) {
       comment("zone " + id + " created or replaced; its last content is at the end of this file");
       wholeZones.add(id);

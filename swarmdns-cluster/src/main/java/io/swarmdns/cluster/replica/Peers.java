@@ -10,6 +10,7 @@ import io.swarmdns.authority.placement.NodePlacement;
 import io.swarmdns.authority.placement.VoterPlacement;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
+import io.swarmdns.cluster.status.GossipedWarnings;
 import io.swarmdns.gossip.channel.PeerChannels;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.membership.Member;
@@ -48,10 +49,6 @@ public final class Peers {
   /// How long queries are still relayed to a node that gossip considers dead, provided that the
   /// link to the node works.
   private static final Duration RELAY_GRACE_PERIOD = Duration.ofMinutes(10);
-
-  /// Gossip metadata is limited to 8 KiB. This lower limit leaves room for the other fields to
-  /// grow.
-  private static final int METADATA_WITH_WARNINGS_MAX_BYTES = 5 << 10;
 
   private final Membership membership;
   private final PeerChannels channels;
@@ -195,21 +192,10 @@ public final class Peers {
     }
   }
 
-  /// Publishes this node's warnings through gossip, as far as they fit into the metadata.
+  /// Publishes this node's warnings through gossip.
   public void publishWarnings(List<NodeTrouble> warnings) {
-    membership.update(metadata -> {
-      var builder = metadata.toBuilder().clearTroubles();
-      for (var warning : warnings) {
-        if (builder.build().getSerializedSize() + warning.getSerializedSize()
-            < METADATA_WITH_WARNINGS_MAX_BYTES) {
-          builder.addTroubles(
-              settings.get().featureLevel() < FeatureLevel.ONE_LIFE_CYCLE
-                  ? warning.toBuilder().clearCode().build()
-                  : warning);
-        }
-      }
-      return builder.build();
-    });
+    membership.update(
+        metadata -> GossipedWarnings.replace(metadata, warnings, settings.get().featureLevel()));
   }
 
   /// Returns the likely reason why a node is no longer the leader, based on its last gossip
@@ -241,6 +227,14 @@ public final class Peers {
   /// Returns the channel to another node, or empty if that node is not alive.
   public Optional<Channel> channel(String node) {
     return address(node).map(address -> channels.toNode(node, address));
+  }
+
+  public Optional<PeerPoller.Connection> connection(HostPort address) {
+    return membership.members().stream()
+        .filter(member -> member.address().equals(address))
+        .findAny()
+        .map(member ->
+            new PeerPoller.Connection(member.name(), channels.toNode(member.name(), address)));
   }
 
   /// Returns the host and peer port of another node, or empty if that node is not alive.

@@ -3,6 +3,7 @@ package io.swarmdns.cluster.replica;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.cluster.storage.LogLocation;
+import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogRole;
 import io.swarmdns.gossip.log.LogStatus;
@@ -103,6 +104,9 @@ final class QuorumMonitor {
           .setLeaderless(true)
           .setLastIndex(Math.max(0, position.index()))
           .setLastTimeMillis(position.timeMillis());
+    }
+    if (status.health() instanceof LogHealth.Halted halted) {
+      report.setHaltedIndex(halted.index());
     }
     return report.build();
   }

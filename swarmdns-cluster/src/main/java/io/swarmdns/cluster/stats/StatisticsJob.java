@@ -5,6 +5,7 @@ import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.SharedTimer;
+import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.store.ZoneStore;
 import java.io.IOException;
 import java.time.Duration;
@@ -68,7 +69,8 @@ public final class StatisticsJob implements MetricSource, AutoCloseable {
       statistics.load();
       collectSamples();
     });
-    timer.repeatOn(collector, SAMPLE_INTERVAL, SAMPLE_INTERVAL, this::collectSamples);
+    timer.repeatOn(
+        "query sampling", collector, SAMPLE_INTERVAL, SAMPLE_INTERVAL, this::collectSamples);
   }
 
   /// Call this method instead of [#start], so that a later start reports the gap.
@@ -78,17 +80,22 @@ public final class StatisticsJob implements MetricSource, AutoCloseable {
 
   /// Call this method once the node has loaded its zones.
   public void startMaintenance() {
-    timer.repeatOn(
-        collector,
-        MAINTENANCE_INTERVAL,
-        MAINTENANCE_INTERVAL,
-        () -> {
-          if (statistics.isAvailable()) {
-            statistics.maintain();
-          }
-        });
+    timer
+        .repeatOn(
+            "statistics maintenance",
+            collector,
+            MAINTENANCE_INTERVAL,
+            MAINTENANCE_INTERVAL,
+            () -> {
+              if (statistics.isAvailable()) {
+                statistics.maintain();
+              }
+            })
+        .allow(TaskMonitor.LONG_STEP);
     // The early save lets a new node that is killed report a short gap instead of a lost file.
-    timer.repeatOn(disk, FIRST_SAVE_DELAY, SAVE_INTERVAL, this::save);
+    timer
+        .repeatOn("statistics file", disk, FIRST_SAVE_DELAY, SAVE_INTERVAL, this::save)
+        .allow(TaskMonitor.LONG_STEP);
   }
 
   private void save() {
@@ -111,6 +118,7 @@ public final class StatisticsJob implements MetricSource, AutoCloseable {
           ExceptionText.of(failure));
     }
     isFailing = true;
+    TaskMonitor.failRun(ExceptionText.of(failure));
   }
 
   @Override

@@ -118,6 +118,12 @@ public enum Metric {
       "SOA serial of each zone; only exported on nodes with at most 100 zones.",
       "zone"),
   OFF_HEAP(Kind.GAUGE, "swarmdns_off_heap_bytes", "Off-heap memory used by zones."),
+  PROBLEMS(
+      Kind.GAUGE,
+      "swarmdns_problems",
+      "Current problems of the whole cluster, as this node sees them.",
+      "code",
+      "severity"),
   STATE(Kind.GAUGE, "swarmdns_state", "1 for the node's current state, otherwise 0.", "state"),
   BUILD(
       Kind.INFO,

@@ -1,12 +1,50 @@
 package io.swarmdns.cluster.status;
 
-/// A warning about a problem on this node.
+import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.proto.NodeTrouble;
+import io.swarmdns.system.TaskFailure;
+
+/// A problem that this node reports about itself.
 ///
-/// @param kind identifies the problem; remains the same while the problem persists, even if numbers
-///   in the description change
+/// @param releasedCode see [ProblemKind#releasedCode]
+/// @param subject a type and a name, such as `group 3`; empty if the node is the subject
 /// @param advice the action that the operator should take
-public record NodeWarning(String kind, String description, String advice) {
+public record NodeWarning(
+    ProblemKind kind, String releasedCode, String subject, String description, String advice) {
+  public NodeWarning(ProblemKind kind, String description) {
+    this(kind, description, kind.remedy());
+  }
+
+  public NodeWarning(ProblemKind kind, String description, String advice) {
+    this(kind, kind.releasedCode(), "", description, advice);
+  }
+
+  public static NodeWarning of(TaskFailure failure) {
+    return new NodeWarning(
+            ProblemKind.TASK_FAILING,
+            "the task '%s' does not succeed: %s".formatted(failure.task(), failure.cause()))
+        .about("task " + failure.task());
+  }
+
+  public NodeWarning about(String newSubject) {
+    return new NodeWarning(kind, releasedCode, newSubject, description, advice);
+  }
+
+  public NodeWarning withReleasedCode(String code) {
+    return new NodeWarning(kind, code, subject, description, advice);
+  }
+
   public String text() {
     return description + ". " + advice;
+  }
+
+  public NodeTrouble toMessage(long sinceMillis) {
+    return NodeTrouble.newBuilder()
+        .setCode(releasedCode)
+        .setSubject(subject)
+        .setText(text())
+        .setRemedyLength(advice.length())
+        .setSinceMillis(sinceMillis)
+        .build();
   }
 }

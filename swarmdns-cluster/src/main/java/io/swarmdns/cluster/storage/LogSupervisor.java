@@ -128,6 +128,7 @@ public final class LogSupervisor implements LogListener, AutoCloseable {
             reason);
         scheduleReopen();
       }
+      case LogHealth.Halted _ -> LOG.debug("the replicated log waits for a restart or a recovery");
       case LogHealth.Removed _ -> {
         if (isEnrolled.getAsBoolean()) {
           LOG.warn(
@@ -197,7 +198,7 @@ public final class LogSupervisor implements LogListener, AutoCloseable {
     }
     var health = log.status().health();
     var given = lost;
-    if (given == null && health.isRunning()) {
+    if (given == null && (health.isRunning() || health instanceof LogHealth.Halted)) {
       return;
     }
     try {

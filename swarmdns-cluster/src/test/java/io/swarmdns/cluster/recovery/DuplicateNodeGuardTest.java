@@ -3,6 +3,7 @@ package io.swarmdns.cluster.recovery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.cluster.node.ClusterFounder;
+import io.swarmdns.cluster.replica.PeerPoller;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.identity.HostPort;
@@ -18,6 +19,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -47,7 +49,14 @@ class DuplicateNodeGuardTest {
       peers.add(peer);
       seeds.add(new HostPort(loopback.getHostAddress(), peer.socket().getLocalPort()));
     }
-    guard = new DuplicateNodeGuard(files, trust, seeds.getFirst(), seeds, new SecureRandom());
+    guard =
+        new DuplicateNodeGuard(
+            files,
+            trust,
+            seeds.getFirst(),
+            seeds,
+            new PeerPoller(_ -> Optional.empty()),
+            new SecureRandom());
   }
 
   @AfterEach

@@ -1,6 +1,7 @@
 package io.swarmdns.gossip.identity;
 
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TaskMonitor;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -60,6 +61,7 @@ public final class CertificateRenewal implements AutoCloseable {
   private final Source source;
   private final ScheduledExecutorService executor;
   private final InstantSource clock;
+  private final TaskMonitor monitor = new TaskMonitor("certificate renewal");
   private int failures;
   private @Nullable Future<?> nextCheck;
   private volatile boolean closed;
@@ -91,7 +93,7 @@ public final class CertificateRenewal implements AutoCloseable {
   }
 
   private synchronized void check() {
-    schedule(renewIfDue());
+    monitor.run(() -> schedule(renewIfDue()));
   }
 
   private synchronized void schedule(Duration delay) {
@@ -144,6 +146,7 @@ public final class CertificateRenewal implements AutoCloseable {
           trust.identity().certificate().getNotAfter().toInstant(),
           ExceptionText.of(e),
           retryDelay);
+      monitor.failed(ExceptionText.of(e));
       return retryDelay;
     }
   }
@@ -179,5 +182,9 @@ public final class CertificateRenewal implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
+  }
+
+  public TaskMonitor monitor() {
+    return monitor;
   }
 }

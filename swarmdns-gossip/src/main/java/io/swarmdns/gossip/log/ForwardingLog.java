@@ -1,6 +1,8 @@
 package io.swarmdns.gossip.log;
 
+import io.swarmdns.system.TaskFailure;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -59,6 +61,11 @@ public interface ForwardingLog extends ReplicatedLog {
   @Override
   default void requestSnapshot() {
     log().requestSnapshot();
+  }
+
+  @Override
+  default List<TaskFailure> failures() {
+    return log().failures();
   }
 
   @Override

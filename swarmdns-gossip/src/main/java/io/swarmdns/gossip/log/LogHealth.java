@@ -25,6 +25,9 @@ public sealed interface LogHealth {
   /// The log has stopped, but the rest of the node can continue. Reopening the log may help.
   record Stopped(String reason) implements LogHealth {}
 
+  /// The log has stopped at an entry that cannot be applied; see [EntryFailedException].
+  record Halted(long index, String reason) implements LogHealth {}
+
   /// This node is no longer a member of the Raft group.
   record Removed() implements LogHealth {}
 
@@ -32,7 +35,7 @@ public sealed interface LogHealth {
   default boolean isRunning() {
     return switch (this) {
       case Ok _, Repaired _, DiskLow _ -> true;
-      case DiskFull _, Stopped _, Removed _ -> false;
+      case DiskFull _, Stopped _, Halted _, Removed _ -> false;
     };
   }
 
@@ -48,6 +51,7 @@ public sealed interface LogHealth {
               + disk.neededBytes()
               + " are needed";
       case Stopped(var reason) -> reason;
+      case Halted halted -> halted.reason();
       case Removed _ -> "this node was removed from the log's members";
     };
   }

@@ -55,6 +55,11 @@ public record LogStatus(
     return role == LogRole.LEADER;
   }
 
+  /// See [LogHealth.Halted].
+  public boolean isHalted() {
+    return health instanceof LogHealth.Halted;
+  }
+
   /// Returns whether this node is the leader or has had recent contact with the leader. Otherwise
   /// the node may have missed edits.
   public boolean hasLeaderContact() {

@@ -1,6 +1,8 @@
 package io.swarmdns.gossip.log;
 
+import io.swarmdns.system.TaskFailure;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -69,6 +71,11 @@ public interface ReplicatedLog extends AutoCloseable {
   /// Returns the current delays of this node's writes. Does not wait for the disk.
   default Set<WriteDelay> writeDelays() {
     return Set.of();
+  }
+
+  /// Returns the log's background tasks that keep failing or hang.
+  default List<TaskFailure> failures() {
+    return List.of();
   }
 
   /// Requests a snapshot of the applied state, even if the configured threshold has not been

@@ -3,14 +3,18 @@ package io.swarmdns.server.cli;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.cluster.recovery.ClusterRecovery;
 import io.swarmdns.cluster.recovery.ClusterRecovery.GroupOutcome;
+import io.swarmdns.cluster.recovery.RootLogCut;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.gossip.identity.IdentityException;
+import io.swarmdns.gossip.log.EntryFailedException;
 import io.swarmdns.server.daemon.DataDirectory;
 import io.swarmdns.server.daemon.NodeOptions;
 import io.swarmdns.server.daemon.ServerVersion;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -69,6 +73,13 @@ public final class RecoverCommand implements Callable<Integer> {
               + " remaining log, recovery continues from the snapshot.")
   private boolean cutDamage;
 
+  @Option(
+      names = "--cut-before",
+      paramLabel = "INDEX",
+      description =
+          "Drops this entry of group 0, which a software defect prevents from being applied, and all later ones. A fixed release loses nothing, so prefer that.")
+  private @Nullable Long cutBefore;
+
   @Override
   public Integer call() throws Exception {
     if (!confirmed) {
@@ -88,6 +99,9 @@ public final class RecoverCommand implements Callable<Integer> {
                 + " does not exist)");
       }
       var options = new NodeOptions(configuration).cluster(files);
+      if (cutBefore != null) {
+        new RootLogCut(files, cutBefore).run().forEach(out::println);
+      }
       var outcome =
           ClusterRecovery.recover(
               files,
@@ -114,6 +128,12 @@ public final class RecoverCommand implements Callable<Integer> {
           out.println("placement group " + group + ": " + describe(group, result)));
       out.println(service.nextStep());
       return groups.values().stream().anyMatch(GroupOutcome.Unusable.class::isInstance) ? 1 : 0;
+    } catch (EntryFailedException e) {
+      throw new IOException(
+          e.getMessage()
+              + "; install a fixed release, or drop the entry with --cut-before "
+              + e.health().index(),
+          e);
     }
   }
 

@@ -25,6 +25,7 @@ import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.notify.InheritedSerialJob;
 import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.authority.notify.SecondaryState;
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.ptr.ForwardZoneService;
 import io.swarmdns.authority.ptr.PtrJob;
 import io.swarmdns.authority.settings.Settings;
@@ -48,6 +49,7 @@ import io.swarmdns.cluster.request.UpdateForwardHandler;
 import io.swarmdns.cluster.request.UpdateHandler;
 import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.server.observe.SecondarySummary;
+import io.swarmdns.system.TaskFailure;
 import io.swarmdns.zone.store.ServedZones;
 import java.net.InetAddress;
 import java.security.SecureRandom;
@@ -55,7 +57,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Runs a node's exchanges with other DNS servers: handles AXFR, IXFR, NOTIFY and UPDATE requests,
@@ -74,7 +75,7 @@ final class AuthorityServices {
   private final HealthView health;
 
   private volatile @Nullable DnsRequestHandler handler;
-  private volatile Supplier<List<JobScheduler.JobStatus>> jobStatus = List::of;
+  private volatile Optional<JobScheduler> jobScheduler = Optional.empty();
   private volatile Optional<RefreshScheduler> primaries = Optional.empty();
   private volatile Optional<NotifyService> secondaries = Optional.empty();
   private volatile Optional<SigningScheduler> signing = Optional.empty();
@@ -117,7 +118,7 @@ final class AuthorityServices {
   /// @return the service that sends NOTIFY messages to secondary servers
   NotifyService start(ClusterContext context) {
     var scheduler = new JobScheduler(context.timer(), context.workers());
-    jobStatus = scheduler::status;
+    jobScheduler = Optional.of(scheduler);
     var events = new GroupEvents(context.state(), context.groups(), scheduler);
     node.onGroupsChanged(events::refresh);
     events.refresh();
@@ -280,7 +281,7 @@ final class AuthorityServices {
         .findFirst()
         .map(first ->
             new NodeWarning(
-                "steering",
+                ProblemKind.STEERING,
                 first,
                 "Until then, the name keeps its last targets (such problems: "
                     + problems.size()
@@ -288,7 +289,11 @@ final class AuthorityServices {
   }
 
   List<JobScheduler.JobStatus> jobs() {
-    return jobStatus.get();
+    return jobScheduler.map(JobScheduler::status).orElse(List.of());
+  }
+
+  List<TaskFailure> failures() {
+    return jobScheduler.map(JobScheduler::failures).orElse(List.of());
   }
 
   /// The zones from which this node answers queries.
@@ -315,7 +320,8 @@ final class AuthorityServices {
           states.stream().mapToLong(SecondaryState::zonesBehind).sum(),
           states.stream().mapToLong(SecondaryState::zonesAhead).sum(),
           notifier.sent(),
-          notifier.failed());
+          notifier.failed(),
+          states.stream().filter(state -> state.behindMillis() > BEHIND_MILLIS_MIN).findFirst());
     });
   }
 }

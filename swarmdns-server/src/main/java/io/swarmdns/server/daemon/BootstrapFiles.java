@@ -1,5 +1,6 @@
 package io.swarmdns.server.daemon;
 
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.OwnVault;
 import io.swarmdns.backup.vault.VaultPlace;
@@ -47,9 +48,7 @@ final class BootstrapFiles {
     return Files.exists(founded()) && Files.exists(rootKey())
         ? Optional.of(
             new NodeWarning(
-                "root key",
-                "the cluster's root key is still in " + rootKey(),
-                "Copy the file to a safe place outside the cluster, then delete it on the node"))
+                ProblemKind.ROOT_KEY, "the cluster's root key is still in " + rootKey()))
         : Optional.empty();
   }
 

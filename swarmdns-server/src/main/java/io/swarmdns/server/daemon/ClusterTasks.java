@@ -35,19 +35,23 @@ import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.stats.StatisticsPeers;
 import io.swarmdns.cluster.stats.StatisticsPeers.Departure;
 import io.swarmdns.cluster.status.BackupSummary;
+import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.cluster.storage.ClusterFiles;
+import io.swarmdns.proto.ClusterProblem;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.zones.FollowedDirectory;
 import io.swarmdns.server.zones.LoadReport;
 import io.swarmdns.server.zones.ZoneFileFollower;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TaskFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -74,6 +78,7 @@ final class ClusterTasks {
   private final LocalNodeInfo facts;
   private volatile Optional<BackupScheduler> backups = Optional.empty();
   private volatile Optional<VaultMaintenance> vaultMaintenance = Optional.empty();
+  private volatile Optional<VaultRegistry> vaults = Optional.empty();
   private volatile Optional<ClusterHealth> view = Optional.empty();
   private volatile @Nullable ZoneFileFollower follower;
   private volatile Optional<AdminService> adminService = Optional.empty();
@@ -122,6 +127,8 @@ final class ClusterTasks {
             pools.service()),
         context -> {
           var holders = new VaultRegistry(context, vault, configuration.backup().vaults());
+          holders.startChecks();
+          vaults = Optional.of(holders);
           var section = configuration.backup();
           var schedule =
               new BackupScheduler.Schedule(
@@ -166,6 +173,7 @@ final class ClusterTasks {
           context
               .timer()
               .repeatOn(
+                  "ALIAS statistics",
                   context.workers(),
                   CREDIT_INTERVAL,
                   CREDIT_INTERVAL,
@@ -311,6 +319,22 @@ final class ClusterTasks {
 
   AuthorityServices servers() {
     return servers;
+  }
+
+  List<NodeWarning> vaultWarnings() {
+    return vaults.map(VaultRegistry::warnings).orElse(List.of());
+  }
+
+  List<TaskFailure> failures() {
+    var all = new ArrayList<>(node.failures());
+    all.addAll(servers.failures());
+    Optional.ofNullable(follower).flatMap(ZoneFileFollower::failure).ifPresent(all::add);
+    return all;
+  }
+
+  /// Returns the problems of the whole cluster; empty until the node has joined.
+  Optional<List<ClusterProblem>> problems() {
+    return adminService.map(AdminService::problems);
   }
 
   /// Requests a reload of the zone files, if this node follows or imports any.

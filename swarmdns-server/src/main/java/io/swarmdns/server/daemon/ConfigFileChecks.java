@@ -10,6 +10,7 @@ import io.swarmdns.gossip.identity.BootstrapSecret;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.DnstapSection;
 import io.swarmdns.server.geo.GeoCache;
+import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.system.pki.TrustStore;
 import io.swarmdns.transport.Frontends;
 import java.io.IOException;
@@ -29,6 +30,27 @@ public final class ConfigFileChecks {
   /// Returns the errors that would prevent the node from starting or from working as configured.
   /// Each message begins with the configuration key.
   public static List<String> problems(Configuration configuration) {
+    var problems = startProblems(configuration);
+    configuration
+        .geo()
+        .database()
+        .ifPresent(file ->
+            check(
+                "geo.database",
+                problems,
+                () -> GeoCache.in(configuration.node().dataDirectory()).check(file)));
+    if (configuration.dnstap().sink().orElse(null) instanceof DnstapSection.LogFile(var file)) {
+      check("dnstap.sink", problems, () -> requireDirectory(file.resolveSibling("")));
+    }
+    var queries = configuration.queryLog();
+    if (queries.enabled()) {
+      check("query-log.file", problems, () -> requireDirectory(queries.file().resolveSibling("")));
+    }
+    return problems;
+  }
+
+  /// Omits the files without which a node still starts.
+  static List<String> startProblems(Configuration configuration) {
     List<String> problems = new ArrayList<>();
     if (needsZones(configuration)) {
       check("zones.directory", problems, () -> requireDirectory(configuration.zones().directory()));
@@ -67,21 +89,6 @@ public final class ConfigFileChecks {
         && configuration.tls().certificate().isPresent()) {
       var tls = new NodeOptions(configuration).frontends().tls();
       check("tls.certificate", problems, () -> Frontends.requireUsable(tls));
-    }
-    configuration
-        .geo()
-        .database()
-        .ifPresent(file ->
-            check(
-                "geo.database",
-                problems,
-                () -> GeoCache.in(configuration.node().dataDirectory()).check(file)));
-    if (configuration.dnstap().sink().orElse(null) instanceof DnstapSection.LogFile(var file)) {
-      check("dnstap.sink", problems, () -> requireDirectory(file.resolveSibling("")));
-    }
-    var queries = configuration.queryLog();
-    if (queries.enabled()) {
-      check("query-log.file", problems, () -> requireDirectory(queries.file().resolveSibling("")));
     }
     return problems;
   }
@@ -174,6 +181,7 @@ public final class ConfigFileChecks {
   }
 
   private static void check(String key, List<String> problems, Check check) {
+    TaskMonitor.step("reading " + key);
     try {
       check.run();
     } catch (IOException e) {

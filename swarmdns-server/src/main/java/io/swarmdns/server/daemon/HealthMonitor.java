@@ -17,7 +17,6 @@ import io.swarmdns.server.warning.CpuStarvation;
 import io.swarmdns.server.warning.NodeWarnings;
 import io.swarmdns.server.warning.RecoveryWarnings;
 import io.swarmdns.server.warning.TrafficWarnings;
-import io.swarmdns.server.warning.WarningTracker;
 import io.swarmdns.system.SharedTimer;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,10 +27,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
-/// Checks the node's health every five seconds. Logs the resulting warnings and publishes them to
-/// the other nodes through gossip. Thread-safe.
+/// Checks the node's health every five seconds, for the [ProblemReporter]. Thread-safe.
 final class HealthMonitor implements AutoCloseable {
 
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
@@ -45,10 +44,11 @@ final class HealthMonitor implements AutoCloseable {
   private final SignatureMonitor signatures;
   private final PlaceholderMonitor placeholders;
   private final GeoDatabase geo;
+  private final Consumer<List<NodeWarning>> listener;
   private final CpuStarvation starvation = new CpuStarvation(System::nanoTime);
 
   // The following fields are used only by check(), which never runs concurrently.
-  private final WarningTracker tracker = new WarningTracker();
+
   private final TrafficWarnings traffic;
   private final long[] heapBytes = new long[HEAP_SAMPLES];
   private int nextHeapSample;
@@ -60,7 +60,9 @@ final class HealthMonitor implements AutoCloseable {
       NodeMode mode,
       SignatureMonitor signatures,
       PlaceholderMonitor placeholders,
-      GeoDatabase geo) {
+      GeoDatabase geo,
+      Consumer<List<NodeWarning>> listener) {
+    this.listener = listener;
     this.geo = geo;
     this.placeholders = placeholders;
     this.signatures = signatures;
@@ -71,15 +73,15 @@ final class HealthMonitor implements AutoCloseable {
   }
 
   void start() {
-    timer.repeat(CpuStarvation.INTERVAL, CpuStarvation.INTERVAL, starvation::sample);
-    timer.repeat(CarrierWatchdog.INTERVAL, CarrierWatchdog.INTERVAL, CarrierWatchdog::check);
-    timer.repeatOn(Thread::startVirtualThread, CHECK_INTERVAL, CHECK_INTERVAL, this::check);
+    timer.repeat("CPU check", CpuStarvation.INTERVAL, CpuStarvation.INTERVAL, starvation::sample);
+    timer.repeat(
+        "thread check", CarrierWatchdog.INTERVAL, CarrierWatchdog.INTERVAL, CarrierWatchdog::check);
+    timer.repeatOn(
+        "health check", Thread::startVirtualThread, CHECK_INTERVAL, CHECK_INTERVAL, this::check);
   }
 
   private void check() {
-    var now = Instant.now();
-    var warnings = tracker.update(warnings(now), now);
-    view().ifPresent(cluster -> cluster.context().peers().publishWarnings(warnings));
+    listener.accept(warnings(Instant.now()));
     view().ifPresent(cluster -> cluster.context().peers().publishGeoDatabase(geo.description()));
   }
 
@@ -93,8 +95,13 @@ final class HealthMonitor implements AutoCloseable {
         .map(RecoveryWarnings::ofExportFailure)
         .ifPresent(all::add);
     view()
-        .flatMap(cluster -> NodeWarnings.ofLog(cluster.context().log().status().health()))
-        .ifPresent(all::add);
+        .ifPresent(cluster ->
+            cluster
+                .localGroups()
+                .forEach(group ->
+                    NodeWarnings.ofLog(group.number(), group.log().status().health())
+                        .ifPresent(all::add)));
+    mode.cluster().flatMap(ClusterNode::hsmWarning).ifPresent(all::add);
     view().map(ClusterHealth::writeDelays).ifPresent(all::addAll);
     view().map(ClusterHealth::stalledEditors).ifPresent(all::addAll);
     view().flatMap(ClusterHealth::brokenLeaderLink).ifPresent(all::add);

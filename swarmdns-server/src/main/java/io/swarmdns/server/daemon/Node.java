@@ -19,6 +19,7 @@ import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.GeoSection;
 import io.swarmdns.server.geo.GeoCache;
 import io.swarmdns.server.geo.GeoDatabase;
+import io.swarmdns.server.log.DefectAppender;
 import io.swarmdns.server.log.Logging;
 import io.swarmdns.server.observe.BackupMetrics;
 import io.swarmdns.server.observe.ClusterMetrics;
@@ -100,6 +101,8 @@ public final class Node implements AutoCloseable {
   private final GeoDatabase geo;
   private final NodeMode mode;
   private final HealthMonitor health;
+  private final ProblemReporter problems;
+  private final DefectAppender defects = new DefectAppender();
   private final ApiMetrics apiCounts = new ApiMetrics();
   private final Optional<Metrics> metrics;
   private @Nullable StatusServer statusServer;
@@ -155,7 +158,7 @@ public final class Node implements AutoCloseable {
     }
     statisticsJob = new StatisticsJob(statistics, timer);
     registerStore(store);
-    timer.repeat(RECLAIM_INTERVAL, RECLAIM_INTERVAL, store.epochs()::collect);
+    timer.repeat("memory reclamation", RECLAIM_INTERVAL, RECLAIM_INTERVAL, store.epochs()::collect);
     queries = new QueryServer(configuration, served, statistics.sink());
     var zones = new ZoneStores(store, served, this::newStore, configuration.zones().imageCache());
     var context =
@@ -183,7 +186,8 @@ public final class Node implements AutoCloseable {
             // The first test spares most nodes the scan of all zones.
             () -> rules.mayNeedLocations() && served.needsLocations(),
             InstantSource.system());
-    health = new HealthMonitor(context, mode, signatures, placeholders, geo);
+    problems = new ProblemReporter(context, mode, defects);
+    health = new HealthMonitor(context, mode, signatures, placeholders, geo, problems::update);
     metrics =
         configuration.metrics().enabled()
             ? Optional.of(new Metrics(metricSources()))
@@ -197,6 +201,7 @@ public final class Node implements AutoCloseable {
     sources.add(samples -> pools.report().collect(samples));
     sources.add(pools.drains());
     sources.add(geo);
+    sources.add(problems);
     sources.add(statisticsJob);
     sources.add(new HealthMetrics(health::snapshot));
     sources.add(
@@ -288,6 +293,7 @@ public final class Node implements AutoCloseable {
         name,
         ServerVersion.platform(),
         BuildInfo.commit());
+    defects.attach();
     state.enter(NodeState.CONFIGURE);
     if (metrics.isPresent()) {
       var address = startupConfig.metrics().address();
@@ -309,7 +315,8 @@ public final class Node implements AutoCloseable {
     // Resolvers would cache wrong answers if the node answered before it can locate clients.
     configure(startupConfig.geo());
     var interval = GeoDatabase.POLL_INTERVAL;
-    timer.repeatOn(Thread::startVirtualThread, interval, interval, geo::reloadIfChanged);
+    timer.repeatOn(
+        "geolocation reload", Thread::startVirtualThread, interval, interval, geo::reloadIfChanged);
     if (startupConfig.statistics().enabled()) {
       statisticsJob.start();
     } else {
@@ -323,6 +330,7 @@ public final class Node implements AutoCloseable {
     state.markListening();
     clock.start(timer);
     health.start();
+    problems.start();
     ThreadPriorities.lowerAllButEventLoops(name);
   }
 
@@ -351,23 +359,29 @@ public final class Node implements AutoCloseable {
   ///
   /// @throws InterruptedException if interrupted while loading zones
   public synchronized void reload(Configuration changed) throws InterruptedException {
-    for (String section : startupConfig.sectionsThatDiffer(changed)) {
-      if (!RELOADABLE_SECTIONS.contains(section)) {
-        LOG.warn(
-            "the changes in configuration section '{}' take effect only after a restart", section);
-      }
+    for (String section : sectionsNeedingRestart(startupConfig, changed)) {
+      LOG.warn(
+          "the changes in configuration section '{}' take effect only after a restart", section);
     }
     if (!changed.log().equals(configuration.log())) {
       Logging.configure(changed.log().level(), changed.log().format());
+      defects.attach();
     }
     configuration = changed;
     queries.reload(changed);
     statistics.configure(new NodeOptions(changed).statistics());
-    if (changed.statistics().enabled() != startupConfig.statistics().enabled()) {
-      LOG.warn("the change of statistics.enabled takes effect only after a restart");
-    }
+
     mode.reloadZoneFiles();
     configure(changed.geo());
+  }
+
+  static List<String> sectionsNeedingRestart(Configuration running, Configuration changed) {
+    var sections = new ArrayList<>(running.sectionsThatDiffer(changed));
+    sections.removeAll(RELOADABLE_SECTIONS);
+    if (changed.statistics().enabled() != running.statistics().enabled()) {
+      sections.add("statistics.enabled");
+    }
+    return sections;
   }
 
   /// Fails the readiness checks, and keeps working for `node.shutdown-delay`. Call this before
@@ -385,6 +399,8 @@ public final class Node implements AutoCloseable {
   public synchronized void close() throws IOException {
     var _ = state.beginShutdown();
     health.close();
+    problems.close();
+    defects.detach();
     mode.tasks().ifPresent(ClusterTasks::handOverStatistics);
     pools.close();
     mode.leave();

@@ -70,7 +70,7 @@ record NodeContext(
             pools.view()),
         new LocalNodeInfo(
             options()::webUrl,
-            new ServedCertificates(options())::untrustedServices,
+            new ServedCertificates(options())::trustByService,
             queries::count,
             () -> BackupSigners.of(member.trust().identity()).map(PointSigner::keys),
             this::diskReserveBytes,

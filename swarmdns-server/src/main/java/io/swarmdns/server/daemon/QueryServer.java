@@ -12,6 +12,7 @@ import io.swarmdns.server.observe.FrontendMetrics;
 import io.swarmdns.server.observe.QueryLog;
 import io.swarmdns.server.observe.TopQueries;
 import io.swarmdns.server.warning.TrafficWarnings;
+import io.swarmdns.system.TaskFailure;
 import io.swarmdns.transport.Frontends;
 import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.transport.core.MessageTap.Protocol;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -98,6 +100,15 @@ final class QueryServer implements AutoCloseable {
 
   TrafficWarnings warnings() {
     return new TrafficWarnings(counters, new FrontendMetrics(this::frontendCounters));
+  }
+
+  List<TaskFailure> failures() {
+    return Stream.of(
+            queryLog.failure(),
+            dnstap.failure(),
+            Optional.ofNullable(frontends).flatMap(Frontends::xdpFailure))
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   /// Returns the number of queries since startup.

@@ -7,7 +7,6 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -18,8 +17,8 @@ record ServedCertificates(NodeOptions options) {
   /// The type of a subject alternative name (RFC 5280 §4.2.1.6).
   private static final int DNS_NAME = 2;
 
-  /// Returns the configuration sections of the enabled services that no client can verify.
-  List<String> untrustedServices() {
+  /// Returns for each encrypted service whether clients can verify its certificate.
+  Map<String, Boolean> trustByService() {
     var configuration = options.configuration();
     var frontends = options.frontends();
     var services = new TreeMap<String, TlsOptions>();
@@ -42,10 +41,10 @@ record ServedCertificates(NodeOptions options) {
     if (configuration.doq().enabled()) {
       services.put("doq", frontends.tls());
     }
-    services
-        .values()
-        .removeIf(tls -> leaf(tls).filter(ServedCertificates::isVerifiable).isPresent());
-    return List.copyOf(services.keySet());
+    var trust = new TreeMap<String, Boolean>();
+    services.forEach((section, tls) ->
+        trust.put(section, leaf(tls).filter(ServedCertificates::isVerifiable).isPresent()));
+    return trust;
   }
 
   /// Returns a host name from the certificate of the web page, preferably one that starts with this

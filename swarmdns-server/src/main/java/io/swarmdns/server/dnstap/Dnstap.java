@@ -4,12 +4,14 @@ import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.server.config.DnstapSection;
+import io.swarmdns.system.TaskFailure;
 import io.swarmdns.transport.core.MessageTap;
 import io.swarmdns.transport.core.MessageTap.Protocol;
 import java.net.InetSocketAddress;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +24,7 @@ public final class Dnstap implements MetricSource, AutoCloseable {
   private final LongAdder written = new LongAdder();
   private final LongAdder failed = new LongAdder();
   private @Nullable DnstapSection settings;
-  private @Nullable DnstapWriter writer;
+  private volatile @Nullable DnstapWriter writer;
 
   /// @param listeners a batch does not have its local port, so the port is reported only for a
   ///   protocol that has just one
@@ -72,5 +74,9 @@ public final class Dnstap implements MetricSource, AutoCloseable {
     samples.add(Metric.DNSTAP, written.sum(), "written");
     samples.add(Metric.DNSTAP, failed.sum(), "failed");
     samples.add(Metric.DNSTAP, taps.stream().mapToLong(EventLoopTap::dropped).sum(), "ring_full");
+  }
+
+  public Optional<TaskFailure> failure() {
+    return Optional.ofNullable(writer).flatMap(DnstapWriter::failure);
   }
 }

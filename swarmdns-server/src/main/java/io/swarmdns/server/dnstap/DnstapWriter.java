@@ -4,6 +4,8 @@ import io.swarmdns.server.config.DnstapSection;
 import io.swarmdns.server.observe.RotatingFile;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.RateLimitedLogger;
+import io.swarmdns.system.TaskFailure;
+import io.swarmdns.system.TaskMonitor;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -15,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +39,7 @@ final class DnstapWriter {
   private final DnstapSection settings;
   private final LongAdder written;
   private final LongAdder failed;
+  private final TaskMonitor monitor = new TaskMonitor("dnstap");
   private final List<FrameRing> rings = new CopyOnWriteArrayList<>();
   private final ByteBuffer frames = ByteBuffer.allocateDirect(FrameRing.CAPACITY_BYTES);
   private final Thread thread = Thread.ofPlatform().daemon().name("dnstap").unstarted(this::run);
@@ -83,13 +87,16 @@ final class DnstapWriter {
 
   private void run() {
     var sink = settings.sink().orElseThrow();
+    var step = "a write to " + sink;
     while (!isStopping) {
+      monitor.begin(step);
       try (var channel = open(sink)) {
         start(channel, sink);
-        copy(channel);
+        copy(channel, step);
         FrameStream.stop(channel);
       } catch (IOException e) {
         if (!isStopping) {
+          monitor.failed(sink + ": " + ExceptionText.of(e));
           LOG.warn("dnstap to {} failed, retrying every second: {}", sink, ExceptionText.of(e));
           LockSupport.parkNanos(RETRY_PAUSE.toNanos());
           discard();
@@ -138,9 +145,10 @@ final class DnstapWriter {
   }
 
   /// Returns when the writer stops, or the file is full.
-  private void copy(ByteChannel channel) throws IOException {
+  private void copy(ByteChannel channel, String step) throws IOException {
     long room = channel instanceof SocketChannel ? Long.MAX_VALUE : settings.fileSizeMaxBytes();
     while (true) {
+      monitor.begin(step);
       boolean isLast = isStopping;
       long before = room;
       for (var ring : rings) {
@@ -152,6 +160,7 @@ final class DnstapWriter {
           (frames.hasRemaining() ? failed : written).add(count);
         }
       }
+      monitor.end();
       if (isLast || room <= 0) {
         return;
       }
@@ -162,5 +171,9 @@ final class DnstapWriter {
 
   private void discard() {
     rings.forEach(ring -> failed.add(ring.drainTo(frames)));
+  }
+
+  Optional<TaskFailure> failure() {
+    return monitor.failure();
   }
 }

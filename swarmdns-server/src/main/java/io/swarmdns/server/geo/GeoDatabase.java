@@ -1,10 +1,12 @@
 package io.swarmdns.server.geo;
 
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.steer.LocationTable;
 import io.swarmdns.zone.text.SourceFile;
 import java.io.IOException;
@@ -74,6 +76,7 @@ public final class GeoDatabase implements MetricSource {
   }
 
   private void load(Path file) {
+    TaskMonitor.step("reading " + file);
     var source = SourceFile.look(file);
     attempted = source;
     try {
@@ -111,11 +114,7 @@ public final class GeoDatabase implements MetricSource {
 
   public Optional<NodeWarning> warning() {
     return failure
-        .map(text ->
-            new NodeWarning(
-                "geo file",
-                text + "; " + consequence(),
-                "Replace the file in geo.database; the node reloads it automatically"))
+        .map(text -> new NodeWarning(ProblemKind.GEO_FILE, text + "; " + consequence()))
         .or(this::missingDatabaseWarning);
   }
 
@@ -125,10 +124,9 @@ public final class GeoDatabase implements MetricSource {
     }
     return Optional.of(
         new NodeWarning(
-            "geo missing",
+            ProblemKind.GEO_MISSING,
             "a steered record has geographic rules, but the node has no geolocation database; "
-                + consequence(),
-            "Set geo.database to an MMDB file, and reload the node"));
+                + consequence()));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.swarmdns.server.observe;
 
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -55,12 +56,14 @@ public final class PlaceholderMonitor {
         .min(Comparator.naturalOrder())
         .map(zone ->
             new NodeWarning(
-                "placeholders",
-                "zone %s%s %s"
-                    .formatted(zone, SignatureMonitor.andMore(zones.size() - 1), describe(zone)),
-                "Add the records that the API client has omitted, deleted or disabled, or set the primary"
-                    + " servers of a secondary zone; see swarmctl record list "
-                    + zone));
+                    ProblemKind.PLACEHOLDERS,
+                    "zone %s%s %s"
+                        .formatted(
+                            zone, SignatureMonitor.andMore(zones.size() - 1), describe(zone)),
+                    "Add the records that the API client has omitted, deleted or disabled, or set the primary"
+                        + " servers of a secondary zone; see swarmctl record list "
+                        + zone)
+                .about("zone " + zone));
   }
 
   private String describe(ZoneId id) {

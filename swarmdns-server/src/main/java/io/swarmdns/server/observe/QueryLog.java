@@ -4,9 +4,11 @@ import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.server.config.QueryLogSection;
+import io.swarmdns.system.TaskFailure;
 import io.swarmdns.zone.answer.QueryTap;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +20,7 @@ public final class QueryLog implements MetricSource, AutoCloseable {
   private final List<QueryLogRing> rings = new CopyOnWriteArrayList<>();
   private final QueryLogCounts counts = new QueryLogCounts();
   private @Nullable QueryLogFilter filter;
-  private @Nullable QueryLogWriter writer;
+  private volatile @Nullable QueryLogWriter writer;
   private @Nullable Thread thread;
 
   /// Creates the tap through which one more query engine passes its queries to the log.
@@ -96,5 +98,9 @@ public final class QueryLog implements MetricSource, AutoCloseable {
     samples.add(Metric.QUERY_LOG, counts.failed().sum(), "failed");
     long dropped = rings.stream().mapToLong(QueryLogRing::dropped).sum();
     samples.add(Metric.QUERY_LOG, dropped, "ring_full");
+  }
+
+  public Optional<TaskFailure> failure() {
+    return Optional.ofNullable(writer).flatMap(QueryLogWriter::failure);
   }
 }

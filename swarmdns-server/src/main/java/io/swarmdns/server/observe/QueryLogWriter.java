@@ -3,9 +3,12 @@ package io.swarmdns.server.observe;
 import io.swarmdns.server.config.LogSection.Format;
 import io.swarmdns.server.config.QueryLogSection;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TaskFailure;
+import io.swarmdns.system.TaskMonitor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -23,6 +26,7 @@ final class QueryLogWriter implements Runnable {
   private final List<QueryLogRing> rings;
   private final QueryLogCounts counts;
   private final RotatingFile file;
+  private final TaskMonitor monitor = new TaskMonitor("query log");
   private final StringBuilder lines = new StringBuilder(2 * CHUNK_CHARS);
   private long bufferedLines;
   private long second;
@@ -112,13 +116,16 @@ final class QueryLogWriter implements Runnable {
     if (lines.isEmpty()) {
       return;
     }
+    monitor.begin("a write to " + settings.file());
     try {
       file.write(lines.toString().getBytes(StandardCharsets.UTF_8));
       counts.written().add(bufferedLines);
     } catch (IOException e) {
       counts.failed().add(bufferedLines);
+      monitor.failed("cannot write " + settings.file() + ": " + ExceptionText.of(e));
       warn(e);
     }
+    monitor.end();
     lines.setLength(0);
     bufferedLines = 0;
   }
@@ -131,5 +138,9 @@ final class QueryLogWriter implements Runnable {
           settings.file(),
           ExceptionText.of(e));
     }
+  }
+
+  Optional<TaskFailure> failure() {
+    return monitor.failure();
   }
 }

@@ -1,5 +1,8 @@
 package io.swarmdns.server.observe;
 
+import io.swarmdns.authority.notify.SecondaryState;
+import java.util.Optional;
+
 /// The state of the secondary servers that this node notifies.
 ///
 /// @param behind the number of secondary servers that have lacked a change for more than a minute
@@ -8,4 +11,9 @@ package io.swarmdns.server.observe;
 /// @param notified the number of NOTIFY messages sent
 /// @param failed the number of NOTIFY messages that received no response or an error
 public record SecondarySummary(
-    long behind, long zonesBehind, long zonesAhead, long notified, long failed) {}
+    long behind,
+    long zonesBehind,
+    long zonesAhead,
+    long notified,
+    long failed,
+    Optional<SecondaryState> firstBehind) {}

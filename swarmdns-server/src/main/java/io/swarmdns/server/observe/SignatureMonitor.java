@@ -1,5 +1,6 @@
 package io.swarmdns.server.observe;
 
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSamples;
@@ -107,10 +108,11 @@ public final class SignatureMonitor implements MetricSource {
         .min(Comparator.comparing(this::expiry).thenComparing(Comparator.naturalOrder()))
         .map(zone ->
             new NodeWarning(
-                "released",
-                "signed zone %s%s was released without its private keys, so its signatures are valid only until %s"
-                    .formatted(zone, andMore(released.size() - 1), expiry(zone)),
-                "Import the keys with swarmctl dnssec import " + zone + " KEY-FILES"));
+                    ProblemKind.RELEASED,
+                    "signed zone %s%s was released without its private keys, so its signatures are valid only until %s"
+                        .formatted(zone, andMore(released.size() - 1), expiry(zone)),
+                    "Import the keys with swarmctl dnssec import " + zone + " KEY-FILES")
+                .about("zone " + zone));
   }
 
   private Instant expiry(ZoneId zone) {
@@ -180,9 +182,10 @@ public final class SignatureMonitor implements MetricSource {
             ? "are not valid before " + begin
             : (end.isBefore(now) ? "expired at " : "expire at ") + end;
     return new NodeWarning(
-        "signatures",
-        "DNSSEC signatures of zone " + zone + andMore(others) + " " + problem,
-        advice(cluster, zone));
+            ProblemKind.SIGNATURES,
+            "DNSSEC signatures of zone " + zone + andMore(others) + " " + problem,
+            advice(cluster, zone))
+        .about("zone " + zone);
   }
 
   private static String advice(Settings cluster, ZoneId zone) {

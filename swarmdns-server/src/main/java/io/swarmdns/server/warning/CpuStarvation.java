@@ -1,5 +1,6 @@
 package io.swarmdns.server.warning;
 
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.cluster.status.NodeWarning;
 import java.time.Duration;
 import java.util.BitSet;
@@ -44,9 +45,8 @@ public final class CpuStarvation {
     return isStarved
         ? Optional.of(
             new NodeWarning(
-                "cpu",
-                "the node is starved of CPU time, which delays answers and can cause elections",
-                "Raise its CPU limit, or reduce the load or the swapping on its machine"))
+                ProblemKind.CPU,
+                "the node is starved of CPU time, which delays answers and can cause elections"))
         : Optional.empty();
   }
 }

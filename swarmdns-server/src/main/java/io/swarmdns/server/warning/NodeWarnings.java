@@ -1,5 +1,6 @@
 package io.swarmdns.server.warning;
 
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
 import io.swarmdns.cluster.status.BackupSummary;
 import io.swarmdns.cluster.status.JournalSummary;
@@ -42,31 +43,42 @@ public final class NodeWarnings {
 
   private NodeWarnings() {}
 
-  public static Optional<NodeWarning> ofLog(LogHealth health) {
+  public static Optional<NodeWarning> ofLog(int group, LogHealth health) {
+    var log = group == 0 ? "the replicated log" : "the log of placement group " + group;
     return switch (health) {
       case LogHealth.Ok _, LogHealth.Removed _ -> Optional.empty();
       case LogHealth.Repaired(String what) ->
           Optional.of(
               new NodeWarning(
-                  "repaired",
-                  "the replicated log was damaged and has been repaired (" + truncate(what) + ")",
-                  "Check the disk; this warning remains until the node is restarted"));
+                      ProblemKind.REPAIRED,
+                      log + " was damaged and has been repaired (" + truncate(what) + ")")
+                  .about("group " + group));
       case LogHealth.DiskShortage disk ->
           Optional.of(
               new NodeWarning(
-                  "full",
+                  ProblemKind.DISK_FULL,
                   "the disk is full: changes require "
                       + (disk.neededBytes() >> 20)
-                      + " MiB of free space",
-                  "Free some space on the disk of the data directory;"
-                      + " the node then resumes automatically"));
-      case LogHealth.Stopped(String reason) ->
+                      + " MiB of free space"));
+      case LogHealth.Halted(long index, String reason) ->
           Optional.of(
               new NodeWarning(
-                  "stopped",
-                  "the replicated log has stopped (" + truncate(reason) + ")",
-                  "Check the disk; the node reopens the log automatically"));
+                      ProblemKind.ENTRY_FAILED,
+                      "a software defect has stopped " + log + ": " + reason,
+                      adviceForDefect(group, index))
+                  .about("group " + group));
+      case LogHealth.Stopped(String reason) ->
+          Optional.of(
+              new NodeWarning(ProblemKind.STOPPED, log + " has stopped (" + truncate(reason) + ")")
+                  .about("group " + group));
     };
+  }
+
+  private static String adviceForDefect(int group, long index) {
+    var command =
+        group == 0 ? "swarmdnsd recover" : "swarmctl group recover " + group + " --from NODE";
+    return "Queries are still answered. Restart the node; if the entry fails again, install a fixed release, which loses nothing. If no node can apply the entry, the last resort is: %s --cut-before %d"
+        .formatted(command, index);
   }
 
   /// The free disk space below which a node warns: 1 GiB by default, less on a small disk.
@@ -83,20 +95,20 @@ public final class NodeWarnings {
     long mebibytes = Math.ceilDiv(warningBytes, 1 << 20);
     return warnIf(
         freeBytes < warningBytes,
-        "disk",
-        "the disk has less than "
-            + (mebibytes % 1024 == 0 ? mebibytes / 1024 + " GiB" : mebibytes + " MiB")
-            + " of free space",
-        "Free some space on the disk that holds " + dataDirectory);
+        new NodeWarning(
+            ProblemKind.DISK,
+            "the disk has less than "
+                + (mebibytes % 1024 == 0 ? mebibytes / 1024 + " GiB" : mebibytes + " MiB")
+                + " of free space",
+            "Free some space on the disk that holds " + dataDirectory));
   }
 
   /// @param leastBytes the lowest recent heap usage; higher readings may include garbage
   public static Optional<NodeWarning> ofHeap(long leastBytes, long maxBytes) {
     return warnIf(
         (double) leastBytes > HEAP_SHARE_MAX * (double) maxBytes,
-        "heap",
-        "the Java heap of " + (maxBytes >> 20) + " MiB is nearly full",
-        "Raise -Xmx in SWARMDNS_JAVA_OPTS, and restart the node");
+        new NodeWarning(
+            ProblemKind.HEAP, "the Java heap of " + (maxBytes >> 20) + " MiB is nearly full"));
   }
 
   /// Returns the share of the memory limit that is left for new zone data.
@@ -108,11 +120,11 @@ public final class NodeWarnings {
   public static Optional<NodeWarning> ofMemory(MemoryReport memory) {
     return warnIf(
         memorySpareRatio(memory) < MEMORY_SHARE_MIN,
-        "memory",
-        "the memory limit of "
-            + (memory.getLimitBytes() >> 20)
-            + " MiB is nearly reached, so imports and new zones may be rejected",
-        "Raise the memory limit of the container or service, or delete zones");
+        new NodeWarning(
+            ProblemKind.MEMORY,
+            "the memory limit of "
+                + (memory.getLimitBytes() >> 20)
+                + " MiB is nearly reached, so imports and new zones may be rejected"));
   }
 
   /// @param expiries the expiry times by certificate use; cluster-wide certificates are ignored,
@@ -130,16 +142,9 @@ public final class NodeWarnings {
         case "tls" ->
             warnings.add(
                 new NodeWarning(
-                    use,
-                    "a TLS certificate for DNS or HTTP clients" + expiryText,
-                    "Replace the certificate and private-key files configured under tls,"
-                        + " doh, api or dyndns; the node reloads them automatically"));
+                    ProblemKind.TLS, "a TLS certificate for DNS or HTTP clients" + expiryText));
         case "node" ->
-            warnings.add(
-                new NodeWarning(
-                    use,
-                    "the node's certificate" + expiryText,
-                    "Automatic renewal requires a connection to a primary node: check the node's log"));
+            warnings.add(new NodeWarning(ProblemKind.NODE, "the node's certificate" + expiryText));
         default -> {}
       }
     });
@@ -152,15 +157,14 @@ public final class NodeWarnings {
         .findFirst()
         .map(zone ->
             new NodeWarning(
-                "files",
-                "the zone file of "
-                    + zone.zone()
-                    + andMore(refused)
-                    + " was rejected ("
-                    + truncate(zone.problem())
-                    + ")",
-                "Correct the file and reload the node; until then, the"
-                    + " previous version of the zone is served, if there is one"));
+                    ProblemKind.FILES,
+                    "the zone file of "
+                        + zone.zone()
+                        + andMore(refused)
+                        + " was rejected ("
+                        + truncate(zone.problem())
+                        + ")")
+                .about("zone " + zone.zone()));
   }
 
   /// Warns about secondary zones that cannot be refreshed from their primary servers. The warning
@@ -172,41 +176,43 @@ public final class NodeWarnings {
                 .thenComparing(UnconfirmedZone::zone))
         .map(zone ->
             new NodeWarning(
-                "primaries",
-                "cannot refresh zone "
-                    + (zone.zone() + andMore(zones.size()))
-                    + " from any primary server ("
-                    + truncate(zone.reason())
-                    + "); the zone "
-                    + zone.expiry()
-                        .map(end ->
-                            (end.isBefore(now) ? "expired at " : "expires at ")
-                                + end.truncatedTo(ChronoUnit.SECONDS))
-                        .orElse("has not been transferred yet"),
-                "Fix the primary server and run swarmctl zone refresh, or detach the"
-                    + " zone from its primary server with swarmctl zone release"));
+                    ProblemKind.PRIMARIES,
+                    "cannot refresh zone "
+                        + (zone.zone() + andMore(zones.size()))
+                        + " from any primary server ("
+                        + truncate(zone.reason())
+                        + "); the zone "
+                        + zone.expiry()
+                            .map(end ->
+                                (end.isBefore(now) ? "expired at " : "expires at ")
+                                    + end.truncatedTo(ChronoUnit.SECONDS))
+                            .orElse("has not been transferred yet"))
+                .about("zone " + zone.zone()));
   }
 
   public static Optional<NodeWarning> ofSecondaries(SecondarySummary secondaries) {
     return warnIf(
             secondaries.zonesAhead() > 0,
-            "secondaries-ahead",
-            "a secondary server is ahead of this cluster on a zone"
-                + andMore(secondaries.zonesAhead())
-                + ", and does not transfer changes",
-            "Find the zone with swarmctl secondary list. Then raise the zone's serial"
-                + " above the secondary server's serial, or force a transfer on that server")
+            new NodeWarning(
+                ProblemKind.SECONDARIES_AHEAD,
+                "a secondary server is ahead of this cluster on a zone"
+                    + andMore(secondaries.zonesAhead())
+                    + ", and does not transfer changes"))
         .or(() -> ofLaggingSecondaries(secondaries));
   }
 
   private static Optional<NodeWarning> ofLaggingSecondaries(SecondarySummary secondaries) {
-    return warnIf(
-        secondaries.behind() > 0,
-        "secondaries",
-        "a secondary server"
-            + andMore(secondaries.behind())
-            + " has been out of date for more than a minute",
-        "For details, run swarmctl secondary list");
+    return secondaries
+        .firstBehind()
+        .map(first ->
+            new NodeWarning(
+                    ProblemKind.SECONDARIES,
+                    "secondary server "
+                        + first.server().address()
+                        + andMore(secondaries.behind())
+                        + " has been out of date for more than a minute"
+                        + (first.problem().isEmpty() ? "" : ": it " + truncate(first.problem())))
+                .about("server " + first.server().address()));
   }
 
   /// @param failures the name of each failing ALIAS record, with the reason
@@ -215,31 +221,29 @@ public final class NodeWarnings {
         .findFirst()
         .map(first ->
             new NodeWarning(
-                "alias",
-                "cannot resolve the ALIAS record of " + first + andMore(failures.size()),
-                "The name keeps its last addresses, or answers SERVFAIL if it has none. Check the target and alias.resolvers"));
+                    ProblemKind.ALIAS,
+                    "cannot resolve the ALIAS record of " + first + andMore(failures.size()))
+                .about("record " + first.replaceFirst("[: ].*", "")));
   }
 
   public static Optional<NodeWarning> ofJournal(JournalSummary journal) {
     return warnIf(
         journal.lagMillis() > JOURNAL_LAG_MAX.toMillis(),
-        "journal",
-        "recent changes have not been backed up to another node or region",
-        "The node's log shows which node cannot store them");
+        new NodeWarning(
+            ProblemKind.JOURNAL,
+            "recent changes have not been backed up to another node or region"));
   }
 
   public static Optional<NodeWarning> ofBackups(BackupSummary backups) {
     return warnIf(
         backups.missingObjects() > 0,
-        "vault",
-        "some backups on the node are incomplete, and no other node has the missing parts",
-        "Check them with swarmctl backup verify, and make a"
-            + " new backup with swarmctl backup now");
+        new NodeWarning(
+            ProblemKind.VAULT,
+            "some backups on the node are incomplete, and no other node has the missing parts"));
   }
 
-  private static Optional<NodeWarning> warnIf(
-      boolean condition, String kind, String what, String advice) {
-    return condition ? Optional.of(new NodeWarning(kind, what, advice)) : Optional.empty();
+  private static Optional<NodeWarning> warnIf(boolean condition, NodeWarning warning) {
+    return condition ? Optional.of(warning) : Optional.empty();
   }
 
   private static String andMore(long count) {

@@ -1,5 +1,6 @@
 package io.swarmdns.server.warning;
 
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.cluster.status.NodeWarning;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,19 +13,16 @@ public final class RecoveryWarnings {
   /// @param address the address of a second process that has authenticated as this node
   public static NodeWarning ofDuplicate(String address) {
     return new NodeWarning(
-        "duplicate",
+        ProblemKind.DUPLICATE,
         "a second process at "
             + address
-            + " has tried to run as the same node, using a copy of the node's disk",
-        "Empty the data directory on that machine before it joins the"
-            + " cluster: the copy contains the node's private keys");
+            + " has tried to run as the same node, using a copy of the node's disk");
   }
 
   public static NodeWarning ofExportFailure(String reason) {
     return new NodeWarning(
-        "lost changes export",
-        "cannot save the list of changes that only this node has: " + reason,
-        "The node keeps its outdated zones and retries. Check its data directory and free space");
+        ProblemKind.LOST_CHANGES_EXPORT,
+        "cannot save the list of changes that only this node has: " + reason);
   }
 
   /// @param directory the directory for the logs of placement groups that were set aside
@@ -34,9 +32,8 @@ public final class RecoveryWarnings {
         ? Optional.empty()
         : Optional.of(
             new NodeWarning(
-                "fenced logs",
-                "former logs of placement groups are kept in " + directory,
-                "Delete them once every group has a leader and no changes are missing"));
+                ProblemKind.FENCED_LOGS,
+                "former logs of placement groups are kept in " + directory));
   }
 
   /// @param reports files that list lost changes
@@ -45,9 +42,8 @@ public final class RecoveryWarnings {
         .findFirst()
         .map(first ->
             new NodeWarning(
-                "lost changes",
+                ProblemKind.LOST_CHANGES,
                 "the cluster has lost committed changes in a recovery or a disk rollback. They are listed in "
-                    + (reports.size() == 1 ? first : first.getParent()),
-                "Repeat the changes that you still need, then delete the list"));
+                    + (reports.size() == 1 ? first : first.getParent())));
   }
 }

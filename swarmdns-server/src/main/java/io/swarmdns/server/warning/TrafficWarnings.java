@@ -1,5 +1,6 @@
 package io.swarmdns.server.warning;
 
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.server.observe.EngineCounters;
 import io.swarmdns.server.observe.FrontendMetrics;
@@ -29,16 +30,12 @@ public final class TrafficWarnings {
             new SurgeDetector(
                 () -> engines.sum(each -> each.withRcode(Rcode.SERVFAIL)),
                 new SurgeDetector.Threshold(0, 0.01),
-                new NodeWarning(
-                    "servfail",
-                    "queries are answered with SERVFAIL",
-                    "Either zones have expired, or no node that holds them"
-                        + " responds: check swarmctl status and swarmctl group list")),
+                new NodeWarning(ProblemKind.SERVFAIL, "queries are answered with SERVFAIL")),
             new SurgeDetector(
                 () -> frontends.sum(each -> each.value(Counter.UDP_RECEIVE_FULL)),
                 new SurgeDetector.Threshold(1, 0),
                 new NodeWarning(
-                    "overload",
+                    ProblemKind.OVERLOAD,
                     "UDP queries are being dropped because they arrive faster than the node can read them",
                     "Give the node more processor time, or filter the flood upstream; "
                         + BUSIEST_HINT)),
@@ -46,10 +43,8 @@ public final class TrafficWarnings {
                 () -> frontends.sum(each -> each.waitedLongerThan(SLOW)),
                 new SurgeDetector.Threshold(0, 0.1),
                 new NodeWarning(
-                    "slow",
-                    "queries wait longer than " + SLOW.toMillis() + " ms for a response",
-                    "The node lacks processor time: check other processes on"
-                        + " the machine and the container's CPU limit")),
+                    ProblemKind.SLOW,
+                    "queries wait longer than " + SLOW.toMillis() + " ms for a response")),
             new SurgeDetector(
                 () ->
                     engines.sum(each ->
@@ -58,7 +53,7 @@ public final class TrafficWarnings {
                             + each.timesOf(QueryEvent.HANDSHAKE_RATE_LIMITED)),
                 new SurgeDetector.Threshold(30, 0),
                 new NodeWarning(
-                    "flood",
+                    ProblemKind.FLOOD,
                     "response rate limiting is dropping or truncating many responses, or refusing handshakes",
                     "If your own resolvers are affected, add them to rate-limit.exempt; "
                         + BUSIEST_HINT)),
@@ -66,14 +61,14 @@ public final class TrafficWarnings {
                 () -> engines.sum(each -> each.timesOf(QueryEvent.DROPPED_MALFORMED)),
                 new SurgeDetector.Threshold(1_000, 0),
                 new NodeWarning(
-                    "garbage",
+                    ProblemKind.GARBAGE,
                     "many packets are being dropped because they are not valid DNS queries",
                     "If this slows down responses, filter the packets upstream; " + BUSIEST_HINT)),
             new SurgeDetector(
                 () -> engines.sum(each -> each.withRcode(Rcode.REFUSED)),
                 new SurgeDetector.Threshold(10, 0.25),
                 new NodeWarning(
-                    "refused",
+                    ProblemKind.REFUSED,
                     "queries are answered with REFUSED",
                     "A zone that is delegated to this server may be missing; " + BUSIEST_HINT)));
   }

@@ -4,6 +4,7 @@ import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.proto.NodeTrouble;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,14 +25,15 @@ public final class WarningTracker {
   public List<NodeTrouble> update(List<NodeWarning> warnings, Instant now) {
     var next = new LinkedHashMap<String, Entry>();
     for (var warning : warnings) {
-      var known = entries.get(warning.kind());
+      var key = warning.releasedCode() + " " + warning.subject();
+      var known = entries.get(key);
       if (known == null) {
         LOG.warn("{}", warning.text());
       }
-      next.put(warning.kind(), new Entry(warning, known == null ? now : known.since()));
+      next.put(key, new Entry(warning, known == null ? now : known.since()));
     }
-    entries.forEach((kind, former) -> {
-      if (!next.containsKey(kind)) {
+    entries.forEach((key, former) -> {
+      if (!next.containsKey(key)) {
         LOG.info(
             "warning resolved after {} s: {}",
             Duration.between(former.since(), now).toSeconds(),
@@ -39,14 +41,9 @@ public final class WarningTracker {
       }
     });
     entries = next;
-    return next.values().stream().map(WarningTracker::message).toList();
-  }
-
-  private static NodeTrouble message(Entry entry) {
-    return NodeTrouble.newBuilder()
-        .setText(entry.warning().text())
-        .setCode(entry.warning().kind())
-        .setSinceMillis(entry.since().toEpochMilli())
-        .build();
+    return next.values().stream()
+        .sorted(Comparator.comparing((Entry entry) -> entry.warning().kind().severity()).reversed())
+        .map(entry -> entry.warning().toMessage(entry.since().toEpochMilli()))
+        .toList();
   }
 }

@@ -1,21 +1,24 @@
 package io.swarmdns.server.zones;
 
+import io.swarmdns.system.TaskFailure;
+import io.swarmdns.system.TaskMonitor;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Runs the loads of a [FollowedDirectory] in a dedicated thread. Loads on request, and retries
 /// with exponential backoff while the cluster cannot accept edits. Thread-safe.
 public final class ZoneFileFollower implements AutoCloseable {
   private static final Duration RETRY_DELAY_MIN = Duration.ofSeconds(1);
   private static final Duration RETRY_DELAY_MAX = Duration.ofSeconds(60);
-  private static final Logger LOG = LoggerFactory.getLogger(ZoneFileFollower.class);
 
   private final Loader loader;
   private final Consumer<LoadReport> reports;
+  private final TaskMonitor monitor =
+      new TaskMonitor("zone file import").allow(TaskMonitor.LONG_STEP);
   private final Semaphore requests = new Semaphore(0);
   private final Thread thread;
 
@@ -59,21 +62,27 @@ public final class ZoneFileFollower implements AutoCloseable {
     }
   }
 
-  /// @return whether the load is complete, so that no retry is needed
-  private boolean load() throws InterruptedException {
-    try {
+  /// Returns false if the load must be repeated.
+  private boolean load() {
+    var isComplete = new AtomicBoolean();
+    monitor.run(() -> {
       var outcome = loader.load();
       reports.accept(outcome.report());
-      return outcome.complete();
-    } catch (RuntimeException e) {
-      LOG.error("applying the zone files to the cluster failed, will retry", e);
-      return false;
-    }
+      isComplete.set(outcome.complete());
+      if (!outcome.complete()) {
+        monitor.failed("the cluster has not accepted all zones");
+      }
+    });
+    return isComplete.get();
   }
 
   /// Stops the thread. An edit in progress may or may not be committed.
   @Override
   public void close() {
     thread.interrupt();
+  }
+
+  public Optional<TaskFailure> failure() {
+    return monitor.failure();
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.testkit.peer.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -38,12 +39,14 @@ class ChurnIT {
           32L << 10,
           "logs",
           16L << 10,
+          "backups",
+          4L << 10,
           "other files",
           1L << 10);
 
   /// With a heap of a fixed size, any growth of the resident memory is native.
   private static final String FIXED_HEAP =
-      "-Xms256m -XX:+AlwaysPreTouch -XX:-UseTransparentHugePages -XX:NativeMemoryTracking=summary";
+      "-Xms256m -XX:MarkSweepDeadRatio=0 -XX:+AlwaysPreTouch -XX:-UseTransparentHugePages -XX:NativeMemoryTracking=summary";
 
   /// Keeps each command below the timeout of the tests.
   private static final int ZONES_PER_COMMAND = 500;
@@ -79,6 +82,7 @@ class ChurnIT {
                 .lines()
                 .filter(line -> line.contains("DNSSEC keys of the deleted zone"))
                 .count());
+        Thread.sleep(Duration.ofSeconds(70)); // Surplus serials are pruned once a minute.
         rounds.add(measure(node, round));
         System.out.println("round " + round + ", in KiB: " + rounds.getLast());
       }
@@ -169,6 +173,7 @@ class ChurnIT {
     return switch (file.getName(0).toString()) {
       case "log", "groups" -> "logs";
       case "audit" -> "audit";
+      case "backup" -> "backups";
       default -> "other files";
     };
   }

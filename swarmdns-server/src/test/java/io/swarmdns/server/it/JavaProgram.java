@@ -134,7 +134,7 @@ public record JavaProgram(String launcher, String mainClass, Optional<Path> inst
   }
 
   /// Surefire passes a long class path in a manifest-only jar, and the real one in a property.
-  private static String classPath() {
+  static String classPath() {
     return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
   }
 }

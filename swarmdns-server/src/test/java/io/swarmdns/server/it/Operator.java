@@ -4,10 +4,17 @@ import static io.swarmdns.server.it.Operator.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.swarmdns.testkit.junit.RaisedProblems;
 import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Runs command lines at one node, and checks their output.
@@ -45,5 +52,38 @@ record Operator(TestNode node, Path home) {
 
   void await(String line, String part) throws InterruptedException {
     Poll.until(line + " shows " + part, () -> node.ctl(line.split(" ")).toString().contains(part));
+  }
+
+  List<JsonObject> problems() {
+    var status =
+        JsonParser.parseString(node.ctl("status", "-o", "json").mustSucceed()).getAsJsonObject();
+    return status.getAsJsonArray("problems").asList().stream()
+        .map(JsonElement::getAsJsonObject)
+        .toList();
+  }
+
+  /// Returns a problem with this code that mentions all parts.
+  Optional<JsonObject> problem(String code, String... parts) {
+    return problems().stream()
+        .filter(problem ->
+            RaisedProblems.isRaised(code, problem)
+                && Stream.of(parts).allMatch(problem.toString()::contains))
+        .findFirst();
+  }
+
+  JsonObject awaitRaised(String code, String... parts) {
+    var found = new ArrayList<JsonObject>();
+    Poll.until(
+        () -> code + List.of(parts) + " is raised: " + problems() + node.logTail(),
+        Poll.TIMEOUT,
+        () -> problem(code, parts).map(found::add).isPresent());
+    return found.getFirst();
+  }
+
+  void awaitResolved(String code) {
+    Poll.until(
+        () -> code + " ends: " + problems() + node.logTail(),
+        Poll.TIMEOUT,
+        () -> problem(code).isEmpty());
   }
 }

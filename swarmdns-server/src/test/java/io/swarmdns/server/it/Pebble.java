@@ -82,4 +82,8 @@ final class Pebble implements AutoCloseable {
     running.forEach(process -> process.destroyForcibly().onExit().join());
     running.clear();
   }
+
+  long pid() {
+    return running.getLast().pid();
+  }
 }

@@ -312,7 +312,11 @@ final class TestNode implements AutoCloseable {
 
   /// Returns whether the node's `/ready` endpoint responds with status 200.
   boolean isReady() {
-    var uri = URI.create("http://" + address + ":" + STATUS_PORT + "/ready");
+    return passes("/ready");
+  }
+
+  boolean passes(String healthCheck) {
+    var uri = URI.create("http://" + address + ":" + STATUS_PORT + healthCheck);
     try {
       var request = HttpRequest.newBuilder(uri).timeout(QUERY_TIMEOUT).build();
       return HTTP.send(request, BodyHandlers.discarding()).statusCode() == 200;

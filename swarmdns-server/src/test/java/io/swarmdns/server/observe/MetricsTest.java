@@ -156,7 +156,7 @@ class MetricsTest {
               new GuardMetrics(Optional::empty, InstantSource.system()),
               new HealthMetrics(() -> health),
               new TransferMetrics(
-                  () -> Optional.of(new SecondarySummary(1, 17, 2, 100, 3)),
+                  () -> Optional.of(new SecondarySummary(1, 17, 2, 100, 3, Optional.empty())),
                   () -> Optional.of(Map.of())),
               poolWithOneTarget(),
               oneDrain(),

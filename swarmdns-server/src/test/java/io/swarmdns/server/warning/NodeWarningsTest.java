@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
 import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.gossip.log.LogHealth;
@@ -35,7 +36,7 @@ class NodeWarningsTest {
       new SurgeDetector(
           () -> counted,
           new SurgeDetector.Threshold(10, 0.1),
-          new NodeWarning("flood", "a flood", "Wait"));
+          new NodeWarning(ProblemKind.FLOOD, "a flood", "Wait"));
   private Instant now = NOW;
 
   @BeforeEach
@@ -96,28 +97,32 @@ class NodeWarningsTest {
         second
             .getText()
             .endsWith(
-                "expired at 2026-01-10T03:01:00Z. Automatic renewal requires a connection to a primary node: check the node's log"));
+                "expired at 2026-01-10T03:01:00Z. Automatic renewal requires a connection to a primary node, and a correct clock"));
     assertEquals(NOW.toEpochMilli(), second.getSinceMillis());
   }
 
   @Test
   void aSecondaryThatIsAheadCausesAWarningAtOnce() {
-    var warning = NodeWarnings.ofSecondaries(new SecondarySummary(0, 1, 1, 0, 0)).orElseThrow();
+    var warning =
+        NodeWarnings.ofSecondaries(new SecondarySummary(0, 1, 1, 0, 0, Optional.empty()))
+            .orElseThrow();
     assertTrue(warning.description().contains("is ahead of this cluster"), warning.description());
-    assertEquals(Optional.empty(), NodeWarnings.ofSecondaries(new SecondarySummary(0, 1, 0, 0, 0)));
+    assertEquals(
+        Optional.empty(),
+        NodeWarnings.ofSecondaries(new SecondarySummary(0, 1, 0, 0, 0, Optional.empty())));
   }
 
   @Test
   void anUnhealthyLogCausesAWarning() {
-    assertEquals(Optional.empty(), NodeWarnings.ofLog(new LogHealth.Ok()));
+    assertEquals(Optional.empty(), NodeWarnings.ofLog(0, new LogHealth.Ok()));
     assertTrue(
-        NodeWarnings.ofLog(new LogHealth.DiskLow(10L << 20, 64L << 20))
+        NodeWarnings.ofLog(0, new LogHealth.DiskLow(10L << 20, 64L << 20))
             .orElseThrow()
             .description()
             .contains("require 64 MiB"));
     assertEquals(
         "the replicated log has stopped (a broken disk)",
-        NodeWarnings.ofLog(new LogHealth.Stopped("a broken disk")).orElseThrow().description());
+        NodeWarnings.ofLog(0, new LogHealth.Stopped("a broken disk")).orElseThrow().description());
   }
 
   @Test

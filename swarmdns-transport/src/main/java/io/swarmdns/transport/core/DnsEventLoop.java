@@ -4,6 +4,7 @@ import io.netty.channel.IoEventLoop;
 import io.swarmdns.system.RateLimitedLogger;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.zone.answer.Batch;
+import io.swarmdns.zone.answer.QueriesFailedException;
 import io.swarmdns.zone.answer.Responder;
 import io.swarmdns.zone.usage.ResponseClass;
 import java.util.ArrayList;
@@ -95,6 +96,9 @@ public final class DnsEventLoop {
   void answer(Batch batch) {
     try {
       responder.answer(batch);
+    } catch (QueriesFailedException e) {
+      counters.add(Counter.ENGINE_FAILED, e.count());
+      LOG.warn("internal error in the query engine; a query was not answered", e);
     } catch (RuntimeException | Error e) {
       for (int slot = 0; slot < batch.size(); slot++) {
         batch.answerLength(slot, 0);

@@ -1,6 +1,8 @@
 package io.swarmdns.transport.xdp;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.transport.core.UdpOptions;
 import io.swarmdns.transport.udp.NativeUdpListener;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 /// Thread-safe.
 public final class XdpFrontend implements AutoCloseable {
   private static final long POLL_MILLIS = 100;
+  private static final String NO_RETRY = "; sockets are used until the next restart";
 
   /// Refreshes also run without a notification, to recover from transient failures.
   private static final int QUIET_POLLS_MAX = 100;
@@ -30,12 +33,15 @@ public final class XdpFrontend implements AutoCloseable {
 
   private final List<XdpInterface> interfaces = new ArrayList<>();
   private final Netlink notifications;
+  private final TaskMonitor health;
+  private Optional<String> openFailure = Optional.empty();
   private final ScheduledExecutorService monitor =
       Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("xdp-routes", true));
   private int quietPolls;
   private long pausedUntilNanos = System.nanoTime();
 
-  private XdpFrontend(Netlink notifications) {
+  private XdpFrontend(Netlink notifications, TaskMonitor health) {
+    this.health = health;
     this.notifications = notifications;
   }
 
@@ -43,17 +49,18 @@ public final class XdpFrontend implements AutoCloseable {
   ///
   /// @param loops the UDP sockets of each event loop; empty unless the transport is native
   public static Optional<XdpFrontend> start(
-      UdpOptions options, List<List<NativeUdpListener>> loops) {
+      UdpOptions options, List<List<NativeUdpListener>> loops, TaskMonitor health) {
     try {
       if (loops.isEmpty()) {
         throw new IOException("XDP requires Linux and listen.transport 'native' or 'auto'");
       }
-      var frontend = new XdpFrontend(Netlink.subscribe());
+      var frontend = new XdpFrontend(Netlink.subscribe(), health);
       return frontend.open(options, new ArrayList<>(loops))
           ? Optional.of(frontend)
           : Optional.empty();
     } catch (IOException e) {
       XdpInterface.logFallback(String.join(", ", options.xdpInterfaces()), e.getMessage());
+      health.failed(ExceptionText.of(e) + NO_RETRY);
       return Optional.empty();
     }
   }
@@ -66,6 +73,8 @@ public final class XdpFrontend implements AutoCloseable {
         Collections.rotate(loops, -interfaces.getLast().queueCount());
       } catch (IOException | RuntimeException e) {
         XdpInterface.logFallback(name, e.getMessage());
+        openFailure = Optional.of(name + ": " + ExceptionText.of(e) + NO_RETRY);
+        openFailure.ifPresent(health::failed);
       }
     }
     if (interfaces.isEmpty()) {
@@ -85,6 +94,9 @@ public final class XdpFrontend implements AutoCloseable {
     if (notifications.hasChanges() || ++quietPolls == QUIET_POLLS_MAX) {
       quietPolls = 0;
       interfaces.forEach(XdpInterface::refresh);
+      openFailure
+          .or(() -> interfaces.stream().flatMap(each -> each.fallback().stream()).findFirst())
+          .ifPresentOrElse(health::failed, health::succeeded);
       long endNanos = System.nanoTime();
       pausedUntilNanos =
           endNanos + Math.min(PAUSE_NANOS_MAX, PAUSE_FACTOR * (endNanos - startNanos));

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -155,5 +156,10 @@ final class XdpInterface implements AutoCloseable {
     }
     queues.forEach(XdpQueue::stop);
     filter.close();
+  }
+
+  /// Returns the reason why the sockets answer instead.
+  Optional<String> fallback() {
+    return isActive ? Optional.empty() : Optional.of(attached.name() + ": " + problem);
   }
 }

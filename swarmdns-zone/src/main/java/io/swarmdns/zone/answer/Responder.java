@@ -51,7 +51,9 @@ public final class Responder implements AutoCloseable {
   private final ResponseWriter writer;
   private final ZoneFinder finder;
   private final TrafficRecorder traffic;
-  private long nowMillis; // monotonic time at the start of the current batch
+  private long nowMillis;
+  private @Nullable Throwable defect;
+  private int failedCount; // monotonic time at the start of the current batch
   private Freshness freshness = Freshness.CURRENT; // for the current batch
   private OutdatedGroups outdated = OutdatedGroups.NONE; // for the current batch
   private Views views = Views.NONE; // for the current batch
@@ -125,6 +127,8 @@ public final class Responder implements AutoCloseable {
   /// Answers every query in the batch and sets each slot's response length, which is 0 if there is
   /// no response. A query that only other nodes can answer is marked for relaying if [Batch#offer]
   /// was called, and fails otherwise.
+  ///
+  /// @throws QueriesFailedException after the other queries have been answered
   public void answer(Batch batch) {
     long start = System.nanoTime();
     nowMillis = start / 1_000_000;
@@ -138,23 +142,7 @@ public final class Responder implements AutoCloseable {
       readServedZones(batch);
       traffic.beginBatch(timeMillis);
       for (int from = 0; from < batch.size(); from += WINDOW) {
-        int count = Math.min(WINDOW, batch.size() - from);
-        locate(batch, from, count);
-        readAhead.touch(window, count);
-        proofs.prefetch(window, count);
-        steered.prefetch(window, from, count);
-        for (int i = 0; i < count; i++) {
-          traffic.beginQuery(batch, from + i, window[i]);
-          respond(batch, from + i, window[i], rules);
-        }
-        var limiting = rules.settings().limiting();
-        if (limiting != null) {
-          RateLimiter.findAccounts(batch, from, window, count, limiting);
-        }
-        for (int i = 0; i < count; i++) {
-          applyRateLimit(batch, from + i, window[i], rules.settings());
-        }
-        traffic.endWindow(batch, from, window, count);
+        answerWindow(batch, from, Math.min(WINDOW, batch.size() - from), rules);
       }
     } finally {
       reader.exit();
@@ -163,6 +151,71 @@ public final class Responder implements AutoCloseable {
       counters.batchTook(batch.transport(), System.nanoTime() - start, batch.size());
     }
     tap.answered(batch);
+    if (defect != null) {
+      var failure = new QueriesFailedException(failedCount, defect);
+      defect = null;
+      failedCount = 0;
+      throw failure;
+    }
+  }
+
+  private void answerWindow(Batch batch, int from, int count, ResolvedSettings rules) {
+    try {
+      locate(batch, from, count);
+      readAhead.touch(window, count);
+      proofs.prefetch(window, count);
+      steered.prefetch(window, from, count);
+    } catch (RuntimeException | AssertionError e) {
+      answerSeparately(batch, from, count, rules, e);
+      return;
+    }
+    for (int i = 0; i < count; i++) {
+      try {
+        traffic.beginQuery(batch, from + i, window[i]);
+        respond(batch, from + i, window[i], rules);
+      } catch (RuntimeException | AssertionError | StackOverflowError e) {
+        drop(window[i], e);
+      }
+    }
+    var limiting = rules.settings().limiting();
+    if (limiting != null) {
+      RateLimiter.findAccounts(batch, from, window, count, limiting);
+    }
+    for (int i = 0; i < count; i++) {
+      try {
+        applyRateLimit(batch, from + i, window[i], rules.settings());
+      } catch (RuntimeException | AssertionError e) {
+        drop(window[i], e);
+      }
+    }
+    try {
+      traffic.endWindow(batch, from, window, count);
+    } catch (RuntimeException | AssertionError e) {
+      traffic.discardWindow();
+      defect = e;
+    }
+  }
+
+  /// Finds the query that has failed in a step that a whole window shares. Those steps can be
+  /// repeated.
+  private void answerSeparately(
+      Batch batch, int from, int count, ResolvedSettings rules, Throwable failure) {
+    if (count == 1) {
+      drop(window[0], failure);
+      return;
+    }
+    defect = failure;
+    for (int i = 0; i < count; i++) {
+      answerWindow(batch, from + i, 1, rules);
+    }
+  }
+
+  private void drop(QueryState pending, Throwable failure) {
+    pending.verdict = Verdict.DROP;
+    pending.length = 0;
+    pending.truncated = false;
+    defect = failure;
+    failedCount++;
   }
 
   /// Returns the action that counts a query of the last batch once another node has answered it.

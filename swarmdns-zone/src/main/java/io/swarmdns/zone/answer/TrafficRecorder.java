@@ -136,6 +136,10 @@ final class TrafficRecorder {
     endRun();
   }
 
+  void discardWindow() {
+    creditCount = 0;
+  }
+
   private void record(Batch batch, int slot, QueryState pending, int creditsEnd) {
     var counters = countersOf(pending.found);
     if (batch.relayedTo(slot) != Batch.NOT_RELAYED) {

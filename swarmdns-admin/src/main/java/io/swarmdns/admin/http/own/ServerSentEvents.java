@@ -188,6 +188,7 @@ public final class ServerSentEvents {
                       .clearNodes()
                       .clearWarnings()
                       .clearWarningDetails()
+                      .clearProblems()
                       .clearJobs()
                       .build())
               .toList();

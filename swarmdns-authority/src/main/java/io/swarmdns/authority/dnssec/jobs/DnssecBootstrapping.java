@@ -8,6 +8,7 @@ import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.SigningPolicy;
+import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
@@ -123,7 +124,8 @@ public record DnssecBootstrapping(
           new SigningSubmitter(group.get(), random)
               .change(home.get(), "first keys of a zone", changes);
       if (!(outcome instanceof EditOutcome.Committed)) {
-        LOG.warn(
+        TaskMonitor.failRun(
+            LOG,
             "cannot update the DNSSEC bootstrapping records (RFC 9615) at {}: {}",
             owner,
             outcome.text());

@@ -8,6 +8,7 @@ import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SigningSubmitter;
+import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.canonical.ZoneDiff;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
@@ -96,7 +97,8 @@ final class OverlayJob implements GroupEvents.Listener {
     if (outcome instanceof EditOutcome.Committed committed) {
       return committed.zones().isEmpty() ? RETRY : Duration.ZERO;
     }
-    LOG.warn("updating the overlay {} failed and will be retried: {}", overlay, outcome.text());
+    TaskMonitor.failRun(
+        LOG, "updating the overlay {} failed and will be retried: {}", overlay, outcome.text());
     return RETRY;
   }
 

@@ -14,6 +14,7 @@ import io.swarmdns.authority.submit.SigningSubmitter;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.DueSignatures;
 import io.swarmdns.zone.sign.SigningPlan;
@@ -220,7 +221,8 @@ public record SigningJob(
     if (outcome instanceof EditOutcome.Committed) {
       return SOON;
     }
-    LOG.warn("signing {} failed and will be retried: {}", zone.id(), outcome.text());
+    TaskMonitor.failRun(
+        LOG, "signing {} failed and will be retried: {}", zone.id(), outcome.text());
     return outcome instanceof EditOutcome.Rejected(var refused)
             && refused.getKind() == Refused.Kind.HEAP_FULL
         ? MEMORY_RETRY
@@ -239,7 +241,8 @@ public record SigningJob(
     try {
       return delayAfter(submitter.signZone(zone, signer::plan, signer, workers), zone);
     } catch (IOException e) {
-      LOG.warn("signing {} failed and will be retried: {}", zone.id(), ExceptionText.of(e));
+      TaskMonitor.failRun(
+          LOG, "signing {} failed and will be retried: {}", zone.id(), ExceptionText.of(e));
       return RETRY;
     }
   }

@@ -5,20 +5,19 @@ import io.swarmdns.authority.jobs.JobContext;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
 import io.swarmdns.authority.submit.SigningSubmitter;
+import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Duration;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Recomputes the ZONEMD record of a large zone once the zone has not been edited for a few
 /// seconds. Each edit to a large zone removes the record, because computing the digest during the
 /// edit would take too long. Thread-safe.
 final class ZonemdJob {
-  private static final Logger LOG = LoggerFactory.getLogger(ZonemdJob.class);
+
   private static final Duration QUIET_PERIOD = Duration.ofSeconds(5);
   private static final int CONCURRENT_MAX = 16;
 
@@ -67,8 +66,7 @@ final class ZonemdJob {
       if (outcome instanceof EditOutcome.Committed) {
         return JobScheduler.NEVER;
       }
-      LOG.debug(
-          "updating the ZONEMD record of {} failed and will be retried: {}", id, outcome.text());
+      TaskMonitor.failRun("cannot update the ZONEMD record: " + outcome.text());
       return QUIET_PERIOD;
     }
   }

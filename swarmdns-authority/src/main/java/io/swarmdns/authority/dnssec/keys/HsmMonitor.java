@@ -27,9 +27,11 @@ public final class HsmMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(HsmMonitor.class);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
+  private static final Duration UNUSED_RETRY = Duration.ofSeconds(30);
+
   private final Supplier<Settings> cluster;
   private final Hsm hsm;
-  private final JobScheduler scheduler;
+
   private final Job job;
   private final Map<ZoneId, Map<String, byte[]>> zones = new ConcurrentHashMap<>();
 
@@ -47,8 +49,7 @@ public final class HsmMonitor {
       ExecutorService workers) {
     this.cluster = cluster;
     this.hsm = hsm;
-    scheduler = new JobScheduler(timer, workers);
-    job = scheduler.addJob("HSM check", POLL_INTERVAL, this::poll);
+    job = new JobScheduler(timer, workers).addJob("HSM check", POLL_INTERVAL, this::poll);
   }
 
   /// Starts monitoring, which continues until the timer shuts down.
@@ -57,7 +58,7 @@ public final class HsmMonitor {
   public void start(Runnable afterPoll) {
     listener = afterPoll;
     if (hsm.isConfigured()) {
-      scheduler.execute(() -> hsm.probe(Map.of())); // Log any HSM problem at startup.
+      job.wake(); // Log any HSM problem at startup.
     }
   }
 
@@ -75,7 +76,7 @@ public final class HsmMonitor {
       }
     }
     if (!zones.isEmpty()) {
-      job.scheduleIfIdle(Duration.ZERO);
+      job.scheduleWithin(warnings.isEmpty() ? Duration.ZERO : POLL_INTERVAL);
     }
   }
 
@@ -84,6 +85,13 @@ public final class HsmMonitor {
     var needed = new TreeMap<Integer, Map<String, byte[]>>();
     zones.forEach((zone, keys) ->
         needed.computeIfAbsent(now.placedZone(zone).getGroup(), _ -> new HashMap<>()).putAll(keys));
+    if (needed.isEmpty()) {
+      warnings = Map.of();
+      listener.run();
+      return hsm.isConfigured() && hsm.probe(Map.of()).isPresent()
+          ? UNUSED_RETRY
+          : JobScheduler.NEVER;
+    }
     var next = new TreeMap<Integer, String>();
     needed.forEach((group, keys) -> {
       var warning = next.isEmpty() ? Optional.<String>empty() : hsm.warning();
@@ -117,5 +125,18 @@ public final class HsmMonitor {
   /// Whether the placement group has a zone with an HSM key that this node cannot use.
   public boolean isUnavailable(int group) {
     return !warnings.getOrDefault(group, "").isEmpty();
+  }
+
+  /// Returns the reason why this node cannot use all keys.
+  public Optional<String> failure() {
+    return warnings.values().stream()
+        .filter(reason -> !reason.isEmpty())
+        .findFirst()
+        .or(() -> hsm.warning().filter(_ -> hsm.isConfigured()));
+  }
+
+  public static String describe(String node, String reason) {
+    return "node %s cannot use all DNSSEC keys that are stored in the HSM: %s"
+        .formatted(node, reason);
   }
 }

@@ -8,8 +8,8 @@ import io.swarmdns.authority.dnssec.ManualKeys;
 import io.swarmdns.authority.dnssec.MultiSignerKeys;
 import io.swarmdns.authority.dnssec.RolloverStep;
 import io.swarmdns.authority.dnssec.keys.ZoneKeys;
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.Settings;
-import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
@@ -51,7 +51,7 @@ public record SigningReport(Settings cluster) {
     for (var setting : cluster.all(Kind.SIGNED_ZONE)) {
       var zone = ZoneId.parse(setting.getKey().getName());
       var signed = setting.getSignedZone();
-      Consumer<String> add = text -> problems.add(ZoneMessages.warning("dnssec", zone, text));
+      Consumer<String> add = text -> problems.add(ProblemKind.DNSSEC.warning(zone, text));
       safetyWarnings(zone, signed).forEach(add);
       OfflineKskSteps.problem(zone, signed, now).ifPresent(add);
       MultiSignerKeys.awaitedStep(signed)
@@ -62,10 +62,7 @@ public record SigningReport(Settings cluster) {
     }
     delayed.forEach((server, zones) ->
         problems.add(
-            StatusWarning.newBuilder()
-                .setCode("rollover-delayed")
-                .setText(delayWarning(server, zones))
-                .build()));
+            ProblemKind.ROLLOVER_DELAYED.warning("server " + server, delayWarning(server, zones))));
     return problems;
   }
 

@@ -1,8 +1,11 @@
 package io.swarmdns.gossip.log.ratis;
 
+import io.swarmdns.gossip.log.EntryFailedException;
+import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogStateMachine;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.slf4j.Logger;
@@ -35,6 +38,23 @@ final class LogReplay {
       var _ = segment.read(entry -> replay.apply(entry, found.committedIndex()));
     }
     LOG.info("replayed the replicated log up to index {}", replay.applied);
+  }
+
+  /// Like [#into], but keeps the state from before an entry that fails, so that the node can serve
+  /// it.
+  static Optional<LogHealth.Halted> untilDefect(
+      LogStateMachine machine,
+      LogDirectory directory,
+      SnapshotStore snapshots,
+      LogValidator.Result found)
+      throws IOException {
+    try {
+      into(machine, directory, snapshots, found);
+      return Optional.empty();
+    } catch (EntryFailedException e) {
+      LOG.error("the replay of the replicated log has stopped", e);
+      return Optional.of(e.health());
+    }
   }
 
   private void restore(SnapshotStore snapshots) throws IOException {

@@ -7,7 +7,9 @@ import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.gossip.log.MemberChange;
 import io.swarmdns.gossip.log.SavedSnapshot;
 import io.swarmdns.gossip.log.WriteDelay;
+import io.swarmdns.system.TaskFailure;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -43,6 +45,8 @@ interface LogSession extends AutoCloseable {
   }
 
   void requestSnapshot();
+
+  List<TaskFailure> failures();
 
   Optional<SavedSnapshot> openSnapshot() throws IOException;
 

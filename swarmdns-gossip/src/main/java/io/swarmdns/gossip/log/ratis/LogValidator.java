@@ -75,8 +75,11 @@ final class LogValidator {
 
     /// Returns a copy in which all entries count as committed, as they do for a sole voter.
     Result allCommitted() {
-      return new Result(
-          firstIndex, lastIndex, lastTerm, lastIndex, members, lostTail, repairs, bytes);
+      return committedUpTo(lastIndex);
+    }
+
+    Result committedUpTo(long index) {
+      return new Result(firstIndex, lastIndex, lastTerm, index, members, lostTail, repairs, bytes);
     }
   }
 

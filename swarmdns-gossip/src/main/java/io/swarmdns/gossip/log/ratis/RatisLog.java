@@ -15,6 +15,7 @@ import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.gossip.log.SavedSnapshot;
 import io.swarmdns.gossip.log.WriteDelay;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TaskFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -251,6 +252,11 @@ public final class RatisLog implements ReplicatedLog {
   @Override
   public void requestSnapshot() {
     session.requestSnapshot();
+  }
+
+  @Override
+  public List<TaskFailure> failures() {
+    return session.failures();
   }
 
   @Override

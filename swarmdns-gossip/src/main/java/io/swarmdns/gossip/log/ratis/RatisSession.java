@@ -1,6 +1,7 @@
 package io.swarmdns.gossip.log.ratis;
 
 import io.swarmdns.gossip.log.CommittedEntries;
+import io.swarmdns.gossip.log.EntryFailedException;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogRole;
@@ -13,6 +14,8 @@ import io.swarmdns.gossip.log.WriteDelay;
 import io.swarmdns.proto.IdleLog;
 import io.swarmdns.system.AdaptivePoller;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TaskFailure;
+import io.swarmdns.system.TaskMonitor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -24,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
@@ -76,6 +80,7 @@ final class RatisSession
 
   private final ScheduledExecutorService timer;
   private final AdaptivePoller poller;
+  private final TaskMonitor monitor = new TaskMonitor("log supervision");
   private final RatisStateMachine.Start start;
   private final String repairs;
 
@@ -83,7 +88,7 @@ final class RatisSession
   private volatile LogHealth health;
   private volatile boolean closing;
   private volatile boolean wasMember;
-  private boolean failing;
+
   private boolean hasApplySignal;
   private volatile @Nullable String lastLeader;
   private volatile @Nullable Members members;
@@ -106,7 +111,8 @@ final class RatisSession
     var session = new RatisSession(options, machine, leadership, stored, initial);
     if (stored.diskFull().isPresent()) {
       session.connections.close();
-      LogReplay.into(machine, stored.directory(), stored.snapshots(), stored.validation());
+      LogReplay.untilDefect(machine, stored.directory(), stored.snapshots(), stored.validation())
+          .ifPresent(halted -> session.health = halted);
     } else {
       session.start(stored.validation().bytes());
     }
@@ -192,7 +198,7 @@ final class RatisSession
       throw e;
     }
     options.heartbeats().ifPresent(shared -> shared.register(requests.group(), this));
-    poller.start(this::poll);
+    poller.start(() -> monitor.run(this::poll));
   }
 
   private RatisEngine engine() {
@@ -204,38 +210,30 @@ final class RatisSession
   }
 
   /// Polls for the state changes that Ratis does not report through callbacks.
-  private void poll() {
-    try {
-      if (division == null) {
-        division = engine().division().orElse(null);
-      }
-      var current = division;
-      if (current == null || closing) {
-        // Keep polling frequently, because this node can be added to the Raft group at any time.
-        poller.markActive();
-        return;
-      }
-      leadership.reconcile(current.getInfo().isLeader(), current.getInfo().getCurrentTerm());
-      if (health.isRunning() && current.getInfo().getLifeCycleState().isClosingOrClosed()) {
-        closed();
-      }
-      if (health instanceof LogHealth.Stopped || health instanceof LogHealth.DiskFull) {
-        engine().shutdown(); // Let another node become the leader.
-        return;
-      }
-      checkDisk();
-      if (snapshotScheduler.isPending()) {
-        submitter.retrySnapshot();
-      }
-      persistHardState(current);
-      hasApplySignal = hasApplySignal || ApplySignal.install(current);
-      failing = false;
-    } catch (IOException | RuntimeException e) {
-      if (!failing) { // Log only the first failure: polls run up to ten times per second.
-        LOG.warn("the periodic check of the replicated log failed", e);
-      }
-      failing = true;
+  private void poll() throws IOException {
+    if (division == null) {
+      division = engine().division().orElse(null);
     }
+    var current = division;
+    if (current == null || closing) {
+      // Keep polling frequently, because this node can be added to the Raft group at any time.
+      poller.markActive();
+      return;
+    }
+    leadership.reconcile(current.getInfo().isLeader(), current.getInfo().getCurrentTerm());
+    if (health.isRunning() && current.getInfo().getLifeCycleState().isClosingOrClosed()) {
+      closed();
+    }
+    if (!health.isRunning() && !(health instanceof LogHealth.Removed)) {
+      engine().shutdown(); // Let another node become the leader.
+      return;
+    }
+    checkDisk();
+    if (snapshotScheduler.isPending()) {
+      submitter.retrySnapshot();
+    }
+    persistHardState(current);
+    hasApplySignal = hasApplySignal || ApplySignal.install(current);
   }
 
   private void persistHardState(RaftServer.Division current) throws IOException {
@@ -305,7 +303,9 @@ final class RatisSession
   @Override
   public Optional<String> leader() {
     var current = division;
-    return current == null ? Optional.empty() : RatisLog.name(current.getInfo().getLeaderId());
+    return current == null || health instanceof LogHealth.Halted
+        ? Optional.empty()
+        : RatisLog.name(current.getInfo().getLeaderId());
   }
 
   @Override
@@ -335,6 +335,10 @@ final class RatisSession
   public LogStatus status() {
     var latest = snapshots.getLatestSnapshot();
     long snapshotIndex = latest == null ? -1 : latest.getIndex();
+    if (health instanceof LogHealth.Halted) {
+      // Ratis counts the skipped entries as applied.
+      return RatisStatus.idle(machine.heldIndex(), snapshotIndex, health);
+    }
     return RatisStatus.of(division, snapshotIndex, health, members())
         .orElseGet(() ->
             RatisStatus.idle(engine == null ? machine.heldIndex() : -1, snapshotIndex, health));
@@ -422,6 +426,13 @@ final class RatisSession
   }
 
   @Override
+  public List<TaskFailure> failures() {
+    return Stream.of(monitor.failure(), snapshotScheduler.failure())
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  @Override
   public void applied() {
     poller.markActive();
   }
@@ -461,8 +472,12 @@ final class RatisSession
     if (health.isRunning()) { // Log only once: an unwritable log fails repeatedly.
       LOG.error("the replicated log of {} has stopped: {}", options.peerId(), reason, cause);
     }
-    stopped(
-        new LogHealth.Stopped(cause == null ? reason : reason + ": " + ExceptionText.of(cause)));
+    if (cause instanceof EntryFailedException defect) {
+      stopped(defect.health());
+    } else {
+      stopped(
+          new LogHealth.Stopped(cause == null ? reason : reason + ": " + ExceptionText.of(cause)));
+    }
   }
 
   /// Called when Ratis closes the state machine: on shutdown, after this node's removal from the

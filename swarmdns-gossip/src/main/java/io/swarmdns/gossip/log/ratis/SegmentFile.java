@@ -232,6 +232,22 @@ record SegmentFile(Path path, long first, OptionalLong last) implements Comparab
     }
   }
 
+  /// Drops the entries of an intact segment from an index on.
+  void truncateBefore(long index) throws IOException {
+    if (read().lastIndex() < index) {
+      return;
+    }
+    byte[] bytes = Files.readAllBytes(path);
+    int end = HEADER.length;
+    for (long kept = first; kept < index; kept++) {
+      end = Frame.at(bytes, end).orElseThrow().end;
+    }
+    // The name of a closed segment states its last index, so the segment is renamed first.
+    reopen();
+    new SegmentFile(path.resolveSibling(openName(first)), first, OptionalLong.empty())
+        .truncate(end);
+  }
+
   /// Closes an open segment: truncates the file after its last entry, and renames it to its final
   /// name. Deletes a segment that has no entries.
   void finish() throws IOException {

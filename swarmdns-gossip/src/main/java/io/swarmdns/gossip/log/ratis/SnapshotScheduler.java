@@ -2,10 +2,11 @@ package io.swarmdns.gossip.log.ratis;
 
 import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.gossip.log.LogStateMachine;
-import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.LowPriorityThread;
-import java.io.IOException;
+import io.swarmdns.system.TaskFailure;
+import io.swarmdns.system.TaskMonitor;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -64,7 +65,7 @@ final class SnapshotScheduler {
   // Accessed only by the apply thread.
   private long entriesSince;
   private long bytesSince;
-  private long startedNanos;
+
   private long reportedIndex = -1;
 
   /// The purgeable index at which the log's size was last measured. `isLarge` caches the result.
@@ -72,14 +73,15 @@ final class SnapshotScheduler {
 
   private boolean isLarge;
 
+  private volatile long startedNanos;
   private volatile long bulkBytes;
   private volatile long largeEntryNanos;
   private volatile boolean requested;
   private volatile CountDownLatch written = new CountDownLatch(0);
   private volatile long writeNanos;
 
-  /// Whether the last write failed. The counters then understate the length of a replay.
-  private volatile boolean hasFailed;
+  /// After a failed write, the counters understate the length of a replay.
+  private final TaskMonitor monitor = new TaskMonitor("log snapshot").allow(TaskMonitor.LONG_STEP);
 
   SnapshotScheduler(
       LogStateMachine machine, SnapshotStore store, RatisLogOptions.Snapshots thresholds) {
@@ -107,7 +109,8 @@ final class SnapshotScheduler {
   /// Returns whether a wanted snapshot has not started yet, and no other is being written. May be
   /// called from any thread.
   boolean isPending() {
-    return (requested || hasBulkChangeEnded()) && !isWriting();
+    return (requested || hasBulkChangeEnded() || (monitor.isFailing() && hasIntervalPassed()))
+        && !isWriting();
   }
 
   private boolean hasBulkChangeEnded() {
@@ -142,9 +145,12 @@ final class SnapshotScheduler {
   private boolean isDue() {
     return entriesSince >= thresholds.afterEntries()
         || bytesSince >= thresholds.afterBytes()
-        || bytesSince > 0
-            && clock.getAsLong() - startedNanos
-                >= Math.max(INTERVAL_MIN.toNanos(), INTERVAL_FACTOR * writeNanos);
+        || (bytesSince > 0 && hasIntervalPassed());
+  }
+
+  private boolean hasIntervalPassed() {
+    return clock.getAsLong() - startedNanos
+        >= Math.max(INTERVAL_MIN.toNanos(), INTERVAL_FACTOR * writeNanos);
   }
 
   boolean isWriting() {
@@ -201,7 +207,7 @@ final class SnapshotScheduler {
   }
 
   private boolean needsFinalSnapshot() {
-    return hasFailed || (bytesSince > 0 && !isReplayMuchFaster());
+    return monitor.isFailing() || (bytesSince > 0 && !isReplayMuchFaster());
   }
 
   private boolean isReplayMuchFaster() {
@@ -237,6 +243,7 @@ final class SnapshotScheduler {
     if (latest != null && latest.getIndex() >= at.getIndex()) {
       requested = false;
       bulkBytes = 0;
+      monitor.succeeded();
       return;
     }
     var content = machine.snapshot();
@@ -261,18 +268,16 @@ final class SnapshotScheduler {
 
   private void write(TermIndex at, LogSnapshot content) {
     long begun = clock.getAsLong();
-    try (content) {
-      var file = store.write(at.getTerm(), at.getIndex(), content);
-      hasFailed = false;
-      LOG.info("wrote a log snapshot at index {}: {} bytes", at.getIndex(), file.payloadBytes());
-    } catch (IOException e) {
-      hasFailed = true;
-      LOG.error("cannot write a log snapshot: {}", ExceptionText.of(e));
-    } catch (RuntimeException e) {
-      hasFailed = true;
-      LOG.error("cannot write the log snapshot at index {}", at.getIndex(), e);
-    } finally {
-      writeNanos = clock.getAsLong() - begun;
-    }
+    monitor.run(() -> {
+      try (content) {
+        var file = store.write(at.getTerm(), at.getIndex(), content);
+        LOG.info("wrote a log snapshot at index {}: {} bytes", at.getIndex(), file.payloadBytes());
+      }
+    });
+    writeNanos = clock.getAsLong() - begun;
+  }
+
+  Optional<TaskFailure> failure() {
+    return monitor.failure();
   }
 }

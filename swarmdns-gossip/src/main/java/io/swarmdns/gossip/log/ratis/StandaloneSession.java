@@ -1,6 +1,7 @@
 package io.swarmdns.gossip.log.ratis;
 
 import io.swarmdns.gossip.log.CommittedEntries;
+import io.swarmdns.gossip.log.EntryFailedException;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogOverloadedException;
@@ -14,6 +15,7 @@ import io.swarmdns.gossip.log.MemberChangeRefusedException;
 import io.swarmdns.gossip.log.SavedSnapshot;
 import io.swarmdns.gossip.log.ratis.Proposals.Proposal;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TaskFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -72,7 +74,7 @@ final class StandaloneSession implements LogSession {
   private @Nullable SegmentFileWriter segment;
 
   private volatile TermIndex applied;
-  private volatile Optional<LogHealth.Stopped> stopped = Optional.empty();
+  private volatile Optional<LogHealth> stopped = Optional.empty();
 
   /// A proposed entry that is waiting to be written.
   private record PendingEntry(Proposal proposal, byte[] entry) {}
@@ -91,10 +93,10 @@ final class StandaloneSession implements LogSession {
     }
     var snapshots = new SnapshotStore(directory);
     var found = new LogValidator(directory, snapshots).validate(options.peerId());
-    LogReplay.into(machine, directory, snapshots, found);
+    var halted = LogReplay.untilDefect(machine, directory, snapshots, found);
     var session =
         new StandaloneSession(options, self, machine, directory, leadership, snapshots, found);
-    leadership.gained(session.term);
+    halted.ifPresentOrElse(session::stop, () -> leadership.gained(session.term));
     return session;
   }
 
@@ -273,7 +275,7 @@ final class StandaloneSession implements LogSession {
         segment.rollback();
       }
     } catch (IOException e) {
-      stop("cannot write to the log: " + ExceptionText.of(e));
+      stop(new LogHealth.Stopped("cannot write to the log: " + ExceptionText.of(e)));
       return;
     }
     LOG.error(
@@ -295,7 +297,11 @@ final class StandaloneSession implements LogSession {
       machine.apply(at.getTerm(), at.getIndex(), next.entry);
     } catch (RuntimeException e) {
       LOG.error("cannot apply log entry {}", at.getIndex(), e);
-      stop("cannot apply log entry " + at.getIndex() + ": " + e.getMessage());
+      stop(
+          e instanceof EntryFailedException defect
+              ? defect.health()
+              : new LogHealth.Stopped(
+                  "cannot apply log entry " + at.getIndex() + ": " + e.getMessage()));
       return;
     }
     applied = at;
@@ -303,11 +309,10 @@ final class StandaloneSession implements LogSession {
     proposals.committed(next.proposal, at.getIndex());
   }
 
-  private void stop(String why) {
-    var reason = new LogHealth.Stopped(why);
+  private void stop(LogHealth reason) {
     stopped = Optional.of(reason);
     leadership.lost();
-    proposals.failAll("the replicated log has stopped on this node: " + why);
+    proposals.failAll("the replicated log has stopped on this node: " + reason.text());
     leadership.healthChanged(reason);
   }
 
@@ -353,6 +358,11 @@ final class StandaloneSession implements LogSession {
   public void requestSnapshot() {
     snapshotScheduler.request();
     submit(this::purgeSegments);
+  }
+
+  @Override
+  public List<TaskFailure> failures() {
+    return snapshotScheduler.failure().stream().toList();
   }
 
   @Override

@@ -1,0 +1,85 @@
+package io.swarmdns.backup.vault;
+
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.regex.Pattern;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
+import software.amazon.awssdk.services.s3.model.ObjectLockMode;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/// Checks a bucket's permissions and locks without storing or downloading objects. Thread-safe.
+final class S3Checks {
+  private static final String WRONG_MD5 = Base64.getEncoder().encodeToString(new byte[16]);
+  private static final Pattern DIGEST_ERROR = Pattern.compile("(?i)digest|md5|checksum");
+
+  private final S3Bucket bucket;
+
+  /// A store that ignores the digest keeps the object, so it is probed only once.
+  private volatile boolean ignoresDigests;
+
+  S3Checks(S3Bucket bucket) {
+    this.bucket = bucket;
+  }
+
+  /// Uploads one byte with a wrong digest. A store authorizes the request before it reads the body,
+  /// so a digest error proves the permission.
+  void requireWritable() throws IOException {
+    if (ignoresDigests) {
+      return;
+    }
+    var request =
+        PutObjectRequest.builder()
+            .bucket(bucket.name())
+            .key(bucket.place().prefix() + ObjectName.OBJECTS + "write-check")
+            .contentMD5(WRONG_MD5);
+    int days = bucket.place().lockDays();
+    if (days > 0) {
+      request
+          .objectLockMode(ObjectLockMode.COMPLIANCE)
+          .objectLockRetainUntilDate(bucket.now().plus(Duration.ofDays(days)));
+    }
+    try {
+      var _ = bucket.client().putObject(request.build(), RequestBody.fromBytes(new byte[1]));
+      ignoresDigests = true;
+    } catch (S3Exception e) {
+      var error = e.awsErrorDetails();
+      if (e.statusCode() != HttpURLConnection.HTTP_BAD_REQUEST
+          || !DIGEST_ERROR.matcher(error.errorCode() + error.errorMessage()).find()) {
+        throw bucket.failure(e);
+      }
+    } catch (SdkException e) {
+      throw bucket.failure(e);
+    }
+  }
+
+  /// Without `s3:GetObjectRetention`, the end of the lock is estimated from the object's age.
+  Instant lockedUntil(ObjectName name, HeadObjectResponse head, Duration period)
+      throws IOException {
+    if (head.objectLockRetainUntilDate() != null) {
+      return head.objectLockRetainUntilDate();
+    }
+    try {
+      var lock =
+          bucket
+              .client()
+              .getObjectRetention(request -> request.bucket(bucket.name()).key(bucket.key(name)))
+              .retention();
+      return lock == null || lock.retainUntilDate() == null ? Instant.MIN : lock.retainUntilDate();
+    } catch (S3Exception e) {
+      return switch (e.statusCode()) {
+        case HttpURLConnection.HTTP_FORBIDDEN, HttpURLConnection.HTTP_NOT_IMPLEMENTED ->
+            head.lastModified().plus(period);
+        case HttpURLConnection.HTTP_BAD_REQUEST, HttpURLConnection.HTTP_NOT_FOUND -> Instant.MIN;
+        default -> throw bucket.failure(e);
+      };
+    } catch (SdkException e) {
+      throw bucket.failure(e);
+    }
+  }
+}

@@ -1,0 +1,646 @@
+package io.swarmdns.authority.problem;
+
+import static io.swarmdns.proto.ClusterProblem.Severity.CRITICAL;
+import static io.swarmdns.proto.ClusterProblem.Severity.INFO;
+import static io.swarmdns.proto.ClusterProblem.Severity.WARNING;
+
+import io.swarmdns.proto.ClusterProblem.Severity;
+import io.swarmdns.proto.StatusWarning;
+import io.swarmdns.zone.name.ZoneId;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The table behind `status`, `doctor`, the web page, the alerts and docs/reference/problems.md. A
+/// constant's name is its code, and must not change.
+public enum ProblemKind {
+  // The cluster
+  NO_LEADER(
+      CRITICAL,
+      "recovery",
+      "The cluster has no leader",
+      "Start a majority of the voters, or repair the network",
+      "SwarmdnsNoLeader"),
+  GROUP_WITHOUT_LEADER(
+      CRITICAL,
+      "recovery",
+      "A placement group has no leader",
+      "Start a majority of its nodes, or see swarmctl group recover --help",
+      "SwarmdnsNoLeader"),
+  PLACEMENT_GROUP(
+      WARNING,
+      "cluster",
+      "A placement group lacks redundancy",
+      "Start or add primary nodes; see swarmctl group list"),
+  NODE_UNREACHABLE(
+      CRITICAL,
+      "cluster",
+      "A node is unreachable",
+      "Start the node, or repair the network",
+      "SwarmdnsNodeSilent"),
+  NOT_IN_SYNC(
+      WARNING,
+      "recovery",
+      "A node is not in sync with a leader",
+      "Repair the node's connection to the voters",
+      "SwarmdnsLeaderSilent"),
+  CATCHING_UP(
+      INFO,
+      "cluster",
+      "A node is catching up",
+      "Wait, and check that its LAG decreases",
+      "SwarmdnsNotReady"),
+  DIVERGED(
+      CRITICAL,
+      "recovery",
+      "The zone data of two nodes differs",
+      "Wait until the node has fetched its zones again",
+      "SwarmdnsZonesDiffer"),
+  UPGRADE_NEEDED(CRITICAL, "upgrading", "A node is too old for the log", "Upgrade the node"),
+  REMOVED(
+      CRITICAL,
+      "cluster",
+      "A removed node is still running",
+      "Stop the node, or join it again",
+      "SwarmdnsLogNotWell"),
+  FEW_VOTERS(
+      WARNING,
+      "cluster",
+      "The cluster has too few voters",
+      "Add primary nodes or witnesses",
+      "SwarmdnsTooFewVoters"),
+  EVEN_VOTERS(INFO, "cluster", "The number of voters is even", "Add a primary node or a witness"),
+  SMALL_GROUPS(
+      INFO,
+      "cluster",
+      "Placement groups have fewer voters than the cluster",
+      "Raise --copies with swarmctl group spread"),
+  VOTE_HANDOVER(
+      INFO, "kubernetes", "A node is handing over its votes", "Wait before you scale down"),
+  ONE_REGION(
+      INFO,
+      "cluster",
+      "All voters are in one region",
+      "Add a primary node or a witness in another region"),
+  REGION_MAJORITY(
+      INFO,
+      "cluster",
+      "One region has a majority of the voters",
+      "Add a primary node or a witness in another region"),
+  LEADER_LINK(
+      CRITICAL,
+      "troubleshooting",
+      "Changes cannot reach the leader",
+      "Check that this node reaches the leader's peer port, also with large packets"),
+  NO_COMMITS(
+      CRITICAL,
+      "troubleshooting",
+      "The leader cannot commit changes",
+      "Check the voters' disks, and that the network between the voters passes large packets"),
+  EDITOR_STALLED(
+      CRITICAL,
+      "troubleshooting",
+      "The leader has stopped processing changes",
+      "Changes fail until another voter leads the group. Check this node's log, disk and HSM, then restart the node"),
+  CLOCK_SKEW(
+      WARNING,
+      "clocks",
+      "The clocks of the nodes differ",
+      "Correct the clock, for example with NTP",
+      "SwarmdnsClocksApart"),
+  CLOCK_DOUBT(
+      WARNING,
+      "clocks",
+      "A clock is in doubt",
+      "Correct the clock if it is wrong. Otherwise wait for a day, or run swarmctl clock confirm"),
+
+  // Recovery
+  ENTRY_FAILED(
+      CRITICAL,
+      "recovery",
+      "A software defect has stopped a log",
+      "Install a release that fixes the defect"),
+  FENCED(CRITICAL, "recovery", "A node is fenced", "Make the node rejoin the recovered cluster"),
+  SECOND_CLUSTER(
+      CRITICAL,
+      "recovery",
+      "A node runs in a second cluster",
+      "Choose one cluster, and make the other nodes rejoin it"),
+  DUPLICATE(
+      WARNING,
+      "recovery",
+      "A copy of a node has been started",
+      "Empty the data directory on that machine before it joins the cluster: the copy contains the node's private keys"),
+  LOST_CHANGES(
+      WARNING,
+      "recovery",
+      "Committed changes were lost",
+      "Repeat the changes that you still need, then delete the list"),
+  LOST_CHANGES_EXPORT(
+      CRITICAL,
+      "recovery",
+      "The list of lost changes cannot be saved",
+      "The node keeps its outdated zones and retries. Check its data directory and free space"),
+  FENCED_LOGS(
+      INFO,
+      "recovery",
+      "Former logs are still on the disk",
+      "Delete them once every group has a leader and no changes are missing"),
+
+  // Nodes
+  TASK_FAILING(
+      WARNING,
+      "monitoring",
+      "A background task keeps failing or hangs",
+      "Correct the cause; the task is retried automatically. If it still hangs, restart the node"),
+  INTERNAL_ERROR(
+      WARNING,
+      "monitoring",
+      "A software defect has occurred",
+      "Report the defect, with the stack trace from the node's log"),
+  MORE_PROBLEMS(
+      WARNING,
+      "monitoring",
+      "A node has more problems than it can publish",
+      "Correct the listed problems first; the node's log names the others"),
+  RESTART_UNSAFE(
+      CRITICAL,
+      "monitoring",
+      "A node would not work after a restart",
+      "Do not restart the node. Correct or restore the named file first"),
+  RESTART_PENDING(
+      INFO, "configure", "A changed configuration is not in effect", "Restart the node"),
+  STOPPED(
+      CRITICAL,
+      "recovery",
+      "A log has stopped",
+      "Check the disk; the node reopens the log automatically"),
+  REPAIRED(
+      WARNING,
+      "recovery",
+      "A damaged log was repaired",
+      "Check the disk; this warning remains until the node is restarted"),
+  DISK_FULL(
+      CRITICAL,
+      "troubleshooting",
+      "A disk is full",
+      "Free some space on the disk of the data directory; the node then resumes automatically",
+      "SwarmdnsLogNotWell"),
+  DISK(
+      WARNING,
+      "troubleshooting",
+      "A disk is nearly full",
+      "Free some space on the disk of the data directory",
+      "SwarmdnsDiskLow"),
+  SLOW_DISK(
+      WARNING,
+      "troubleshooting",
+      "A disk hangs or is very slow",
+      "Check the disk of the data directory; the node still answers queries"),
+  HEAP(
+      WARNING,
+      "limits",
+      "The Java heap is nearly full",
+      "Raise -Xmx in SWARMDNS_JAVA_OPTS, and restart the node",
+      "SwarmdnsHeapFull"),
+  MEMORY(
+      WARNING,
+      "limits",
+      "The memory limit is nearly reached",
+      "Raise the memory limit of the container or service, or delete zones",
+      "SwarmdnsMemoryLimitNear"),
+  CPU(
+      WARNING,
+      "troubleshooting",
+      "A node lacks CPU time",
+      "Raise its CPU limit, or reduce the load or the swapping on its machine"),
+
+  // Keys and certificates
+  ROOT_KEY(
+      INFO,
+      "cluster",
+      "The root key is on a node",
+      "Copy the file to a safe place outside the cluster, then delete it on the node"),
+  ROOT_EXPIRY(
+      WARNING,
+      "cluster",
+      "The root certificate expires",
+      "Restore a backup into a new cluster",
+      "SwarmdnsRootCertificateExpires"),
+  ISSUER_EXPIRY(
+      WARNING,
+      "cluster",
+      "The issuing certificate expires",
+      "Run swarmctl issuer replace with the root key",
+      "SwarmdnsClusterCertificateExpires"),
+  ISSUER_KEY(
+      WARNING,
+      "cluster",
+      "A primary node lacks the issuing key",
+      "Start a primary node that has it, or run swarmctl issuer replace again"),
+  ADMINISTRATOR_EXPIRY(
+      WARNING,
+      "cluster",
+      "An administrator's certificate expires",
+      "Create a new administrator, and revoke the old one",
+      "SwarmdnsClusterCertificateExpires"),
+  NODE(
+      CRITICAL,
+      "cluster",
+      "A node's certificate expires",
+      "Automatic renewal requires a connection to a primary node, and a correct clock",
+      "SwarmdnsCertificateExpires"),
+  TLS(
+      CRITICAL,
+      "certificates",
+      "A TLS certificate expires",
+      "Replace the certificate and private-key files configured under tls, doh, api or dyndns; the node reloads them automatically",
+      "SwarmdnsTlsCertificateExpires"),
+  TLS_CERTIFICATE(
+      WARNING,
+      "certificates",
+      "The CA has not issued the TLS certificate",
+      "Correct the cause, then run swarmctl certificate renew"),
+  KEY_SEAL(
+      CRITICAL,
+      "signing",
+      "Signed zones cannot be changed or renewed",
+      "Run swarmctl issuer repair --key FILE with a backup key"),
+  HSM(
+      WARNING,
+      "signing-advanced",
+      "A node cannot use its HSM keys",
+      "Check the HSM, its keys and the node's signing.device settings; the node reconnects automatically"),
+
+  // Backups
+  NO_BACKUPS(
+      WARNING,
+      "backup",
+      "Backups are not set up",
+      "Run swarmctl backup setup",
+      "SwarmdnsBackupsNotSetUp"),
+  BACKUP_FAILED(
+      WARNING,
+      "backup",
+      "Some data is not backed up",
+      "Correct the cause, then run swarmctl backup now",
+      "SwarmdnsBackupFails"),
+  BACKUP_OVERDUE(
+      WARNING,
+      "backup",
+      "A backup is overdue",
+      "Find the reason with swarmctl backup list",
+      "SwarmdnsBackupLate"),
+  BACKUP_SPACE(
+      WARNING,
+      "backup",
+      "A node has no space for backups",
+      "Free disk space, or raise backup.quota"),
+  BACKUP_FORK(
+      WARNING,
+      "recovery",
+      "The vaults contain another history",
+      "Check for a second cluster or a disk rollback"),
+  BACKUP_SIGNER(
+      CRITICAL,
+      "backup",
+      "Backups have an untrusted signature",
+      "Start and upgrade all primary nodes. If this warning remains, see swarmctl issuer repair --help"),
+  BACKUP_SIGNER_UNTESTED(
+      WARNING,
+      "backup",
+      "A backup key may reject new backups",
+      "Run swarmctl backup drill with each backup key"),
+  DRILL_FAILED(
+      CRITICAL,
+      "backup",
+      "The last restore drill failed",
+      "Correct the cause, then run swarmctl backup drill"),
+  JOURNAL(
+      WARNING,
+      "backup",
+      "Recent changes are not backed up",
+      "Start the unreachable nodes, and correct the problems of disks and vaults",
+      "SwarmdnsEditsNotSaved"),
+  VAULT(
+      CRITICAL,
+      "backup",
+      "Backups on a node are incomplete",
+      "Check them with swarmctl backup verify, and make a new backup with swarmctl backup now",
+      "SwarmdnsBackupLost"),
+  VAULT_UNUSABLE(
+      CRITICAL,
+      "backup",
+      "An external vault accepts no backups",
+      "Check the vault, its credentials and its permissions; the nodes then copy the newest backup automatically"),
+  VAULT_INCOMPLETE(
+      CRITICAL,
+      "backup",
+      "An external vault lacks a usable newest backup",
+      "Make sure that backup.vaults names the same storage on all primary nodes, then run swarmctl backup now"),
+
+  // Zones
+  FILES(
+      WARNING,
+      "zones",
+      "A zone file was rejected",
+      "Correct the file and reload the node; until then, the previous version of the zone is served, if there is one",
+      "SwarmdnsZoneRefused"),
+  PLACEHOLDERS(WARNING, "api", "A zone lacks its SOA or NS records", "Add the missing records"),
+  MISSING_DELEGATION(
+      INFO,
+      "delegation",
+      "A parent zone does not delegate its child",
+      "Add the NS records to the parent zone"),
+  PRIMARIES(
+      WARNING,
+      "transfers",
+      "A secondary zone cannot be refreshed",
+      "Fix the primary server and run swarmctl zone refresh, or detach the zone from its primary server with swarmctl zone release",
+      "SwarmdnsPrimaryFails"),
+  SECONDARIES(
+      WARNING,
+      "transfers",
+      "A secondary server is out of date",
+      "Check that the server is running and may transfer the zones; for details, run swarmctl secondary list",
+      "SwarmdnsSecondaryBehind"),
+  SECONDARIES_AHEAD(
+      WARNING,
+      "transfers",
+      "A secondary server is ahead of the cluster",
+      "Find the zone with swarmctl secondary list. Then raise the zone's serial above the secondary server's serial, or force a transfer on that server"),
+  CATALOG(
+      WARNING,
+      "transfers",
+      "A catalog zone is not fully applied",
+      "Review the catalog with swarmctl catalog list"),
+  DNSSEC(
+      WARNING,
+      "signing",
+      "A zone's keys need attention",
+      "Follow the steps in swarmctl dnssec status"),
+  ROLLOVER_DELAYED(
+      WARNING,
+      "signing",
+      "A name server delays a key rollover",
+      "Repair the server, or remove it if it is retired"),
+  SIGNATURES(
+      CRITICAL,
+      "signing",
+      "Signatures expire or are invalid",
+      "Repair the zone's signer; see swarmctl dnssec status",
+      "SwarmdnsSignaturesExpiring"),
+  RELEASED(
+      WARNING,
+      "signing",
+      "A signed zone has no private keys",
+      "Import the keys with swarmctl dnssec import"),
+  GUARD_REFUSAL(
+      WARNING,
+      "guards",
+      "A guard has refused an automatic change",
+      "Correct the client, or allow the change",
+      "SwarmdnsChangeRefused"),
+  GUARD_SUSPENDED(INFO, "guards", "A guard is suspended", "Wait until the suspension ends"),
+  TRANSFER_HELD(
+      CRITICAL,
+      "guards",
+      "A guard holds back a transfer",
+      "Correct the zone at its primary server, or allow the transfer",
+      "SwarmdnsTransferHeld"),
+  PTR_RANGE(
+      WARNING,
+      "zones",
+      "Automatic PTR records are missing",
+      "Repeat swarmctl zone ptr with the address range"),
+
+  // Views
+  PUBLIC_IN_PRIVATE_ZONE(
+      INFO,
+      "views",
+      "A name in a private zone has public records",
+      "Move internal records into the private zone"),
+  PUBLIC_IN_VIEW_ZONE(
+      INFO, "views", "A view hides a public name", "Add the record to the view's zone"),
+  INHERITED_ADDRESS(
+      INFO,
+      "views",
+      "An overlay overrides only one address family",
+      "Override the other family too"),
+  OVERLAY_LACKS_QUERY_GRANT(
+      WARNING,
+      "views",
+      "Query grants do not cover an overlay",
+      "Add a query grant for the overlay"),
+  OVERLAY_REFUSES_UPDATES(
+      INFO,
+      "views",
+      "Update grants do not cover an overlay",
+      "Add an update grant for the overlay"),
+  UPDATES_REACH_INHERITED_ZONE(
+      WARNING,
+      "views",
+      "Updates from a view change an inherited zone",
+      "Restore the view's zone, or remove the update grant"),
+  SECONDARY_IN_VIEW(
+      WARNING,
+      "views",
+      "A secondary server selects an unintended view",
+      "Exclude the server from the view, or add it with --view"),
+  UNSIGNED_TWIN(
+      INFO,
+      "views",
+      "A view's zone may fail validation",
+      "Sign the view's zone, or exempt it at its resolvers"),
+
+  // Steering
+  ALIAS(
+      WARNING,
+      "steering",
+      "An ALIAS record cannot be resolved",
+      "The name keeps its last addresses, or answers SERVFAIL if it has none. Check the target and alias.resolvers",
+      "SwarmdnsAliasFailing"),
+  ALIAS_FAMILY(
+      INFO,
+      "steering",
+      "An ALIAS record supplies only one address family",
+      "Remove the name's own address records, if they are outdated"),
+  STEERING(
+      WARNING, "steering", "A steered name cannot be updated", "Correct its pools and policies"),
+  TARGET_DOWN(
+      WARNING,
+      "steering",
+      "A target fails its health check",
+      "Repair the target, or remove it from its pool",
+      "SwarmdnsTargetDown"),
+  POOLS_DOWN(
+      CRITICAL,
+      "steering",
+      "All targets of a pool are down",
+      "Answers use the next pool, or all targets if no pool is healthy. For the errors, run swarmctl explain with a steered name",
+      "SwarmdnsAllTargetsDown"),
+  NO_HEALTHY_TARGET(
+      CRITICAL,
+      "steering",
+      "A steered name has no healthy target",
+      "Repair a target, or end a drain"),
+  CHECKS_STALE(
+      WARNING,
+      "steering",
+      "Health check results are missing",
+      "The target keeps its last state. Make sure that a primary node is reachable and is allowed to check the target",
+      "SwarmdnsHealthResultsStale"),
+  TARGET_FORCED(
+      INFO,
+      "steering",
+      "A target's state is forced",
+      "Set the state to auto with swarmctl pool force"),
+  DRAIN(INFO, "steering", "A target is drained", "End the drain after the maintenance"),
+  DRAIN_BYPASSED(
+      WARNING,
+      "steering",
+      "A drained target is still served",
+      "Add another target, or end the drain"),
+  NODE_DRAINS(INFO, "steering", "A target is drained on one node", "End the drain on that node"),
+  LIFTED_DRAINS(
+      INFO, "steering", "A node ignores a drain", "Repeat the drain, or end it everywhere"),
+  RULE_CANNOT_MATCH(INFO, "steering", "A rule matches no client", "Correct the rule"),
+  GEO_FILE(
+      WARNING,
+      "steering",
+      "The geolocation database cannot be read",
+      "Replace the file in geo.database; the node reloads it automatically"),
+  GEO_MISSING(
+      WARNING,
+      "steering",
+      "A node has no geolocation database",
+      "Set geo.database to an MMDB file, and reload the node"),
+  GEO_DATABASES(
+      INFO, "steering", "The geolocation databases differ", "Install the same file on all nodes"),
+
+  // Traffic
+  SERVFAIL(
+      WARNING,
+      "troubleshooting",
+      "Many queries get SERVFAIL",
+      "Either zones have expired, or no node that holds them responds: check swarmctl status and swarmctl group list",
+      "SwarmdnsServfail"),
+  REFUSED(
+      WARNING,
+      "troubleshooting",
+      "Many queries get REFUSED",
+      "Check whether a delegated zone is missing",
+      "SwarmdnsRefused"),
+  OVERLOAD(
+      CRITICAL,
+      "troubleshooting",
+      "Queries are being dropped",
+      "Add processors, or filter the flood upstream",
+      "SwarmdnsQueriesLost"),
+  SLOW(
+      WARNING,
+      "troubleshooting",
+      "Answers are slow",
+      "The node lacks processor time: check other processes on the machine and the container's CPU limit",
+      "SwarmdnsSlowAnswers"),
+  FLOOD(
+      WARNING,
+      "troubleshooting",
+      "Many responses are rate-limited",
+      "Add your own resolvers to rate-limit.exempt",
+      "SwarmdnsManyLimited"),
+  GARBAGE(
+      INFO,
+      "troubleshooting",
+      "Many packets are not DNS queries",
+      "Filter the packets upstream if answers are slow");
+
+  private static final Map<String, ProblemKind> BY_CODE =
+      Stream.of(values()).collect(Collectors.toUnmodifiableMap(ProblemKind::code, kind -> kind));
+
+  private final Severity severity;
+  private final String page;
+  private final String title;
+  private final String remedy;
+  private final String alert;
+
+  ProblemKind(Severity severity, String page, String title, String remedy) {
+    this(severity, page, title, remedy, "");
+  }
+
+  ProblemKind(Severity severity, String page, String title, String remedy, String alert) {
+    this.severity = severity;
+    this.page = page;
+    this.title = title;
+    this.remedy = remedy;
+    this.alert = alert;
+  }
+
+  /// Also accepts the irregular codes of version 0.2.0. Returns empty for a code of a later
+  /// version.
+  public static Optional<ProblemKind> of(String code) {
+    if (code.equals(DISK_FULL.releasedCode())) {
+      return Optional.of(DISK_FULL);
+    }
+    if (code.startsWith("editor ")) {
+      return Optional.of(EDITOR_STALLED);
+    }
+    if (code.endsWith(" recovered") || code.contains(" left behind")) {
+      return Optional.of(SECOND_CLUSTER);
+    }
+    return Optional.ofNullable(BY_CODE.get(code.replace(' ', '-')));
+  }
+
+  public String code() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /// The code that a node gossips about itself, which scripts read in `warning_details`.
+  public String releasedCode() {
+    return switch (this) {
+      case DISK_FULL -> "full";
+      case LOST_CHANGES, LOST_CHANGES_EXPORT, FENCED_LOGS, ROOT_KEY, GEO_FILE, GEO_MISSING ->
+          code().replace('-', ' ');
+      default -> code();
+    };
+  }
+
+  public Severity severity() {
+    return severity;
+  }
+
+  /// The page of the manual, relative to its root.
+  public String page() {
+    return page + ".md";
+  }
+
+  public String title() {
+    return title;
+  }
+
+  /// The remedy of a problem that has no more specific one.
+  public String remedy() {
+    return remedy;
+  }
+
+  /// The dedicated rule in config/alerts.yaml, or empty if the rule for the severity applies.
+  public Optional<String> alert() {
+    return Optional.of(alert).filter(name -> !name.isEmpty());
+  }
+
+  /// Returns a warning about the whole cluster.
+  public StatusWarning warning(String text) {
+    return warning("", text);
+  }
+
+  public StatusWarning warning(ZoneId zone, String text) {
+    return warning(text).toBuilder().setZone(zone.toString()).build();
+  }
+
+  /// @param subject a type and a name, such as `group 3`
+  public StatusWarning warning(String subject, String text) {
+    return StatusWarning.newBuilder().setCode(code()).setSubject(subject).setText(text).build();
+  }
+}

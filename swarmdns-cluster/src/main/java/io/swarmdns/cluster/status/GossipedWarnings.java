@@ -1,0 +1,45 @@
+package io.swarmdns.cluster.status;
+
+import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.settings.FeatureLevel;
+import io.swarmdns.proto.NodeMetadata;
+import io.swarmdns.proto.NodeTrouble;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Fits a node's warnings into its gossip metadata.
+public final class GossipedWarnings {
+  /// Below the size limit of the metadata, so that the other fields can still grow.
+  private static final int METADATA_BYTES_MAX = 5 << 10;
+
+  private static final NodeWarning OMISSION =
+      new NodeWarning(ProblemKind.MORE_PROBLEMS, "further problems are not listed");
+
+  private GossipedWarnings() {}
+
+  /// @param warnings the most urgent first
+  public static NodeMetadata replace(
+      NodeMetadata metadata, List<NodeTrouble> warnings, int featureLevel) {
+    var next = metadata.toBuilder().clearTroubles();
+    var omitted = new ArrayList<NodeTrouble>();
+    for (var warning : warnings) {
+      if (next.build().getSerializedSize() + warning.getSerializedSize() < METADATA_BYTES_MAX) {
+        next.addTroubles(warning);
+      } else {
+        omitted.add(warning);
+      }
+    }
+    if (!omitted.isEmpty()) {
+      next.addTroubles(OMISSION.toMessage(omitted.getFirst().getSinceMillis()));
+    }
+    for (var warning : next.getTroublesBuilderList()) {
+      if (featureLevel < FeatureLevel.PROBLEMS) {
+        warning.clearSubject().clearRemedyLength();
+      }
+      if (featureLevel < FeatureLevel.ONE_LIFE_CYCLE) {
+        warning.clearCode();
+      }
+    }
+    return next.build();
+  }
+}

@@ -1,0 +1,136 @@
+package io.swarmdns.server.daemon;
+
+import io.swarmdns.cluster.node.ClusterContext;
+import io.swarmdns.cluster.node.ClusterHealth;
+import io.swarmdns.cluster.status.Metric;
+import io.swarmdns.cluster.status.MetricSamples;
+import io.swarmdns.cluster.status.MetricSource;
+import io.swarmdns.cluster.status.NodeWarning;
+import io.swarmdns.cluster.status.ProblemList;
+import io.swarmdns.proto.ClusterProblem;
+import io.swarmdns.proto.NodeTrouble;
+import io.swarmdns.server.log.DefectAppender;
+import io.swarmdns.server.warning.WarningTracker;
+import io.swarmdns.system.SharedTimer;
+import io.swarmdns.system.TaskMonitor;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Logs and gossips this node's problems, and exports the cluster's problems as a metric. It has
+/// its own thread, so that it can report a hung timer or [HealthMonitor]. Thread-safe.
+final class ProblemReporter implements MetricSource, AutoCloseable {
+  private static final Duration INTERVAL = Duration.ofSeconds(10);
+
+  /// Bounds the error of the start times of problems that are derived on request.
+  private static final Duration DERIVATION_INTERVAL = Duration.ofMinutes(1);
+
+  private final NodeContext context;
+  private final NodeMode mode;
+  private final DefectAppender defects;
+  private final SharedTimer timer;
+  private final RestartCheck restart;
+  private final Thread thread = Thread.ofVirtual().name("problem-reporter").unstarted(this::run);
+  private final WarningTracker tracker = new WarningTracker();
+  private volatile List<NodeWarning> health = List.of();
+  private volatile List<NodeTrouble> own = List.of();
+
+  ProblemReporter(NodeContext context, NodeMode mode, DefectAppender defects) {
+    this.defects = defects;
+    this.context = context;
+    this.mode = mode;
+    timer = context.timer().child();
+    restart = new RestartCheck(context, this::cluster);
+  }
+
+  private Optional<ClusterContext> cluster() {
+    return mode.tasks().flatMap(ClusterTasks::view).map(ClusterHealth::context);
+  }
+
+  void start() {
+    timer
+        .repeatOn(
+            "restart check",
+            Thread::startVirtualThread,
+            RestartCheck.POLL_INTERVAL,
+            RestartCheck.POLL_INTERVAL,
+            restart::poll)
+        .allow(TaskMonitor.LONG_STEP);
+    timer.repeatOn(
+        "problem list",
+        Thread::startVirtualThread,
+        DERIVATION_INTERVAL,
+        DERIVATION_INTERVAL,
+        this::problems);
+    thread.start();
+  }
+
+  /// Replaces the warnings of the [HealthMonitor].
+  void update(List<NodeWarning> warnings) {
+    health = warnings;
+    publish();
+  }
+
+  private void run() {
+    var monitor = new TaskMonitor("problem report");
+    try {
+      while (true) {
+        Thread.sleep(INTERVAL);
+        monitor.run(this::publish);
+      }
+    } catch (InterruptedException _) {
+      // The node is shutting down.
+    }
+  }
+
+  private synchronized void publish() {
+    var warnings = new ArrayList<>(health);
+    restart.warning().ifPresent(warnings::add);
+    mode.tasks().map(ClusterTasks::vaultWarnings).ifPresent(warnings::addAll);
+    defects.warning().ifPresent(warnings::add);
+    var failures = new ArrayList<>(timer.failures());
+    failures.addAll(context.queries().failures());
+    mode.tasks().map(ClusterTasks::failures).ifPresent(failures::addAll);
+    failures.forEach(failure -> warnings.add(NodeWarning.of(failure)));
+    own = tracker.update(warnings, Instant.now());
+    cluster().ifPresent(running -> running.peers().publishWarnings(own));
+  }
+
+  private List<ClusterProblem> problems() {
+    return mode.tasks().flatMap(ClusterTasks::problems).orElseGet(this::ownProblems);
+  }
+
+  private List<ClusterProblem> ownProblems() {
+    return new ProblemList()
+        .update(own.stream().map(warning -> ProblemList.warning("", warning)).toList(), 0);
+  }
+
+  @Override
+  public void collect(MetricSamples samples) {
+    List<ClusterProblem> problems;
+    try {
+      problems = problems();
+    } catch (RuntimeException _) {
+      // The other metrics must survive, and the periodic task reports the failure.
+      problems = ownProblems();
+    }
+    problems.stream()
+        .collect(Collectors.groupingBy(ClusterProblem::getCode))
+        .forEach((code, same) ->
+            samples.add(
+                Metric.PROBLEMS,
+                same.size(),
+                code,
+                same.getFirst().getSeverity().name().toLowerCase(Locale.ROOT)));
+  }
+
+  @Override
+  public void close() {
+    timer.shutdown();
+    thread.interrupt();
+  }
+}

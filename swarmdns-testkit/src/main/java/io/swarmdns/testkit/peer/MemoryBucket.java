@@ -1,0 +1,118 @@
+package io.swarmdns.testkit.peer;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Collectors;
+
+/// A minimal S3 store with Object Lock, which a test can inspect and break. Thread-safe.
+public final class MemoryBucket implements AutoCloseable {
+  private static final String LOCK = "x-amz-object-lock-retain-until-date";
+
+  public enum Mode {
+    WORKING,
+    READ_ONLY,
+    HANGING
+  }
+
+  public final Map<String, byte[]> objects = new ConcurrentSkipListMap<>();
+  public final Map<String, Instant> locks = new ConcurrentHashMap<>();
+  public final Queue<String> downloads = new ConcurrentLinkedQueue<>();
+  public volatile Mode mode = Mode.WORKING;
+  private final HttpServer server =
+      HttpServer.create(
+          new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", this::answer);
+
+  public MemoryBucket() throws IOException {
+    server.start();
+  }
+
+  public String url(Path home) throws IOException {
+    var credentials =
+        Files.writeString(
+            home.resolve("credentials"),
+            "[default]\naws_access_key_id=a\naws_secret_access_key=b\n");
+    return "s3://b?lock-days=1&endpoint=http://127.0.0.1:%d&credentials=%s"
+        .formatted(server.getAddress().getPort(), credentials);
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
+    if (mode == Mode.HANGING) {
+      return;
+    }
+    try (exchange) {
+      var name = exchange.getRequestURI().getPath().replaceFirst("/b/?", "");
+      var query = Objects.requireNonNullElse(exchange.getRequestURI().getQuery(), "");
+      byte[] object = objects.get(name);
+      if (exchange.getRequestMethod().equals("PUT")) {
+        put(exchange, name);
+      } else if (name.isEmpty() && !query.contains("versions")) {
+        send(exchange, 200, listing(query));
+      } else if (object == null || query.contains("retention")) {
+        exchange.sendResponseHeaders(404, -1);
+      } else if (exchange.getRequestMethod().equals("GET")) {
+        downloads.add(name);
+        exchange.sendResponseHeaders(200, object.length);
+        exchange.getResponseBody().write(object);
+      } else {
+        Optional.ofNullable(locks.get(name))
+            .ifPresent(end -> exchange.getResponseHeaders().set(LOCK, end.toString()));
+        exchange
+            .getResponseHeaders()
+            .set(
+                "Last-Modified",
+                DateTimeFormatter.RFC_1123_DATE_TIME.format(
+                    Instant.now().atOffset(ZoneOffset.UTC)));
+        exchange.sendResponseHeaders(200, -1);
+      }
+    }
+  }
+
+  private void put(HttpExchange exchange, String name) throws IOException {
+    byte[] body = exchange.getRequestBody().readAllBytes();
+    if (mode == Mode.READ_ONLY) {
+      send(exchange, 403, "<Error><Code>AccessDenied</Code></Error>");
+    } else if (exchange.getRequestHeaders().containsKey("Content-MD5")) {
+      // Only the probe uses MD5, because this store accepts SHA-256.
+      send(exchange, 400, "<Error><Code>BadDigest</Code></Error>");
+    } else {
+      locks.put(name, Instant.parse(exchange.getRequestHeaders().getFirst(LOCK)));
+      objects.put(name, body);
+      exchange.sendResponseHeaders(200, -1);
+    }
+  }
+
+  private String listing(String query) {
+    var prefix = query.replaceFirst(".*prefix=?([^&]*).*", "$1");
+    return objects.keySet().stream()
+        .filter(name -> name.startsWith(prefix))
+        .map("<Contents><Key>%s</Key></Contents>"::formatted)
+        .collect(Collectors.joining("", "<ListBucketResult>", "</ListBucketResult>"));
+  }
+
+  private static void send(HttpExchange exchange, int status, String text) throws IOException {
+    byte[] body = text.getBytes(StandardCharsets.UTF_8);
+    exchange.sendResponseHeaders(status, body.length);
+    exchange.getResponseBody().write(body);
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+  }
+}
