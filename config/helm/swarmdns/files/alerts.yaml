@@ -386,3 +386,25 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has no recent health check results for {{ $value }} targets"
           description: "These targets keep their last state and cannot fail over. swarmctl status names one of them. Make sure that the node can reach a primary node, and that health.allow-networks permits the check."
+      # The following rules cover all problems without a rule above; see docs/reference/problems.md.
+      - alert: SwarmdnsCriticalProblem
+        expr: max by (job, code) (swarmdns_problems{severity="critical", code!~"no-leader|group-without-leader|node-unreachable|diverged|removed|disk-full|node|tls|vault|signatures|transfer-held|pools-down|overload"}) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The cluster has the problem {{ $labels.code }}"
+          description: "swarmctl status shows its subject, cause and remedy."
+      - alert: SwarmdnsProblem
+        expr: max by (job, code) (swarmdns_problems{severity="warning", code!~"not-in-sync|few-voters|clock-skew|disk|heap|memory|root-expiry|issuer-expiry|administrator-expiry|no-backups|backup-failed|backup-overdue|journal|files|primaries|secondaries|guard-refusal|alias|target-down|checks-stale|servfail|refused|slow|flood"}) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The cluster has the problem {{ $labels.code }}"
+          description: "swarmctl status shows its subject, cause and remedy."
+      - alert: SwarmdnsNotice
+        expr: max by (job, code) (swarmdns_problems{severity="info", code!~"catching-up"}) > 0
+        for: 1d
+        labels: {severity: info}
+        annotations:
+          summary: "The cluster has the problem {{ $labels.code }}"
+          description: "swarmctl status shows its subject, cause and remedy."

@@ -4,6 +4,7 @@ import static io.swarmdns.admin.AdminRequests.assertCommitted;
 import static io.swarmdns.admin.AdminRequests.assertFails;
 import static io.swarmdns.admin.AdminRequests.createZone;
 import static io.swarmdns.admin.AdminRequests.edit;
+import static io.swarmdns.testkit.junit.RaisedProblems.assertRaised;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -232,6 +233,7 @@ class DnssecCheckTest {
     assertCommitted(edit(node, createZone(PARENT), createZone(ZONE)));
     assertFalse(statusWarnings().toString().contains(warning), "the parent is not signed yet");
     assertMentions(warning, sign(PARENT, false).getWarningsList());
+    assertRaised("missing-delegation", node.service.problems());
     assertMentions(warning, statusWarnings());
     assertMentions(warning, check().getProblemsList());
     var created = edit(node, createZone("new.test."));

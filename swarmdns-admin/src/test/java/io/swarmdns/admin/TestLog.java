@@ -12,6 +12,7 @@ import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.gossip.log.MemberChange;
 import io.swarmdns.gossip.log.NotLeaderException;
 import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.gossip.log.WriteDelay;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,7 @@ public final class TestLog implements ReplicatedLog {
 
   private volatile boolean leader = true;
   private volatile boolean remembersLeader;
+  volatile Set<WriteDelay> delays = Set.of();
   private volatile LogHealth health = new LogHealth.Ok();
   private volatile long index = -1;
 
@@ -203,5 +205,10 @@ public final class TestLog implements ReplicatedLog {
     shared.copies.remove(this);
     pause();
     thread.shutdown();
+  }
+
+  @Override
+  public Set<WriteDelay> writeDelays() {
+    return delays;
   }
 }

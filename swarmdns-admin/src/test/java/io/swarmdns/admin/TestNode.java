@@ -578,7 +578,7 @@ public final class TestNode implements AutoCloseable {
     updateMetadata(name, metadata -> metadata.setFollowsFiles(follows));
   }
 
-  private void updateMetadata(String name, UnaryOperator<NodeMetadata.Builder> change) {
+  void updateMetadata(String name, UnaryOperator<NodeMetadata.Builder> change) {
     gossip.computeIfPresent(
         name,
         (_, seen) ->

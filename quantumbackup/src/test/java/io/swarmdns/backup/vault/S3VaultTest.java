@@ -168,4 +168,22 @@ class S3VaultTest {
             IOException.class, () -> vault(Store.PROXY, "", "wrong").put(POINT, new byte[1]));
     assertTrue(String.valueOf(failure.getMessage()).contains("s3://vault/"), failure.toString());
   }
+
+  @ParameterizedTest
+  @EnumSource
+  void theWriteCheckStoresNothing(Store store) throws IOException {
+    var vault = vault(store, "probe");
+    vault.checkWritable();
+    assertEquals(
+        List.of(),
+        vault
+            .client()
+            .listObjectsV2(request -> request.bucket(S3Server.BUCKET).prefix("probe/"))
+            .contents());
+  }
+
+  @Test
+  void theWriteCheckFindsAWrongSecret() throws IOException {
+    assertThrows(IOException.class, vault(Store.PROXY, "probe", "wrong")::checkWritable);
+  }
 }

@@ -66,12 +66,15 @@ record RecordWarnings(ZoneLocator locator, ZoneVersion zone, NameHash hasher) {
   }
 
   private StatusWarning fixedFamily(RRsetChange mark) {
-    return warning(
-        ProblemKind.ALIAS_FAMILY,
-        "%s has its own %s records, so its ALIAS record supplies only the other address family; to replace one with the other, use swarmctl record set --replace"
-            .formatted(
-                mark.owner(),
-                AliasFamilies.isFixed(zone.notes().at(mark.owner()), RrType.A) ? "A" : "AAAA"));
+    return StatusWarning.newBuilder()
+        .setCode("alias-family")
+        .setZone(zone.id().toString())
+        .setText(
+            "%s has its own %s records, so its ALIAS record supplies only the other address family; to replace one with the other, use swarmctl record set --replace"
+                .formatted(
+                    mark.owner(),
+                    AliasFamilies.isFixed(zone.notes().at(mark.owner()), RrType.A) ? "A" : "AAAA"))
+        .build();
   }
 
   private Stream<ZoneId> privateChildren() {

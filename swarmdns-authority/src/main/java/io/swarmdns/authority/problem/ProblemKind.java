@@ -462,11 +462,6 @@ public enum ProblemKind {
       "An ALIAS record cannot be resolved",
       "The name keeps its last addresses, or answers SERVFAIL if it has none. Check the target and alias.resolvers",
       "SwarmdnsAliasFailing"),
-  ALIAS_FAMILY(
-      INFO,
-      "steering",
-      "An ALIAS record supplies only one address family",
-      "Remove the name's own address records, if they are outdated"),
   STEERING(
       WARNING, "steering", "A steered name cannot be updated", "Correct its pools and policies"),
   TARGET_DOWN(

@@ -1,6 +1,7 @@
 package io.swarmdns.authority.dnssec;
 
 import static io.swarmdns.authority.dnssec.RolloverSimCluster.ZONE;
+import static io.swarmdns.testkit.junit.RaisedProblems.assertRaised;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -220,6 +221,9 @@ class RolloverWaitTest {
     run(3 * HOUR);
     assertEquals(NEW_ZSK_WAITS, zsks());
     assertEquals(1, clusterWarnings().size());
+    assertRaised(
+        "rollover-delayed",
+        new SigningReport(cluster.settings()).problems(Instant.ofEpochMilli(cluster.nowMillis())));
     assertEquals(clusterWarnings(), report().getWarningsList());
     assertTrue(
         report().getWarnings(0).endsWith("run swarmctl node remove n2"), report().toString());

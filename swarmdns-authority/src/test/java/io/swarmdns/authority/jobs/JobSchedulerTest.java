@@ -2,11 +2,12 @@ package io.swarmdns.authority.jobs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.authority.jobs.JobScheduler.JobStatus;
 import io.swarmdns.authority.jobs.JobScheduler.KeyedJob;
+import io.swarmdns.system.TaskFailure;
+import io.swarmdns.system.TaskMonitor;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -210,7 +211,7 @@ class JobSchedulerTest {
             })
         .wake();
     advanceTo(0);
-    assertThrows(StackOverflowError.class, this::completeOldestRun);
+    completeOldestRun();
     advanceTo(1_000);
     assertEquals(1, started.size());
   }
@@ -229,5 +230,44 @@ class JobSchedulerTest {
       completeOldestRun();
     }
     assertEquals(List.of("dd@1000", "e@1000", "bbb@1000", "ccccc@1000"), runs);
+  }
+
+  @Test
+  void aJobThatKeepsFailingIsReportedUntilItSucceeds() {
+    scheduler
+        .addTimerJob(
+            "a",
+            () -> {
+              if (now < 60_000) {
+                TaskMonitor.failRun("refused");
+              }
+              return SECOND;
+            })
+        .wake();
+    advanceTo(29_000);
+    assertEquals(List.of(), scheduler.failures());
+    advanceTo(31_000);
+    assertEquals(List.of(new TaskFailure("a", "refused")), scheduler.failures());
+    advanceTo(61_000);
+    assertEquals(List.of(), scheduler.failures());
+  }
+
+  @Test
+  void oneKeysSuccessDoesNotHideAnotherKeysFailure() {
+    var job =
+        scheduler
+            .addKeyedJob("keyed", 1, SECOND, (String key) -> Duration.ofDays(Integer.parseInt(key)))
+            .onFailure((_, _) -> {});
+    job.schedule("x", Duration.ZERO);
+    advanceTo(0);
+    completeOldestRun();
+    advanceTo(40_000);
+    completeOldestRun();
+    job.schedule("1", Duration.ZERO);
+    advanceTo(40_000);
+    completeOldestRun();
+    assertTrue(scheduler.failures().getFirst().cause().startsWith("x: "));
+    job.schedule("x", JobScheduler.NEVER);
+    assertEquals(List.of(), scheduler.failures());
   }
 }

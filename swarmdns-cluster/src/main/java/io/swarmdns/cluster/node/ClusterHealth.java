@@ -62,44 +62,32 @@ public record ClusterHealth(ClusterContext context, ClockSkewMonitor clocks) {
     return groups;
   }
 
-  /// Returns one warning for each placement group in which this node's editor makes no progress.
-  public List<NodeWarning> stalledEditors() {
-    return localGroups()
-        .filter(group -> group.editorStalled().getAsBoolean())
-        .map(group ->
-            new NodeWarning(
-                    ProblemKind.EDITOR_STALLED,
-                    "the editor of placement group "
-                        + group.number()
-                        + " has made no progress for more than "
-                        + StallDetector.STALL_AFTER.toSeconds()
-                        + " s")
-                .about("group " + group.number())
-                .withReleasedCode("editor " + group.number()))
-        .toList();
+  /// Returns the number of placement groups in which this node's editor makes no progress.
+  public int stalledEditors() {
+    return (int) localGroups().filter(group -> group.editorStalled().getAsBoolean()).count();
   }
 
-  /// Returns a warning for each kind of delay that affects this node's logs.
-  public List<NodeWarning> writeDelays() {
-    return localGroups()
-        .flatMap(group -> group.log().writeDelays().stream())
-        .distinct()
-        .sorted()
-        .map(ClusterHealth::warning)
-        .toList();
-  }
-
-  /// Returns a warning while this node cannot forward changes to a leader that is running.
-  public Optional<NodeWarning> brokenLeaderLink() {
-    return localGroups()
-        .filter(group -> group.cannotForward().getAsBoolean())
-        .findFirst()
-        .map(group ->
-            new NodeWarning(
-                    ProblemKind.LEADER_LINK,
-                    "changes cannot be forwarded to the leader of placement group "
-                        + group.number())
-                .about("group " + group.number()));
+  /// Returns the reasons why changes of a group are delayed on this node.
+  public static List<NodeWarning> delays(GroupContext group) {
+    var warnings = new ArrayList<NodeWarning>();
+    var subject = "group " + group.number();
+    group.log().writeDelays().stream().sorted().forEach(delay -> warnings.add(warning(delay)));
+    if (group.editorStalled().getAsBoolean()) {
+      var text =
+          "the editor of placement %s has made no progress for more than %d s"
+              .formatted(subject, StallDetector.STALL_AFTER.toSeconds());
+      warnings.add(
+          new NodeWarning(ProblemKind.EDITOR_STALLED, text)
+              .about(subject)
+              .withReleasedCode("editor " + group.number()));
+    }
+    if (group.cannotForward().getAsBoolean()) {
+      warnings.add(
+          new NodeWarning(
+              ProblemKind.LEADER_LINK,
+              "changes cannot be forwarded to the leader of placement " + subject));
+    }
+    return warnings;
   }
 
   private static NodeWarning warning(WriteDelay delay) {

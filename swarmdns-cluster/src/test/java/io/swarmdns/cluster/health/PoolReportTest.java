@@ -1,5 +1,6 @@
 package io.swarmdns.cluster.health;
 
+import static io.swarmdns.testkit.junit.RaisedProblems.assertRaised;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
@@ -69,6 +70,7 @@ class PoolReportTest {
 
     pool("dual", target("192.0.2.2", Verdict.UP), target("2001:db8::1", Verdict.DOWN));
     assertEquals(List.of("all targets are down in pool dual"), warnings());
+    assertRaised("pools-down", report().warnings());
     assertEquals(List.of(1.0), values(Metric.POOLS_DOWN));
   }
 
@@ -86,6 +88,7 @@ class PoolReportTest {
     assertEquals(
         List.of("no health check result for target 192.0.2.1 of pool eu (not allowed)"),
         warnings());
+    assertRaised("checks-stale", report().warnings());
     assertEquals(List.of(1.0), values(Metric.POOL_TARGETS_STALE));
     assertEquals(List.of(61.0), values(Metric.POOL_RESULT_AGE));
   }

@@ -25,7 +25,6 @@ import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.notify.InheritedSerialJob;
 import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.authority.notify.SecondaryState;
-import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.ptr.ForwardZoneService;
 import io.swarmdns.authority.ptr.PtrJob;
 import io.swarmdns.authority.settings.Settings;
@@ -49,6 +48,7 @@ import io.swarmdns.cluster.request.UpdateForwardHandler;
 import io.swarmdns.cluster.request.UpdateHandler;
 import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.server.observe.SecondarySummary;
+import io.swarmdns.server.warning.NodeWarnings;
 import io.swarmdns.system.TaskFailure;
 import io.swarmdns.zone.store.ServedZones;
 import java.net.InetAddress;
@@ -274,18 +274,8 @@ final class AuthorityServices {
     return aliases.map(AliasJob::failures).orElse(List.of());
   }
 
-  /// Returns a warning if steered names in the zones that this node leads cannot be updated.
   Optional<NodeWarning> steeringWarning() {
-    var problems = steering.map(SteeringJob::problems).orElse(List.of());
-    return problems.stream()
-        .findFirst()
-        .map(first ->
-            new NodeWarning(
-                ProblemKind.STEERING,
-                first,
-                "Until then, the name keeps its last targets (such problems: "
-                    + problems.size()
-                    + ")"));
+    return steering.map(SteeringJob::problems).flatMap(NodeWarnings::ofSteering);
   }
 
   List<JobScheduler.JobStatus> jobs() {

@@ -94,17 +94,12 @@ final class HealthMonitor implements AutoCloseable {
         .flatMap(ClusterNode::exportFailure)
         .map(RecoveryWarnings::ofExportFailure)
         .ifPresent(all::add);
-    view()
-        .ifPresent(cluster ->
-            cluster
-                .localGroups()
-                .forEach(group ->
-                    NodeWarnings.ofLog(group.number(), group.log().status().health())
-                        .ifPresent(all::add)));
+    for (var group : view().stream().flatMap(ClusterHealth::localGroups).toList()) {
+      NodeWarnings.ofLog(group.number(), group.log().status().health()).ifPresent(all::add);
+      all.addAll(ClusterHealth.delays(group));
+    }
     mode.cluster().flatMap(ClusterNode::hsmWarning).ifPresent(all::add);
-    view().map(ClusterHealth::writeDelays).ifPresent(all::addAll);
-    view().map(ClusterHealth::stalledEditors).ifPresent(all::addAll);
-    view().flatMap(ClusterHealth::brokenLeaderLink).ifPresent(all::add);
+
     view()
         .map(cluster -> new IssuerKeyReconciler(cluster.context()).warnings())
         .ifPresent(all::addAll);
@@ -201,7 +196,7 @@ final class HealthMonitor implements AutoCloseable {
         unconfirmed.size(),
         NodeWarnings.diskWarningBytes(context.diskReserveBytes()),
         MemoryGuard.INSTANCE.report().map(NodeWarnings::memorySpareRatio),
-        view().map(cluster -> cluster.stalledEditors().size()).orElse(0),
+        view().map(ClusterHealth::stalledEditors).orElse(0),
         view().flatMap(ClusterHealth::snapshot));
   }
 

@@ -226,6 +226,18 @@ public final class NodeWarnings {
                 .about("record " + first.replaceFirst("[: ].*", "")));
   }
 
+  public static Optional<NodeWarning> ofSteering(List<String> problems) {
+    return problems.stream()
+        .findFirst()
+        .map(first ->
+            new NodeWarning(
+                ProblemKind.STEERING,
+                first,
+                "Until then, the name keeps its last targets (such problems: "
+                    + problems.size()
+                    + ")"));
+  }
+
   public static Optional<NodeWarning> ofJournal(JournalSummary journal) {
     return warnIf(
         journal.lagMillis() > JOURNAL_LAG_MAX.toMillis(),

@@ -27,10 +27,10 @@ public final class WarningTracker {
     for (var warning : warnings) {
       var key = warning.releasedCode() + " " + warning.subject();
       var known = entries.get(key);
-      if (known == null) {
+      if (known == null && !next.containsKey(key)) {
         LOG.warn("{}", warning.text());
       }
-      next.put(key, new Entry(warning, known == null ? now : known.since()));
+      next.putIfAbsent(key, new Entry(warning, known == null ? now : known.since()));
     }
     entries.forEach((key, former) -> {
       if (!next.containsKey(key)) {

@@ -1,5 +1,6 @@
 package io.swarmdns.server.geo;
 
+import static io.swarmdns.testkit.junit.RaisedProblems.assertRaised;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -97,6 +98,7 @@ final class GeoDatabaseTest {
     Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 500));
     database.reloadIfChanged();
     assertWarning(file + " is not a usable MMDB file");
+    assertRaised("geo-file", database.warning());
     Files.delete(file);
     database.reloadIfChanged();
     database.reloadIfChanged();
@@ -147,6 +149,7 @@ final class GeoDatabaseTest {
     database.configure(Optional.empty());
 
     assertWarning("has geographic rules, but the node has no geolocation database");
+    assertRaised("geo-missing", database.warning());
     assertEquals(Location.UNKNOWN, locate("192.0.2.1"));
     assertEquals("", database.description());
   }

@@ -55,7 +55,7 @@ class AgingIT {
 
       for (var wrong : List.of(site.now().plus(Duration.ofDays(400)), Instant.ofEpochSecond(5))) {
         site.setClocks(site.nodes, wrong);
-        owner.await("status", "the clock is in doubt");
+        owner.awaitRaised("clock-doubt");
         site.tryChange().mustSucceed();
         owner.run(
             "group spread 1 --copies 1"); // A change of the groups wakes all jobs of the leader.
@@ -74,7 +74,7 @@ class AgingIT {
       node.stop();
       site.skipDays(400);
       site.startAll();
-      owner.await("status", "the clock is in doubt");
+      owner.awaitRaised("clock-doubt");
       site.change();
       assertTrue(site.points(site.externalVault()).containsAll(old));
       assertEquals(Set.of(), site.resolver.wantedDs(node), "the rollover waits");

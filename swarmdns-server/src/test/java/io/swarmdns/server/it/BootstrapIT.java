@@ -46,6 +46,7 @@ class BootstrapIT {
 
       writeSecret(n3, SECRET);
       cluster.awaitStable();
+      new Operator(n1, n1.data()).awaitRaised("root-key");
       n2.ctl("zone", "create", "example.org", "--ns", "ns.example.net.").mustSucceed();
       n2.ctl("record", "set", "example.org", "www", "A", "192.0.2.1").mustSucceed();
 

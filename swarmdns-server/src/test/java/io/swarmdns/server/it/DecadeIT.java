@@ -244,6 +244,9 @@ class DecadeIT {
     for (int step = 0; !site.resolver.followCds(site.first()); step++) {
       assertTrue(step < 8, () -> site.owner().run("dnssec status " + ZONE));
       passDays(2);
+      // Rollovers pause after each step of the clock, until the confirmation has reached the
+      // leader.
+      Thread.sleep(Duration.ofSeconds(5));
     }
     site.owner().run("dnssec ds " + ZONE + " --published");
   }

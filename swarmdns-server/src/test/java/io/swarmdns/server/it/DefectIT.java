@@ -170,7 +170,9 @@ class DefectIT {
     if (group == 0) {
       source.stop();
       Operator.assertHas(
-          source.daemon("recover", CONFIRM, "--cut-before", "2"), "code=1", "snapshot");
+          source.daemon("recover", CONFIRM, "--cut-before", "99999"),
+          "code=1",
+          "has no change with index");
       Operator.assertHas(
           source.daemon("recover", CONFIRM, "--cut-before", index(problem)).mustSucceed(),
           "dropped entry " + index(problem));
@@ -224,6 +226,23 @@ class DefectIT {
     assertFalse(owner().problem("entry-failed").isPresent());
   }
 
+  @Tag("long")
+  @Test
+  void aCutNamesTheRevocationsThatItDrops() throws Exception {
+    var node = cluster.found("n1");
+    nodes.add(node);
+    owner().run("admin create fail-before --level owner --out " + home.resolve("admin.pem"));
+    node.stop();
+    defective.start(node);
+    cluster.awaitStable();
+    var _ = node.ctl("admin", "revoke", "fail-before", "--yes", "--timeout", "3s");
+    var problem = owner().awaitRaised("entry-failed");
+    node.stop();
+    Operator.assertHas(
+        node.daemon("recover", CONFIRM, "--cut-before", index(problem)).mustSucceed(),
+        "the revocation of fail-before is dropped");
+  }
+
   @Test
   void aStandaloneNodeSurvivesFailingQueriesAndEntries() throws Exception {
     var node = cluster.add("n1");
@@ -249,6 +268,9 @@ class DefectIT {
     awaitServed("www");
     owner().run("record add a.test later A " + ADDRESS);
     assertEquals(Rcode.NXDOMAIN, node.rcode("dropped.a.test."));
+    node.stop();
+    Operator.assertHas(
+        node.daemon("recover", CONFIRM, "--cut-before", index(problem)), "code=1", "the snapshot");
   }
 
   /// Sends the queries in one TCP segment, so that they share a batch, and reads three responses.

@@ -39,34 +39,29 @@ public final class DefectiveBuild {
     write(
         GroupState.class,
         beforeCall(
-                "applyBody",
-                "publishProposed",
-                code -> code.aload(3).ldc("fail-before").invokestatic(SELF, "check", entry))
-            .andThen(
-                beforeCall(
-                    "applyBody",
-                    "end",
-                    code -> code.aload(3).ldc("fail-after").invokestatic(SELF, "check", entry))));
+            "applyBody",
+            "publishProposed",
+            code -> code.aload(3).ldc("fail-before").invokestatic(SELF, "check", entry)),
+        beforeCall(
+            "applyBody",
+            "end",
+            code -> code.aload(3).ldc("fail-after").invokestatic(SELF, "check", entry)));
     var query = MethodTypeDesc.ofDescriptor("(" + Batch.class.descriptorString() + "II)V");
     write(
         Responder.class,
         beforeCall(
-                "zoneFor",
-                "find",
-                code ->
-                    code.aload(1)
-                        .iload(2)
-                        .ldc(FAILING_LOOKUP_ID)
-                        .invokestatic(SELF, "check", query))
-            .andThen(
-                beforeCall(
-                    "respond",
-                    "answerQuestion",
-                    code ->
-                        code.aload(1)
-                            .iload(2)
-                            .ldc(FAILING_RESPONSE_ID)
-                            .invokestatic(SELF, "check", query))));
+            "zoneFor",
+            "find",
+            code ->
+                code.aload(1).iload(2).ldc(FAILING_LOOKUP_ID).invokestatic(SELF, "check", query)),
+        beforeCall(
+            "respond",
+            "answerQuestion",
+            code ->
+                code.aload(1)
+                    .iload(2)
+                    .ldc(FAILING_RESPONSE_ID)
+                    .invokestatic(SELF, "check", query)));
   }
 
   private static ClassTransform beforeCall(
@@ -82,13 +77,16 @@ public final class DefectiveBuild {
         method -> method.methodName().equalsString(caller), transform);
   }
 
-  private void write(Class<?> type, ClassTransform transform) throws IOException {
+  private void write(Class<?> type, ClassTransform... transforms) throws IOException {
     var name = type.getName().replace('.', '/') + ".class";
     var file = classes.resolve(name);
     Files.createDirectories(file.resolveSibling(""));
     try (var in = Objects.requireNonNull(type.getResourceAsStream("/" + name))) {
-      Files.write(
-          file, ClassFile.of().transformClass(ClassFile.of().parse(in.readAllBytes()), transform));
+      byte[] bytes = in.readAllBytes();
+      for (var transform : transforms) {
+        bytes = ClassFile.of().transformClass(ClassFile.of().parse(bytes), transform);
+      }
+      Files.write(file, bytes);
     }
   }
 

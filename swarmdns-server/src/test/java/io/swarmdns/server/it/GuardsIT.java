@@ -110,7 +110,8 @@ final class GuardsIT {
     assertTrue(other.query("_acme-challenge.busy.test.", Type.TXT).isPresent());
 
     assertHas(nsupdate("robot", "busy.test", "delete api.busy.test A"), "REFUSED");
-    owner.await("status", "the guard in-use of zone busy.test. refused a change by update from");
+    owner.awaitRaised(
+        "guard-refusal", "the guard in-use of zone busy.test. refused a change by update from");
     assertTrue(node.metric("swarmdns_guard_refusals") > 0);
     assertFalse(node.httpGet("/ready").contains("busy.test"));
     owner.expect(
@@ -156,6 +157,7 @@ final class GuardsIT {
     assertTrue(node.answers("h4.file.test.", "192.0.2.1"));
     owner.run("record list file.test", "h39");
     owner.run("zone set file.test --suspend mass-deletion --for 5m");
+    owner.awaitRaised("guard-suspended");
     node.inProcess().node().reload(Configuration.read(node.configuration(), Map.of()));
     Poll.until(() -> !owner.run("record list file.test").contains("h39"));
     Poll.until(() -> !owner.run("zone show file.test", "suspended until").contains("refused"));

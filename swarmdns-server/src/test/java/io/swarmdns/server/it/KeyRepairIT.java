@@ -107,8 +107,10 @@ class KeyRepairIT {
         other.issuing().withSigner(identity.issuerKey().orElseThrow().signer()));
     node.start();
     cluster.awaitStable();
+    owner.awaitRaised("issuer-key");
     owner.run("issuer replace --root-key " + node.rootKey());
-    owner.await("status", "swarmctl issuer repair --key");
+    owner.awaitRaised("key-seal", "swarmctl issuer repair --key");
+    owner.run("status", "except for signed zones");
   }
 
   private static long rotations(Operator owner) {
@@ -178,7 +180,7 @@ class KeyRepairIT {
       AgingCluster.identity(node).writeIssuerKey(new IssuerKey(keys.certificate(), keys.key()));
       node.start();
       cluster.awaitStable();
-      owner.await("status", "signs backups with");
+      owner.awaitRaised("backup-signer");
 
       var updated = home.resolve("updated");
       owner.run("backup keygen " + updated + " --from " + home.resolve("alice.key"));

@@ -1,5 +1,6 @@
 package io.swarmdns.server.it;
 
+import static io.swarmdns.testkit.junit.RaisedProblems.assertRaised;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -43,6 +44,7 @@ class RecoveryFenceIT {
       Files.delete(obstacle);
       Files.createFile(n2.data().resolve("rejoin"));
       awaitStatus(cluster, n3, "n1 runs in a second cluster");
+      assertRaised("second-cluster", n3.ctl("status", "-o", "json"));
       awaitStatus(cluster, n1, "touch " + n1.data().resolve("rejoin"));
       assertNotEquals(0, set(n1, ZONES.getLast(), "refused"));
       awaitAnswers(cluster, n1, "lost");
@@ -91,6 +93,7 @@ class RecoveryFenceIT {
       n2.recover().mustSucceed();
       n2.start();
       awaitStatus(cluster, n1, "this node is fenced");
+      assertRaised("fenced", n1.ctl("status", "-o", "json"));
       change(cluster, n2, "second");
       awaitAnswers(cluster, n3, "second");
 

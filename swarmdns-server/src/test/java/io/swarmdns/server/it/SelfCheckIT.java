@@ -3,6 +3,7 @@ package io.swarmdns.server.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.MemoryBucket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,9 @@ class SelfCheckIT {
       owner.run("backup recipients add alice " + home.resolve("alice.pub"));
       owner.run("backup now --strict");
 
+      owner.load("a.test", "");
+      owner.run("secondary add 127.0.0.1:" + FreePort.choose());
+      owner.run("record add a.test www A 192.0.2.1");
       bucket.mode = MemoryBucket.Mode.READ_ONLY;
       var key = AgingCluster.identity(n2).path().resolve("node.key");
       var saved = Files.readString(key);
@@ -51,7 +55,7 @@ class SelfCheckIT {
           "doctor",
           "at n2: the node would not work",
           "at n1, n2: vault s3://b/",
-          "not applicable: Secondary servers");
+          "not applicable: Encrypted services");
 
       bucket.mode = MemoryBucket.Mode.WORKING;
       Files.writeString(key, saved);
@@ -60,6 +64,7 @@ class SelfCheckIT {
       cluster.await(
           "the backup is copied without a command",
           () -> !owner.run("backup list").contains("cannot copy"));
+      owner.awaitRaised("secondaries", "server 127.0.0.1:");
       assertEquals(
           List.of(),
           bucket.downloads.stream().filter(name -> name.startsWith("objects/")).toList());

@@ -1,5 +1,6 @@
 package io.swarmdns.server.observe;
 
+import static io.swarmdns.testkit.junit.RaisedProblems.assertRaised;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.cluster.status.NodeWarning;
@@ -44,7 +45,9 @@ class PlaceholderMonitorTest {
   }
 
   private String warning() {
-    return monitor.check().map(NodeWarning::description).orElse("");
+    var warning = monitor.check();
+    warning.ifPresent(found -> assertRaised("placeholders", found));
+    return warning.map(NodeWarning::description).orElse("");
   }
 
   @Test

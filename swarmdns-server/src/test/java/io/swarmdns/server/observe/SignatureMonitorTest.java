@@ -1,5 +1,6 @@
 package io.swarmdns.server.observe;
 
+import static io.swarmdns.testkit.junit.RaisedProblems.assertRaised;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -74,7 +75,9 @@ class SignatureMonitorTest {
   }
 
   private String warning(Settings cluster, Instant now) {
-    return monitor.check(cluster, now).map(NodeWarning::description).orElse("");
+    var warning = monitor.check(cluster, now);
+    warning.ifPresent(found -> assertRaised("signatures", found));
+    return warning.map(NodeWarning::description).orElse("");
   }
 
   private String metrics() {
@@ -130,6 +133,7 @@ class SignatureMonitorTest {
             + " valid only until 2027-01-21T00:00:00Z. Import the keys with swarmctl dnssec import"
             + " moved.test. KEY-FILES",
         releaseWarning(Settings.EMPTY));
+    assertRaised("released", monitor.checkReleased(_ -> true));
     assertEquals("", releaseWarning(Settings.of(List.of(signed.build()))));
   }
 

@@ -1,5 +1,6 @@
 package io.swarmdns.server.warning;
 
+import static io.swarmdns.testkit.junit.RaisedProblems.assertRaised;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,6 +23,7 @@ final class CpuStarvationTest {
     assertFalse(isStarvedAfter(1, 60_000));
     assertFalse(isStarvedAfter(20, 50));
     assertTrue(isStarvedAfter(6, 200));
+    assertRaised("cpu", starvation.warning());
     assertTrue(isStarvedAfter(12, 0));
     assertFalse(isStarvedAfter(4, 0));
   }

@@ -1,5 +1,6 @@
 package io.swarmdns.server.warning;
 
+import static io.swarmdns.testkit.junit.RaisedProblems.assertRaised;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,9 +10,22 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
+import io.swarmdns.cluster.status.BackupSummary;
+import io.swarmdns.cluster.status.JournalSummary;
 import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.gossip.log.LogHealth;
+import io.swarmdns.proto.MemoryReport;
+import io.swarmdns.server.observe.EngineCounters;
+import io.swarmdns.server.observe.FrontendMetrics;
+import io.swarmdns.server.observe.NodeStatus;
 import io.swarmdns.server.observe.SecondarySummary;
+import io.swarmdns.transport.core.FrontendCounters;
+import io.swarmdns.zone.answer.AnswerKind;
+import io.swarmdns.zone.answer.Batch.Transport;
+import io.swarmdns.zone.answer.QueryEvent;
+import io.swarmdns.zone.answer.ZoneClass;
+import io.swarmdns.zone.name.Rcode;
+import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +33,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -106,6 +121,7 @@ class NodeWarningsTest {
     var warning =
         NodeWarnings.ofSecondaries(new SecondarySummary(0, 1, 1, 0, 0, Optional.empty()))
             .orElseThrow();
+    assertRaised("secondaries-ahead", warning);
     assertTrue(warning.description().contains("is ahead of this cluster"), warning.description());
     assertEquals(
         Optional.empty(),
@@ -143,9 +159,65 @@ class NodeWarningsTest {
         List.of(
             new UnconfirmedZone(ZoneId.ofOrigin("a."), "refused", Optional.empty()),
             new UnconfirmedZone(ZoneId.ofOrigin("b."), "silent", Optional.of(NOW.plusSeconds(60))));
+    assertRaised("primaries", NodeWarnings.ofPrimaries(zones, NOW));
     assertEquals(
         "cannot refresh zone b. (and 1 more) from any primary server"
             + " (silent); the zone expires at 2026-01-10T03:01:00Z",
         NodeWarnings.ofPrimaries(zones, NOW).orElseThrow().description());
+  }
+
+  @Test
+  void eachConditionOfTheNodeHasItsCode() {
+    assertRaised("stopped", NodeWarnings.ofLog(3, new LogHealth.Stopped("an I/O error")));
+    assertRaised("repaired", NodeWarnings.ofLog(0, new LogHealth.Repaired("a torn entry")));
+    assertRaised("disk", NodeWarnings.ofDisk(Path.of("data"), 1, 10));
+    assertRaised("heap", NodeWarnings.ofHeap(90, 100));
+    assertRaised(
+        "memory",
+        NodeWarnings.ofMemory(
+            MemoryReport.newBuilder().setLimitBytes(100).setFreeBytes(5).build()));
+    assertRaised("node", NodeWarnings.ofCertificates(Map.of("node", NOW), NOW));
+    assertRaised("tls", NodeWarnings.ofCertificates(Map.of("tls", NOW), NOW));
+    assertRaised(
+        "files", NodeWarnings.ofFiles(1, List.of(new NodeStatus.FailedZone("a.", "no SOA"))));
+    assertRaised("alias", NodeWarnings.ofAliases(List.of("www.a.: timeout")));
+    assertRaised("steering", NodeWarnings.ofSteering(List.of("www.a.: no such pool")));
+    assertRaised("journal", NodeWarnings.ofJournal(new JournalSummary(60_000, 0, 0)));
+    var none = OptionalLong.empty();
+    assertRaised(
+        "vault", NodeWarnings.ofBackups(new BackupSummary(Map.of(), none, 1, none, none, 1, 0)));
+    assertRaised("duplicate", RecoveryWarnings.ofDuplicate("192.0.2.1"));
+    assertRaised("lost-changes-export", RecoveryWarnings.ofExportFailure("no space"));
+  }
+
+  @Test
+  void lastingSurgesOfTheCountersAreReported() {
+    var engines = new EngineCounters();
+    var engine = engines.add();
+    var frontend = new FrontendCounters();
+    var traffic = new TrafficWarnings(engines, new FrontendMetrics(() -> List.of(frontend)));
+    var warnings = traffic.check();
+    assertEquals(List.of(), warnings);
+    for (int check = 0; check < 2; check++) {
+      for (int i = 0; i < 100_000; i++) {
+        engine.answered(
+            Transport.UDP,
+            RrType.A,
+            i % 2 == 0 ? Rcode.SERVFAIL : Rcode.REFUSED,
+            AnswerKind.values()[0],
+            ZoneClass.values()[0]);
+        engine.happened(QueryEvent.DROPPED_RATE_LIMITED);
+        engine.happened(QueryEvent.DROPPED_MALFORMED);
+        frontend.add(FrontendCounters.Counter.UDP_RECEIVE_FULL, 1);
+      }
+      frontend.recordWait(Duration.ofMillis(200).toNanos());
+      warnings = traffic.check();
+    }
+    assertRaised("servfail", warnings);
+    assertRaised("refused", warnings);
+    assertRaised("flood", warnings);
+    assertRaised("garbage", warnings);
+    assertRaised("overload", warnings);
+    assertRaised("slow", warnings);
   }
 }

@@ -189,3 +189,19 @@ tests:
         expr: count by (alertname) (ALERTS{alertstate="firing"})
         exp_samples: [{labels: '{alertname="SwarmdnsAliasFailing"}', value: 1}]
       - {eval_time: 20m, expr: 'count by (alertname) (ALERTS{alertstate="firing"})'}
+
+  - name: problems fire the alert of their severity, unless they have their own
+    interval: 1m
+    input_series:
+      - {series: 'swarmdns_problems{job="dns", instance="n1", code="vault-unusable", severity="critical"}', values: "1x20"}
+      - {series: 'swarmdns_problems{job="dns", instance="n2", code="vault-unusable", severity="critical"}', values: "1x20"}
+      - {series: 'swarmdns_problems{job="dns", instance="n1", code="vault", severity="critical"}', values: "1x20"}
+      - {series: 'swarmdns_problems{job="dns", instance="n1", code="task-failing", severity="warning"}', values: "1x20"}
+      - {series: 'swarmdns_problems{job="dns", instance="n1", code="drain", severity="info"}', values: "1x20"}
+    promql_expr_test:
+      - {eval_time: 1m, expr: 'count by (alertname) (ALERTS{alertstate="firing"})'}
+      - eval_time: 15m
+        expr: count by (alertname) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - {labels: '{alertname="SwarmdnsCriticalProblem"}', value: 1}
+          - {labels: '{alertname="SwarmdnsProblem"}', value: 1}

@@ -153,7 +153,7 @@ public final class FrontendCounters {
 
   /// Records the time between a sampled query's arrival in the kernel and its response. Only the
   /// owning event loop may call this method.
-  void recordWait(long nanos) {
+  public void recordWait(long nanos) {
     add(WAITS_AT + LatencyBuckets.indexOf(nanos), 1);
     add(WAIT_NANOS_AT, nanos);
   }
