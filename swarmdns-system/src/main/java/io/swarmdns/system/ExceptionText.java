@@ -28,6 +28,12 @@ public final class ExceptionText {
   public static String of(Throwable failure) {
     var cause = failure.getCause();
     var message = failure.getMessage();
+    if (failure instanceof ConnectException
+        && message == null
+        && cause instanceof ClosedChannelException) {
+      return withoutMessage(
+          failure); // The JDK's HTTP client reports a refused connection in this way.
+    }
     // If an exception only wraps another one, its message is empty or contains the class name of
     // the cause, so describe the cause instead.
     if (cause != null && (message == null || message.equals(cause.toString()))) {

@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
+import org.slf4j.Marker;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /// Logs at most one message per interval, for events that remote clients can trigger at will. The
 /// next logged message reports how many messages were suppressed.
@@ -36,6 +39,14 @@ public final class RateLimitedLogger {
   ///
   /// @param format an SLF4J format string, with a `{}` placeholder for each argument
   public void warn(String format, Object... arguments) {
+    warn(logger::atWarn, format, arguments);
+  }
+
+  public void warn(Marker marker, String format, Object... arguments) {
+    warn(() -> logger.atWarn().addMarker(marker), format, arguments);
+  }
+
+  private void warn(Supplier<LoggingEventBuilder> event, String format, Object[] arguments) {
     long now = nanoTime.getAsLong();
     long next = nextNanos.get();
     if (now - next < 0 || !nextNanos.compareAndSet(next, now + intervalNanos)) {
@@ -43,10 +54,10 @@ public final class RateLimitedLogger {
       return;
     }
     long before = suppressed.sumThenReset();
-    if (before == 0) {
-      logger.warn(format, arguments);
-    } else {
-      logger.atWarn().log(format + " (similar messages suppressed: " + before + ")", arguments);
-    }
+    event
+        .get()
+        .log(
+            before == 0 ? format : format + " (similar messages suppressed: " + before + ")",
+            arguments);
   }
 }

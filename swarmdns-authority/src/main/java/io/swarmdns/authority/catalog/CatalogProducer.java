@@ -11,6 +11,7 @@ import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.system.ProblemMarkers;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.OwnerLookup;
@@ -193,6 +194,7 @@ final class CatalogProducer {
     missing.addAll(found);
     if (!found.isEmpty()) {
       LOG.warn(
+          ProblemMarkers.RECURRING,
           "catalog {} still lists {} zones that are not loaded but were not deleted, so that"
               + " secondary servers keep their copies: {}; correct their zone files or restore"
               + " them, or drop a zone without a file with swarmctl zone create and zone delete",

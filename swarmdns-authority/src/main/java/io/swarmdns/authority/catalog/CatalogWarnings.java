@@ -33,9 +33,14 @@ public final class CatalogWarnings {
               + " cannot be applied, so its member zones are left unchanged: "
               + status.getProblem());
     }
-    return status.getRemovalsWaiting() > 0
-        ? Optional.of(removalsWaiting(catalog, status))
-        : Optional.empty();
+    if (status.getRemovalsWaiting() > 0) {
+      return Optional.of(removalsWaiting(catalog, status));
+    }
+    return status.getWarningsList().stream()
+        .findFirst()
+        .map(first ->
+            "catalog %s is not fully applied: %s; see swarmctl catalog show %s"
+                .formatted(catalog, first, catalog));
   }
 
   /// Returns the warning that deletions of member zones await confirmation, including the command

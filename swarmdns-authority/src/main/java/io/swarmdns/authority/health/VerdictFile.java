@@ -2,6 +2,7 @@ package io.swarmdns.authority.health;
 
 import io.swarmdns.gossip.identity.PrivateFiles;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.ProblemMarkers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -85,7 +86,11 @@ public final class VerdictFile implements AutoCloseable {
       isFailing = false;
     } catch (IOException e) {
       if (!isFailing) {
-        LOG.warn("cannot save the states of pool targets in {}: {}", file, ExceptionText.of(e));
+        LOG.warn(
+            ProblemMarkers.RECURRING,
+            "cannot save the states of pool targets in {}: {}",
+            file,
+            ExceptionText.of(e));
       }
       isFailing = true;
     }

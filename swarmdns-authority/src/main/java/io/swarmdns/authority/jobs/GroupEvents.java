@@ -5,6 +5,7 @@ import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.gossip.log.LogListener;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.system.ProblemMarkers;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Zone;
 import io.swarmdns.zone.store.ZoneNotes;
@@ -180,7 +181,10 @@ public final class GroupEvents {
       try {
         event.accept(listener);
       } catch (RuntimeException e) {
-        LOG.error("internal error: a background job has missed an event; restart this node", e);
+        LOG.error(
+            ProblemMarkers.UNTIL_RESTART,
+            "internal error: a background job has missed an event; restart this node",
+            e);
       }
     }
   }

@@ -2,6 +2,7 @@ package io.swarmdns.authority.memory;
 
 import io.swarmdns.proto.MemoryReport;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.ProblemMarkers;
 import io.swarmdns.zone.memory.Region;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.ZoneBuilder;
@@ -90,7 +91,11 @@ public final class MemoryGuard {
       try {
         measured = Cgroup.read(directory).map(this::toReport);
       } catch (IOException | NumberFormatException e) {
-        LOG.warn("cannot read the memory usage from {}: {}", directory, ExceptionText.of(e));
+        LOG.warn(
+            ProblemMarkers.RECURRING,
+            "cannot read the memory usage from {}: {}",
+            directory,
+            ExceptionText.of(e));
         measured = Optional.empty();
       }
     }

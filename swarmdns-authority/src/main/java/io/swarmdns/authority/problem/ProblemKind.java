@@ -160,6 +160,11 @@ public enum ProblemKind {
       "monitoring",
       "A software defect has occurred",
       "Report the defect, with the stack trace from the node's log"),
+  DEGRADED(
+      WARNING,
+      "monitoring",
+      "A part of a node does not work",
+      "Correct the cause, then restart the node"),
   MORE_PROBLEMS(
       WARNING,
       "monitoring",

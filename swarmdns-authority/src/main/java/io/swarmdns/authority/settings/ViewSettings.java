@@ -4,6 +4,7 @@ import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.View;
 import io.swarmdns.proto.ViewMatch;
+import io.swarmdns.system.ProblemMarkers;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.text.Prefix;
@@ -40,6 +41,7 @@ public final class ViewSettings {
     } catch (IllegalArgumentException e) {
       // Skipping only the invalid view would admit its clients to the later views.
       LOG.error(
+          ProblemMarkers.UNTIL_RESTART,
           "all clients get the default view, because a stored view is invalid: {};"
               + " check the views with: swarmctl view list",
           e.getMessage());

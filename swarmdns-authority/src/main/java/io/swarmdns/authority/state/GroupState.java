@@ -17,6 +17,7 @@ import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.ReplacedTtl;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SnapshotHeader;
+import io.swarmdns.system.ProblemMarkers;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.Commit;
 import io.swarmdns.zone.store.InView;
@@ -299,7 +300,11 @@ public final class GroupState extends GroupContents implements LogStateMachine {
     } catch (InvalidProtocolBufferException e) {
       // The log would have detected corruption on disk, so the entry was already malformed when it
       // was proposed. Every node therefore skips it.
-      LOG.error("skipping log entry {}, which cannot be parsed: {}", index, e.getMessage());
+      LOG.error(
+          ProblemMarkers.UNTIL_RESTART,
+          "skipping log entry {}, which cannot be parsed: {}",
+          index,
+          e.getMessage());
     }
   }
 
@@ -348,7 +353,8 @@ public final class GroupState extends GroupContents implements LogStateMachine {
     try {
       notification.run();
     } catch (RuntimeException e) {
-      LOG.error("a component has missed a change; restart this node", e);
+      LOG.error(
+          ProblemMarkers.UNTIL_RESTART, "a component has missed a change; restart this node", e);
     }
   }
 

@@ -2,6 +2,7 @@ package io.swarmdns.authority.state;
 
 import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.ProblemMarkers;
 import io.swarmdns.zone.name.ZoneId;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -43,7 +44,11 @@ record IxfrJournalFile(Path path) {
       try {
         file.write(steps);
       } catch (IOException e) {
-        LOG.warn("cannot write the IXFR journal file {}: {}", file.path, ExceptionText.of(e));
+        LOG.warn(
+            ProblemMarkers.RECURRING,
+            "cannot write the IXFR journal file {}: {}",
+            file.path,
+            ExceptionText.of(e));
       }
     }
 

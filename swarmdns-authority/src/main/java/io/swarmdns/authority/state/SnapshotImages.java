@@ -6,6 +6,7 @@ import io.swarmdns.proto.ImageDelta;
 import io.swarmdns.proto.SnapshotHeader;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.LowPriorityThread;
+import io.swarmdns.system.ProblemMarkers;
 import io.swarmdns.zone.cache.ImageFile;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.ZoneId;
@@ -133,6 +134,7 @@ final class SnapshotImages {
         }
       } catch (IOException e) {
         LOG.warn(
+            ProblemMarkers.RECURRING,
             "cannot cache the image of zone {}, so the next start will be slower: {}",
             version.id(),
             ExceptionText.of(e));

@@ -13,6 +13,7 @@ import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.name.ZoneId;
 import java.security.SecureRandom;
 import java.util.Optional;
@@ -126,7 +127,11 @@ public record SettingsWriter(
   public Outcome tryChange(
       String author, Function<Settings, Optional<SettingsChange.Builder>> decide)
       throws InterruptedException {
-    return tryChange(author, decide, _ -> {});
+    var outcome = tryChange(author, decide, _ -> {});
+    if (outcome instanceof Outcome.Failed(var _, var reason)) {
+      TaskMonitor.failRun("cannot change the cluster's settings: " + reason);
+    }
+    return outcome;
   }
 
   private Outcome tryChange(

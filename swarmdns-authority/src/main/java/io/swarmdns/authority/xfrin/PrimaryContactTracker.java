@@ -7,7 +7,6 @@ import io.swarmdns.proto.PrimaryContact;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
-import io.swarmdns.system.TaskMonitor;
 import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.util.HashMap;
@@ -60,8 +59,7 @@ final class PrimaryContactTracker {
     for (var batch = nextBatch(); !batch.isEmpty(); batch = nextBatch()) {
       var now = batch;
       if (settings.tryChange(author, cluster -> change(cluster, now))
-          instanceof SettingsWriter.Outcome.Failed(var _, var reason)) {
-        TaskMonitor.failRun(reason);
+          instanceof SettingsWriter.Outcome.Failed) {
         return Duration.ofSeconds(1);
       }
       synchronized (this) {

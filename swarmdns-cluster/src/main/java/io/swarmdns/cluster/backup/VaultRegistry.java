@@ -25,6 +25,8 @@ import java.util.stream.Stream;
 /// configuration. The name of an external vault is its location. Thread-safe.
 public final class VaultRegistry {
 
+  private static final Duration LOCAL_CHECK_INTERVAL = Duration.ofHours(1);
+
   private final ClusterContext context;
   private final DirectoryVault vault;
   private final Map<String, VaultCheck> external = new TreeMap<>();
@@ -92,8 +94,16 @@ public final class VaultRegistry {
     return available;
   }
 
-  /// Checks the external vaults until the node shuts down.
+  /// Checks the vaults until the node shuts down.
   public void startChecks() {
+    context
+        .timer()
+        .repeatOn(
+            "check of the local vault",
+            context.workers(),
+            LOCAL_CHECK_INTERVAL,
+            LOCAL_CHECK_INTERVAL,
+            vault::checkWritable);
     external.forEach((name, check) ->
         context
             .timer()

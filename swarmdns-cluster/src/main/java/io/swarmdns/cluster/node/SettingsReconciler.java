@@ -20,6 +20,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SwarmPolicy;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.ProblemMarkers;
 import io.swarmdns.zone.cookie.CookieSecrets;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -206,9 +207,14 @@ final class SettingsReconciler {
         return Optional.of(owner(subject, key, context.clock().millis()));
       }
       LOG.error(
-          "{} is malformed: expected an administrator's name and enrolment ID", files.firstAdmin());
+          ProblemMarkers.UNTIL_RESTART,
+          "{} is malformed: expected an administrator's name and enrolment ID",
+          files.firstAdmin());
     } catch (IOException e) {
-      LOG.error("cannot read the identity of the first administrator: {}", ExceptionText.of(e));
+      LOG.error(
+          ProblemMarkers.UNTIL_RESTART,
+          "cannot read the identity of the first administrator: {}",
+          ExceptionText.of(e));
     }
     return Optional.empty();
   }

@@ -5,6 +5,7 @@ import io.swarmdns.gossip.identity.Admission;
 import io.swarmdns.gossip.identity.PrivateFiles;
 import io.swarmdns.gossip.log.ratis.RatisLog;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.ProblemMarkers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ public record IncarnationFile(Path file, Path log, UUID group) {
         PrivateFiles.write(file, number + "\n");
       }
     } catch (IOException e) {
-      LOG.warn("cannot write {}: {}", file, ExceptionText.of(e));
+      LOG.warn(ProblemMarkers.RECURRING, "cannot write {}: {}", file, ExceptionText.of(e));
     }
     return number;
   }

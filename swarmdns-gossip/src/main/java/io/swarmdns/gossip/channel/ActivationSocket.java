@@ -1,6 +1,7 @@
 package io.swarmdns.gossip.channel;
 
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.ProblemMarkers;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -73,7 +74,8 @@ public final class ActivationSocket implements AutoCloseable {
       forward(caller, service);
       back.join();
     } catch (IOException | RuntimeException e) {
-      LOG.error("cannot serve a swarmctl connection: {}", ExceptionText.of(e));
+      LOG.error(
+          ProblemMarkers.RECURRING, "cannot serve a swarmctl connection: {}", ExceptionText.of(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -2,6 +2,7 @@ package io.swarmdns.gossip.channel;
 
 import io.swarmdns.gossip.identity.PrivateFiles;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.ProblemMarkers;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -73,7 +74,10 @@ final class OwnerSocket implements Closeable {
         Thread.sleep(RETRY_INTERVAL);
       } while (!tryListen());
     } catch (IOException e) {
-      LOG.error("swarmctl cannot connect until this node is restarted: {}", ExceptionText.of(e));
+      LOG.error(
+          ProblemMarkers.UNTIL_RESTART,
+          "swarmctl cannot connect until this node is restarted: {}",
+          ExceptionText.of(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

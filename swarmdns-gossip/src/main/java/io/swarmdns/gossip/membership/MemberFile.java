@@ -2,6 +2,7 @@ package io.swarmdns.gossip.membership;
 
 import io.swarmdns.gossip.identity.PrivateFiles;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.ProblemMarkers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,7 +84,11 @@ final class MemberFile implements AutoCloseable {
       try {
         write(boot, members);
       } catch (IOException e) {
-        LOG.warn("cannot save the member addresses to {}: {}", file, ExceptionText.of(e));
+        LOG.warn(
+            ProblemMarkers.RECURRING,
+            "cannot save the member addresses to {}: {}",
+            file,
+            ExceptionText.of(e));
       }
     });
   }

@@ -6,6 +6,7 @@ import io.swarmdns.admin.certificate.CertificateSetting;
 import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
 import io.swarmdns.proto.ManagedCertificate;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.ProblemMarkers;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
@@ -46,6 +47,7 @@ final class ClusterCertificate implements Supplier<Optional<KeyStore.PrivateKeyE
         current = issued.hasKey() ? Optional.of(open(issued, secrets)) : Optional.empty();
       } catch (GeneralSecurityException e) {
         LOG.error(
+            ProblemMarkers.UNTIL_RESTART,
             "cannot use the cluster's TLS certificate; run swarmctl certificate renew: {}",
             ExceptionText.of(e));
       }

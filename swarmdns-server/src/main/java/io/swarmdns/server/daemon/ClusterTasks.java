@@ -44,6 +44,7 @@ import io.swarmdns.server.zones.FollowedDirectory;
 import io.swarmdns.server.zones.LoadReport;
 import io.swarmdns.server.zones.ZoneFileFollower;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.ProblemMarkers;
 import io.swarmdns.system.TaskFailure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -194,6 +195,7 @@ final class ClusterTasks {
     var zones = configuration.zones().directory().toAbsolutePath().normalize();
     if (dataDirectory.toAbsolutePath().normalize().startsWith(zones)) {
       LOG.warn(
+          ProblemMarkers.UNTIL_RESTART,
           "the zone files in {} are not backed up, because that"
               + " directory contains the data directory",
           zones);
@@ -232,7 +234,11 @@ final class ClusterTasks {
       var cluster = node.trust().identity().subject().cluster();
       return SwarmPart.of(all, BackupSigners.identity(cluster));
     } catch (IOException e) {
-      LOG.error("cannot read the backups in {}: {}", all.directory(), ExceptionText.of(e));
+      LOG.error(
+          ProblemMarkers.UNTIL_RESTART,
+          "cannot read the backups in {}: {}",
+          all.directory(),
+          ExceptionText.of(e));
       return all;
     }
   }

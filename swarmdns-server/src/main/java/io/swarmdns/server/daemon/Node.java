@@ -19,8 +19,8 @@ import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.GeoSection;
 import io.swarmdns.server.geo.GeoCache;
 import io.swarmdns.server.geo.GeoDatabase;
-import io.swarmdns.server.log.DefectAppender;
 import io.swarmdns.server.log.Logging;
+import io.swarmdns.server.log.ProblemAppender;
 import io.swarmdns.server.observe.BackupMetrics;
 import io.swarmdns.server.observe.ClusterMetrics;
 import io.swarmdns.server.observe.ClusterReadiness;
@@ -102,7 +102,7 @@ public final class Node implements AutoCloseable {
   private final NodeMode mode;
   private final HealthMonitor health;
   private final ProblemReporter problems;
-  private final DefectAppender defects = new DefectAppender();
+  private final ProblemAppender logged = new ProblemAppender(System::nanoTime);
   private final ApiMetrics apiCounts = new ApiMetrics();
   private final Optional<Metrics> metrics;
   private @Nullable StatusServer statusServer;
@@ -186,7 +186,7 @@ public final class Node implements AutoCloseable {
             // The first test spares most nodes the scan of all zones.
             () -> rules.mayNeedLocations() && served.needsLocations(),
             InstantSource.system());
-    problems = new ProblemReporter(context, mode, defects);
+    problems = new ProblemReporter(context, mode, logged);
     health = new HealthMonitor(context, mode, signatures, placeholders, geo, problems::update);
     metrics =
         configuration.metrics().enabled()
@@ -293,7 +293,7 @@ public final class Node implements AutoCloseable {
         name,
         ServerVersion.platform(),
         BuildInfo.commit());
-    defects.attach();
+    logged.attach();
     state.enter(NodeState.CONFIGURE);
     if (metrics.isPresent()) {
       var address = startupConfig.metrics().address();
@@ -365,7 +365,7 @@ public final class Node implements AutoCloseable {
     }
     if (!changed.log().equals(configuration.log())) {
       Logging.configure(changed.log().level(), changed.log().format());
-      defects.attach();
+      logged.attach();
     }
     configuration = changed;
     queries.reload(changed);
@@ -400,7 +400,7 @@ public final class Node implements AutoCloseable {
     var _ = state.beginShutdown();
     health.close();
     problems.close();
-    defects.detach();
+    logged.detach();
     mode.tasks().ifPresent(ClusterTasks::handOverStatistics);
     pools.close();
     mode.leave();

@@ -9,7 +9,7 @@ import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.cluster.status.ProblemList;
 import io.swarmdns.proto.ClusterProblem;
 import io.swarmdns.proto.NodeTrouble;
-import io.swarmdns.server.log.DefectAppender;
+import io.swarmdns.server.log.ProblemAppender;
 import io.swarmdns.server.warning.WarningTracker;
 import io.swarmdns.system.SharedTimer;
 import io.swarmdns.system.TaskMonitor;
@@ -31,7 +31,7 @@ final class ProblemReporter implements MetricSource, AutoCloseable {
 
   private final NodeContext context;
   private final NodeMode mode;
-  private final DefectAppender defects;
+  private final ProblemAppender logged;
   private final SharedTimer timer;
   private final RestartCheck restart;
   private final Thread thread = Thread.ofVirtual().name("problem-reporter").unstarted(this::run);
@@ -39,8 +39,8 @@ final class ProblemReporter implements MetricSource, AutoCloseable {
   private volatile List<NodeWarning> health = List.of();
   private volatile List<NodeTrouble> own = List.of();
 
-  ProblemReporter(NodeContext context, NodeMode mode, DefectAppender defects) {
-    this.defects = defects;
+  ProblemReporter(NodeContext context, NodeMode mode, ProblemAppender logged) {
+    this.logged = logged;
     this.context = context;
     this.mode = mode;
     timer = context.timer().child();
@@ -91,7 +91,7 @@ final class ProblemReporter implements MetricSource, AutoCloseable {
     var warnings = new ArrayList<>(health);
     restart.warning().ifPresent(warnings::add);
     mode.tasks().map(ClusterTasks::vaultWarnings).ifPresent(warnings::addAll);
-    defects.warning().ifPresent(warnings::add);
+    warnings.addAll(logged.warnings());
     var failures = new ArrayList<>(timer.failures());
     failures.addAll(context.queries().failures());
     mode.tasks().map(ClusterTasks::failures).ifPresent(failures::addAll);

@@ -9,6 +9,7 @@ import io.swarmdns.gossip.channel.ActivationSocket;
 import io.swarmdns.server.zones.LoadReport;
 import io.swarmdns.server.zones.ZoneDirectory;
 import io.swarmdns.server.zones.ZoneImageCache;
+import io.swarmdns.system.ProblemMarkers;
 import io.swarmdns.transport.core.Relay;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -92,6 +93,7 @@ final class StandaloneMode implements NodeMode {
       activationSocket = ActivationSocket.listen(socket, () -> startClusterNode(services));
     } catch (IOException e) {
       LOG.warn(
+          ProblemMarkers.UNTIL_RESTART,
           "cannot open the admin socket, so swarmctl cannot connect to this node: {}",
           FailureText.of(e));
     }

@@ -26,6 +26,9 @@ public final class WarningTracker {
     var next = new LinkedHashMap<String, Entry>();
     for (var warning : warnings) {
       var key = warning.releasedCode() + " " + warning.subject();
+      if (next.containsKey(key) && !next.get(key).warning().equals(warning)) {
+        key += " " + warning.description();
+      }
       var known = entries.get(key);
       if (known == null && !next.containsKey(key)) {
         LOG.warn("{}", warning.text());

@@ -1,6 +1,7 @@
 package io.swarmdns.server.zones;
 
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.ProblemMarkers;
 import io.swarmdns.zone.cache.ImageFile;
 import io.swarmdns.zone.cache.ImageFile.Outcome;
 import io.swarmdns.zone.cache.ImageFile.StoredZone;
@@ -80,7 +81,11 @@ public final class ZoneImageCache implements AutoCloseable {
     try {
       ImageFile.write(file, hasher.seed(), ZoneVersion.IMAGE_LAYOUT, List.of());
     } catch (IOException e) {
-      LOG.warn("cannot write {}, so the next start will be slower: {}", file, ExceptionText.of(e));
+      LOG.warn(
+          ProblemMarkers.RECURRING,
+          "cannot write {}, so the next start will be slower: {}",
+          file,
+          ExceptionText.of(e));
     }
     return new ZoneImageCache(null, hasher);
   }
@@ -150,6 +155,7 @@ public final class ZoneImageCache implements AutoCloseable {
       LOG.info("wrote the zone image cache in {} ms", (System.nanoTime() - begun) / 1_000_000);
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
       LOG.warn(
+          ProblemMarkers.RECURRING,
           "cannot write the zone image cache, so the next start will be slower: {}",
           ExceptionText.of(e));
     } finally {

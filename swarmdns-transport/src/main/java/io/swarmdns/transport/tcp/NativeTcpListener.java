@@ -5,6 +5,7 @@ import io.netty.channel.IoRegistration;
 import io.netty.channel.epoll.EpollIoOps;
 import io.netty.channel.unix.FileDescriptor;
 import io.netty.util.concurrent.Future;
+import io.swarmdns.system.ProblemMarkers;
 import io.swarmdns.system.RateLimitedLogger;
 import io.swarmdns.transport.core.ClientPrefix;
 import io.swarmdns.transport.core.LinuxAddress;
@@ -121,6 +122,7 @@ public final class NativeTcpListener extends NativeListener {
   /// accept calls. New connections wait in the kernel's backlog.
   private void pause() {
     LOG.warn(
+        ProblemMarkers.RECURRING,
         "cannot accept a TCP connection: {}; retrying in 1 s",
         LinuxSyscalls.message(LinuxSyscalls.errno(errno)));
     setInterestOps(EpollIoOps.EPOLLERR);

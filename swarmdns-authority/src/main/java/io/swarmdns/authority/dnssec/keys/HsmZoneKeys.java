@@ -7,6 +7,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedZone;
 import io.swarmdns.proto.SigningKey;
+import io.swarmdns.system.ProblemMarkers;
 import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.sign.SigningAlgorithm;
 import io.swarmdns.zone.sign.ZoneKey;
@@ -95,7 +96,11 @@ public final class HsmZoneKeys {
       try {
         hsm.delete(name);
       } catch (HsmException e) {
-        LOG.warn("cannot delete the unused key {} from the HSM: {}", name, e.getMessage());
+        LOG.warn(
+            ProblemMarkers.RECURRING,
+            "cannot delete the unused key {} from the HSM: {}",
+            name,
+            e.getMessage());
       }
     }
   }

@@ -1,6 +1,7 @@
 package io.swarmdns.gossip.log.ratis;
 
 import io.swarmdns.gossip.log.LogListener;
+import io.swarmdns.system.ProblemMarkers;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -52,6 +53,7 @@ final class LogEvents implements AutoCloseable {
     } catch (RejectedExecutionException _) {
       if (!executor.isShutdown()) {
         LOG.error(
+            ProblemMarkers.UNTIL_RESTART,
             "dropped an event of the replicated log: an event listener"
                 + " is blocked, and {} events are already queued",
             QUEUE_MAX);
@@ -63,7 +65,11 @@ final class LogEvents implements AutoCloseable {
     try {
       event.accept(listener);
     } catch (RuntimeException e) {
-      LOG.error("event listener {} of the replicated log failed", listener, e);
+      LOG.error(
+          ProblemMarkers.UNTIL_RESTART,
+          "event listener {} of the replicated log failed",
+          listener,
+          e);
     }
   }
 

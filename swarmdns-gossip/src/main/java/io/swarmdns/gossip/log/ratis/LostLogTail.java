@@ -1,5 +1,6 @@
 package io.swarmdns.gossip.log.ratis;
 
+import io.swarmdns.system.ProblemMarkers;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -82,6 +83,7 @@ final class LostLogTail {
       longest = longest.compareTo(own) > 0 ? longest : own;
       if (longest.compareTo(last) < 0) {
         LOG.error(
+            ProblemMarkers.UNTIL_RESTART,
             "entries {} to {} of the replicated log are permanently lost: no voter has them",
             longest.getIndex() + 1,
             last.getIndex());

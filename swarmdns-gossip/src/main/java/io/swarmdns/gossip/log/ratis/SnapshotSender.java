@@ -1,6 +1,7 @@
 package io.swarmdns.gossip.log.ratis;
 
 import io.grpc.ManagedChannel;
+import io.swarmdns.system.ProblemMarkers;
 import io.swarmdns.system.RateLimitedLogger;
 import java.io.IOException;
 import java.util.Iterator;
@@ -73,7 +74,9 @@ final class SnapshotSender {
       verifier.add(piece.getData().asReadOnlyByteBuffer());
       if (piece.getDone() && !verifier.isIntact()) {
         LOG.warn(
-            "cannot send the snapshot at index {}: the file is damaged; restart this node", index);
+            ProblemMarkers.RECURRING,
+            "cannot send the snapshot at index {}: the file is damaged; restart this node",
+            index);
         throw new IllegalStateException("the snapshot is damaged");
       }
     }

@@ -4,6 +4,7 @@ import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.gossip.log.SavedSnapshot;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.FileTrees;
+import io.swarmdns.system.ProblemMarkers;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -187,7 +188,7 @@ final class SnapshotStore implements StateMachineStorage {
       try {
         Files.deleteIfExists(old.path());
       } catch (IOException e) {
-        LOG.warn("cannot delete the old snapshot {}", old.path(), e);
+        LOG.warn(ProblemMarkers.RECURRING, "cannot delete the old snapshot {}", old.path(), e);
       }
     }
     newestFirst = sorted.stream().limit(KEPT).toList();

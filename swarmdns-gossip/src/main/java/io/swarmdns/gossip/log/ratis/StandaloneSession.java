@@ -15,6 +15,7 @@ import io.swarmdns.gossip.log.MemberChangeRefusedException;
 import io.swarmdns.gossip.log.SavedSnapshot;
 import io.swarmdns.gossip.log.ratis.Proposals.Proposal;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.ProblemMarkers;
 import io.swarmdns.system.TaskFailure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -329,7 +330,8 @@ final class StandaloneSession implements LogSession {
         }
       }
     } catch (IOException e) {
-      LOG.warn("cannot delete obsolete log segments: {}", ExceptionText.of(e));
+      LOG.warn(
+          ProblemMarkers.RECURRING, "cannot delete obsolete log segments: {}", ExceptionText.of(e));
     }
   }
 

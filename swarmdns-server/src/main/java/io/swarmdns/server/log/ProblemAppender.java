@@ -10,21 +10,27 @@ import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.gossip.log.ratis.RatisLog;
+import io.swarmdns.system.ProblemMarkers;
 import io.swarmdns.system.TaskMonitor;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.RejectedExecutionException;
-import org.jspecify.annotations.Nullable;
+import java.util.function.LongSupplier;
 import org.slf4j.LoggerFactory;
 
-/// Turns any unexpected exception that this process logs into a problem, so that a handler needs no
-/// code to report a defect. Thread-safe.
-public final class DefectAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
-  /// A defect leaves no state from which its end could be derived. This time suffices for an alert.
+/// Turns unexpected exceptions in the log, and lines with [ProblemMarkers], into problems. A
+/// handler therefore needs no code to report a defect. Thread-safe.
+public final class ProblemAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
+  /// A logged failure leaves no state from which its end could be derived. This time suffices for
+  /// an alert.
   private static final Duration REPORTED_FOR = Duration.ofMinutes(15);
 
   /// These classes report their failures only if they last.
@@ -34,13 +40,42 @@ public final class DefectAppender extends UnsynchronizedAppenderBase<ILoggingEve
           JobScheduler.class.getName(),
           RatisLog.class.getPackageName());
 
-  private volatile @Nullable Defect last;
+  /// Has at most one entry for each logging class and lifetime.
+  private final Map<String, Entry> entries = new ConcurrentSkipListMap<>();
 
-  private record Defect(String text, long nanos) {}
+  private final LongSupplier nanoTime;
+
+  private record Entry(NodeWarning warning, OptionalLong endNanos) {}
+
+  public ProblemAppender(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+  }
 
   @Override
   protected void append(ILoggingEvent event) {
-    describe(event).ifPresent(text -> last = new Defect(text, System.nanoTime()));
+    var markers = Objects.requireNonNullElse(event.getMarkerList(), List.of());
+    var logger = event.getLoggerName();
+    var end = OptionalLong.of(nanoTime.getAsLong() + REPORTED_FOR.toNanos());
+    if (markers.contains(ProblemMarkers.UNTIL_RESTART)) {
+      entries.put(
+          logger + " until restart",
+          new Entry(
+              new NodeWarning(ProblemKind.DEGRADED, event.getFormattedMessage()),
+              OptionalLong.empty()));
+    } else if (markers.contains(ProblemMarkers.RECURRING)) {
+      var advice =
+          "Correct the cause; the problem ends %d minutes after the last failure"
+              .formatted(REPORTED_FOR.toMinutes());
+      entries.put(
+          logger,
+          new Entry(
+              new NodeWarning(ProblemKind.DEGRADED, event.getFormattedMessage(), advice), end));
+    } else {
+      describe(event)
+          .ifPresent(text ->
+              entries.put(
+                  logger, new Entry(new NodeWarning(ProblemKind.INTERNAL_ERROR, text), end)));
+    }
   }
 
   /// Omits the arguments and the exception's message, which may contain private data.
@@ -85,9 +120,12 @@ public final class DefectAppender extends UnsynchronizedAppenderBase<ILoggingEve
     return (Logger) LoggerFactory.getLogger("io.swarmdns");
   }
 
-  public Optional<NodeWarning> warning() {
-    return Optional.ofNullable(last)
-        .filter(defect -> System.nanoTime() - defect.nanos() < REPORTED_FOR.toNanos())
-        .map(defect -> new NodeWarning(ProblemKind.INTERNAL_ERROR, defect.text()));
+  public List<NodeWarning> warnings() {
+    entries
+        .values()
+        .removeIf(entry ->
+            entry.endNanos().isPresent()
+                && nanoTime.getAsLong() - entry.endNanos().getAsLong() >= 0);
+    return entries.values().stream().map(Entry::warning).toList();
   }
 }
