@@ -45,7 +45,20 @@ final class S3Checks {
           .objectLockRetainUntilDate(bucket.now().plus(Duration.ofDays(days)));
     }
     try {
-      var _ = bucket.client().putObject(request.build(), RequestBody.fromBytes(new byte[1]));
+      send(request.build());
+    } catch (IOException refusal) {
+      if (!(refusal.getCause() instanceof S3Exception cause)
+          || cause.statusCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+        throw refusal;
+      }
+      // A policy may require conditional writes, which other stores do not support.
+      send(request.ifNoneMatch("*").build());
+    }
+  }
+
+  private void send(PutObjectRequest request) throws IOException {
+    try {
+      var _ = bucket.client().putObject(request, RequestBody.fromBytes(new byte[1]));
       ignoresDigests = true;
     } catch (S3Exception e) {
       var error = e.awsErrorDetails();

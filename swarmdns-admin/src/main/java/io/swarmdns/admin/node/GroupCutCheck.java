@@ -20,10 +20,7 @@ record GroupCutCheck(Settings settings, GroupQuorum quorum) {
     if (quorum.halted().stream()
         .noneMatch(holder ->
             holder.name().equals(request.getNode()) && report(holder).getHaltedIndex() == index)) {
-      throw Arguments.failedPrecondition(
-          "--from must name a node that has failed to apply entry "
-              + index
-              + "; swarmctl status shows the nodes and the index");
+      throw wrongSource(index);
     }
     for (var holder : quorum.holders()) {
       if (holder.alive() && report(holder).getLastIndex() >= index) {
@@ -35,6 +32,34 @@ record GroupCutCheck(Settings settings, GroupQuorum quorum) {
                 + " has not reported its last entry yet; repeat the command, or stop that node");
       }
     }
+    return Optional.of(unlessBackedUp(request));
+  }
+
+  /// The source has no open log during a recovery, so only its warning names the entry.
+  String consequenceOfRepeat(RecoverGroupRequest request) {
+    var command =
+        GroupQuorum.cutCommand(quorum.group(), request.getNode(), request.getCutBefore()) + ".";
+    boolean isAdvised =
+        quorum.holders().stream()
+            .filter(holder -> holder.name().equals(request.getNode()))
+            .flatMap(holder -> holder.metadata().stream())
+            .flatMap(node -> node.getTroublesList().stream())
+            .anyMatch(warning -> warning.getText().contains(command));
+    if (!isAdvised) {
+      throw wrongSource(request.getCutBefore());
+    }
+    return unlessBackedUp(request);
+  }
+
+  private static RuntimeException wrongSource(long index) {
+    return Arguments.failedPrecondition(
+        "--from must name a node that has failed to apply entry "
+            + index
+            + "; swarmctl status shows the nodes and the index");
+  }
+
+  private String unlessBackedUp(RecoverGroupRequest request) {
+    long index = request.getCutBefore();
     if (settings
             .backups()
             .savedGroup(quorum.group())
@@ -47,9 +72,8 @@ record GroupCutCheck(Settings settings, GroupQuorum quorum) {
             .isPresent()) {
       throw alreadyApplied("a backup contains", index);
     }
-    return Optional.of(
-        "Entry %d and all later entries will be dropped. %s will list them in its directory lost-changes, and keep the old log."
-            .formatted(index, request.getNode()));
+    return "Entry %d and all later entries will be dropped. %s will list them in its directory lost-changes, and keep the old log."
+        .formatted(index, request.getNode());
   }
 
   private void requireNoDefect(String source) {

@@ -47,6 +47,9 @@ public record GroupRecoveryHandler(AdminContext context) {
       throw Arguments.failedPrecondition(
           "placement group " + group + " has a leader, so it needs no recovery");
     }
+    if (request.getCutBefore() > 0 && quorum.placed().hasRecovery()) {
+      return addCut(actor, request, quorum);
+    }
     boolean hasCopy = !request.getNode().isEmpty();
     var node = hasCopy ? request.getNode() : anyPrimary();
     var reply = hasCopy ? fromNode(quorum, node) : withoutCopy(quorum);
@@ -74,6 +77,27 @@ public record GroupRecoveryHandler(AdminContext context) {
       releaseNames(actor, reply.getZonesList());
     }
     return reply.build();
+  }
+
+  /// Repeats a recovery that has itself stopped at a failing entry, with the same source log.
+  private RecoverGroupReply addCut(Actor actor, RecoverGroupRequest request, GroupQuorum quorum)
+      throws InterruptedException {
+    var consequence =
+        new GroupCutCheck(context.clusterSettings(), quorum).consequenceOfRepeat(request);
+    if (!request.getDryRun()) {
+      var recovery =
+          quorum.placed().getRecovery().toBuilder().setCutBefore(request.getCutBefore()).build();
+      context.change(
+          actor,
+          now -> {
+            if (!now.group(quorum.group()).equals(quorum.placed())) {
+              throw Arguments.failedPrecondition(
+                  "the recovery has advanced in the meantime; see swarmctl status");
+            }
+            return GroupPlacement.recover(now, quorum.group(), request.getNode(), recovery);
+          });
+    }
+    return RecoverGroupReply.newBuilder().addConsequences(consequence).build();
   }
 
   /// Waits until the group's nodes report that they have no leader, or until the timeout. The

@@ -29,7 +29,6 @@ public final class VerdictFile implements AutoCloseable {
   private final AtomicReference<@Nullable Map<Long, SavedVerdict>> unsaved =
       new AtomicReference<>();
   private boolean isClosed;
-  private boolean isFailing;
 
   public VerdictFile(Path file) {
     this.file = file;
@@ -83,16 +82,13 @@ public final class VerdictFile implements AutoCloseable {
             .append('\n'));
     try {
       PrivateFiles.write(file, text.toString());
-      isFailing = false;
     } catch (IOException e) {
-      if (!isFailing) {
-        LOG.warn(
-            ProblemMarkers.RECURRING,
-            "cannot save the states of pool targets in {}: {}",
-            file,
-            ExceptionText.of(e));
-      }
-      isFailing = true;
+
+      LOG.warn(
+          ProblemMarkers.RECURRING,
+          "cannot save the states of pool targets in {}: {}",
+          file,
+          ExceptionText.of(e));
     }
   }
 

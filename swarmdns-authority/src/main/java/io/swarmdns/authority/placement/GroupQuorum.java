@@ -169,6 +169,10 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
     return "swarmctl group recover " + group + " --from-backup --key FILE";
   }
 
+  public static String cutCommand(int group, String node, long index) {
+    return "swarmctl group recover " + group + " --from " + node + " --cut-before " + index;
+  }
+
   /// Returns a warning if the group cannot accept changes, if the leader cannot reach a member, or
   /// if the group is waiting for a placement step.
   public Optional<String> warning() {

@@ -154,7 +154,7 @@ public enum ProblemKind {
       WARNING,
       "monitoring",
       "A background task keeps failing or hangs",
-      "Correct the cause; the task is retried automatically. If it still hangs, restart the node"),
+      "Correct the cause; the task is retried automatically. If it hangs after all other problems have ended, restart the node"),
   INTERNAL_ERROR(
       WARNING,
       "monitoring",

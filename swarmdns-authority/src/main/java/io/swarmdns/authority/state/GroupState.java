@@ -336,7 +336,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
       setPosition(term, index, entry.getTimeMillis());
     } catch (UncheckedIOException e) {
       throw e; // The disk has failed, and the entry is repeated when the log is reopened.
-    } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError e) {
+    } catch (RuntimeException | Error e) {
       var failure = new EntryFailedException(index, EntryText.of(entry), e);
       defect = failure;
       throw failure;
@@ -352,7 +352,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
   private static void runIsolated(Runnable notification) {
     try {
       notification.run();
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | OutOfMemoryError | LinkageError | StackOverflowError e) {
       LOG.error(
           ProblemMarkers.UNTIL_RESTART, "a component has missed a change; restart this node", e);
     }

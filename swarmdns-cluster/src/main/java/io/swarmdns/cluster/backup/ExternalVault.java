@@ -8,6 +8,7 @@ import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.backup.vault.VaultPlace;
 import io.swarmdns.system.ExceptionText;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -34,7 +35,7 @@ final class ExternalVault implements Vault {
   private volatile @Nullable OwnVault opened;
   private volatile Optional<FailedWrite> failedWrite = Optional.empty();
 
-  private record FailedWrite(String cause, long nanos) {}
+  private record FailedWrite(String cause, long nanos, boolean isRepeated) {}
 
   @FunctionalInterface
   private interface Request<T> {
@@ -86,6 +87,7 @@ final class ExternalVault implements Vault {
   /// Reveals the failures that a probe cannot find, such as an exhausted quota.
   Optional<String> writeFailure() {
     return failedWrite
+        .filter(FailedWrite::isRepeated)
         .filter(last -> nanoTime.getAsLong() - last.nanos() < FAILURE_LIFETIME.toNanos())
         .map(FailedWrite::cause);
   }
@@ -113,11 +115,22 @@ final class ExternalVault implements Vault {
   @Override
   public boolean put(ObjectName name, byte[] bytes) throws IOException {
     try {
-      boolean isNew = call(vault -> vault.put(name, bytes));
+      boolean isNew = call(vault -> write(vault, name, bytes));
       failedWrite = Optional.empty();
       return isNew;
     } catch (IOException e) {
-      failedWrite = Optional.of(new FailedWrite(ExceptionText.of(e), nanoTime.getAsLong()));
+      failedWrite =
+          Optional.of(
+              new FailedWrite(ExceptionText.of(e), nanoTime.getAsLong(), failedWrite.isPresent()));
+      throw e;
+    }
+  }
+
+  private static boolean write(OwnVault to, ObjectName name, byte[] bytes) throws IOException {
+    try {
+      return to.put(name, bytes);
+    } catch (AccessDeniedException e) {
+      to.checkWritable(); // Throws with the directory and its owner.
       throw e;
     }
   }

@@ -4,6 +4,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.backup.archive.ArchiveWriter;
 import io.swarmdns.backup.archive.FilePoints;
+import io.swarmdns.backup.archive.StoredContents;
 import io.swarmdns.backup.files.FileSaver;
 import io.swarmdns.backup.files.Included;
 import io.swarmdns.backup.files.Omission;
@@ -37,6 +38,9 @@ import org.slf4j.LoggerFactory;
 public final class FileBackupScheduler {
   private static final Logger LOG = LoggerFactory.getLogger(FileBackupScheduler.class);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
+
+  private static final Duration COPY_INTERVAL = Duration.ofSeconds(15);
+  private static final int POINT_BYTES_MAX = 16 << 20;
   private static final long SIGN_SECONDS_MAX = 20;
   private static final Duration RETRY_INTERVAL = Duration.ofMinutes(10);
 
@@ -73,6 +77,15 @@ public final class FileBackupScheduler {
   public void start() {
     if (!options.included().isEmpty()) {
       context.timer().watch(monitor);
+      context
+          .timer()
+          .repeatOn(
+              "file backup copies",
+              context.workers(),
+              COPY_INTERVAL,
+              COPY_INTERVAL,
+              this::repeatRefusedCopies)
+          .allow(TaskMonitor.LONG_STEP);
       context.timer().repeat("file backup schedule", POLL_INTERVAL, POLL_INTERVAL, this::poll);
     }
   }
@@ -82,6 +95,37 @@ public final class FileBackupScheduler {
       monitor.succeeded();
     } else if (saving.compareAndSet(false, true)) {
       context.workers().execute(() -> monitor.run(this::save));
+    }
+  }
+
+  private void repeatRefusedCopies() throws IOException, InterruptedException {
+    var last =
+        context
+            .state()
+            .settings()
+            .get(Kind.SAVED_FILES, context.name())
+            .filter(setting -> setting.getSavedGroup().getRefusalsCount() > 0);
+    if (last.isEmpty()) {
+      return;
+    }
+    var saved = last.get().getSavedGroup();
+    var name = ObjectName.ofFiles(context.name(), saved.getSequence());
+    var objects =
+        new ArrayList<>(new StoredContents().point(vault.read(name, POINT_BYTES_MAX)).objects());
+    objects.add(name);
+    var copies = holders.fileReplicator(options.copies());
+    var next = saved.toBuilder();
+    copies.recordHolders(copies.replicate(vault, objects, saved.getNodesList()), next);
+    if (next.getRefusalsCount() < saved.getRefusalsCount()) {
+      var change =
+          SettingsChange.newBuilder()
+              .addExpected(last.get())
+              .addSet(last.get().toBuilder().setSavedGroup(next));
+      settings.change(
+          "node " + context.name(),
+          now ->
+              Optional.of(change)
+                  .filter(_ -> now.get(Kind.SAVED_FILES, context.name()).equals(last)));
     }
   }
 

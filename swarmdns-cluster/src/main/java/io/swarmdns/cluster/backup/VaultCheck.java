@@ -42,6 +42,10 @@ final class VaultCheck {
   private final Set<ObjectName> verified = new HashSet<>();
   private Expected checked = Expected.NOTHING;
   private long fullCheckNanos;
+
+  /// Stays until a restart, so that the removal of a default retention is reported.
+  private Duration requiredLock = Duration.ZERO;
+
   private volatile Optional<Duration> lock = Optional.empty();
 
   /// @param points the newest restore point of each group
@@ -93,6 +97,10 @@ final class VaultCheck {
     return access.isHanging();
   }
 
+  boolean isFailing() {
+    return access.isFailing();
+  }
+
   boolean isIncomplete() {
     return content.isFailing();
   }
@@ -122,15 +130,14 @@ final class VaultCheck {
     }
     var opened = vault.open();
     opened.checkWritable();
-    long lockSeconds = opened.lockSeconds();
-    updateLock(lockSeconds);
+    updateLock(opened.lockSeconds());
     vault.writeFailure().ifPresent(access::failed);
     verified.retainAll(checked.points().values());
     for (var point : checked.points().entrySet()) {
       var defect =
           verified.contains(point.getValue())
               ? Optional.<String>empty()
-              : findDefect(opened, point.getValue(), Duration.ofSeconds(lockSeconds));
+              : findDefect(opened, point.getValue());
       if (defect.isPresent()) {
         content.failed(
             "the newest backup of placement group %d in vault %s %s"
@@ -144,7 +151,8 @@ final class VaultCheck {
 
   private void updateLock(long seconds) {
     if (seconds > 0) {
-      lock = Optional.of(Duration.ofSeconds(seconds));
+      requiredLock = Duration.ofSeconds(seconds);
+      lock = Optional.of(requiredLock);
     } else if (seconds == OwnVault.UNKNOWN_LOCK && lock.isEmpty()) {
       lock = Optional.of(ASSUMED_LOCK);
       LOG.warn(
@@ -153,8 +161,7 @@ final class VaultCheck {
     }
   }
 
-  private Optional<String> findDefect(OwnVault from, ObjectName point, Duration lockPeriod)
-      throws IOException {
+  private Optional<String> findDefect(OwnVault from, ObjectName point) throws IOException {
     if (!from.has(point)) {
       return Optional.of("is missing");
     }
@@ -175,8 +182,11 @@ final class VaultCheck {
           && !checks.isGood(name, from.read(name, POINT_BYTES_MAX))) {
         return Optional.of("needs the damaged object " + name);
       }
-      if (lockPeriod.isPositive() && !from.isLocked(name, lockPeriod)) {
-        return Optional.of("has no Object Lock on " + name);
+      if (requiredLock.isPositive() && !from.isLocked(name, requiredLock)) {
+        return Optional.of(
+            "has no Object Lock on "
+                + name
+                + "; check the bucket's retention, and restart the node if you have turned it off");
       }
     }
     return Optional.empty();
@@ -191,11 +201,19 @@ final class VaultCheck {
                 ProblemKind.VAULT_UNUSABLE,
                 subject
                     + " accepts no backups: "
-                    + failure.cause().replace(vault.place() + ": ", "")))
+                    + failure.cause().replace(vault.place() + ": ", ""),
+                advice()))
         .or(() ->
             content
                 .failure()
                 .map(failure -> new NodeWarning(ProblemKind.VAULT_INCOMPLETE, failure.cause())))
         .map(warning -> warning.about(subject));
+  }
+
+  private String advice() {
+    var remedy = ProblemKind.VAULT_UNUSABLE.remedy();
+    return vault.place() instanceof VaultPlace.Bucket bucket && bucket.credentials().isPresent()
+        ? remedy + ". Changes of " + bucket.credentials().get() + " need no restart"
+        : remedy;
   }
 }

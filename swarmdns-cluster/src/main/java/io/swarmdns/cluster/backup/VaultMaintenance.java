@@ -207,7 +207,7 @@ public final class VaultMaintenance {
   private void repair(SignerKeys signer, Optional<BackupAges> ages)
       throws IOException, InterruptedException {
     // A node with a wrong signer has quarantined intact objects.
-    var sources = new ArrayList<>(holders.others());
+    var sources = new ArrayList<>(holders.workingOthers());
     sources.add(vault.quarantine());
     var completion = new Completion(vault, sources, signer, RATE_LIMIT);
     var missing = completion.mend();

@@ -140,9 +140,15 @@ public final class VaultRegistry {
     return external.values().stream().flatMap(check -> check.lock().stream()).sorted().toList();
   }
 
-  /// Returns the reachable vaults of other nodes and the reachable external vaults.
-  List<Vault> others() {
-    return List.copyOf(othersByName().values());
+  /// Omits the failing external vaults, so that they do not prevent repairs from the other holders.
+  List<Vault> workingOthers() {
+    var others = othersByName();
+    external.forEach((name, check) -> {
+      if (check.isFailing()) {
+        others.remove(name);
+      }
+    });
+    return List.copyOf(others.values());
   }
 
   /// Returns the names of all holders, starting with this node.

@@ -3,16 +3,19 @@ package io.swarmdns.cluster.recovery;
 import io.swarmdns.authority.state.EntryText;
 import io.swarmdns.cluster.replica.LostChangesReport;
 import io.swarmdns.cluster.storage.ClusterFiles;
+import io.swarmdns.cluster.storage.HaltMarker;
 import io.swarmdns.cluster.storage.LogLocation;
 import io.swarmdns.cluster.storage.OfflineGroupState;
 import io.swarmdns.cluster.storage.RecoveryFile;
 import io.swarmdns.gossip.identity.NodeStatusClient;
+import io.swarmdns.gossip.log.EntryFailedException;
 import io.swarmdns.gossip.log.ratis.LogCut;
 import io.swarmdns.gossip.log.ratis.RatisRecovery;
 import io.swarmdns.proto.LogEntry;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 
 /// Drops an entry of group 0 that no node can apply, and all later entries. The node must be
 /// stopped, and a member cannot start again before [ClusterRecovery] has run.
@@ -24,7 +27,9 @@ public record RootLogCut(ClusterFiles files, long index) {
     var end = RatisRecovery.end(files.log(), id);
     var cut = new LogCut(files.log(), id, index);
     var lines = new ArrayList<String>();
+    var marker = new HaltMarker(files.log());
     if (index == end.index() + 1 && new RecoveryFile(files).state().getIncomplete()) {
+      marker.delete();
       return List.of("an interrupted run has already cut the log");
     }
     var indexes = new ArrayList<Long>();
@@ -37,6 +42,12 @@ public record RootLogCut(ClusterFiles files, long index) {
           "this node's log has no change with index "
               + index
               + "; swarmctl status shows the index and the nodes that have failed");
+    }
+    if (!marker.names(index) && !failsInReplay(id)) {
+      throw new IOException(
+          "entry "
+              + index
+              + " has not failed on this node, so nothing was changed; if an earlier run has cut the log, omit --cut-before");
     }
     var recorder = new RecoveryRecorder(files, identity);
     if (!files.isStandalone()) {
@@ -52,7 +63,17 @@ public record RootLogCut(ClusterFiles files, long index) {
     lines.add(
         "the dropped changes are listed in %s, and the original log is saved in %s"
             .formatted(files.lostChanges(), cut.truncate()));
+    marker.delete();
     return lines;
+  }
+
+  private boolean failsInReplay(UUID id) throws IOException {
+    try (var offline = new OfflineGroupState()) {
+      RatisRecovery.replay(files.log(), id, offline.state());
+      return false;
+    } catch (EntryFailedException e) {
+      return e.health().index() == index;
+    }
   }
 
   private void requireBehind(NodeStatusClient.Standing peer) throws IOException {

@@ -13,6 +13,7 @@ import io.swarmdns.cluster.storage.IncarnationFile;
 import io.swarmdns.cluster.storage.LogLocation;
 import io.swarmdns.cluster.storage.OfflineGroupState;
 import io.swarmdns.gossip.identity.PrivateFiles;
+import io.swarmdns.gossip.log.EntryFailedException;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogMember.Vote;
 import io.swarmdns.gossip.log.LogStatus;
@@ -152,7 +153,15 @@ public final class GroupRecovery {
       throws IOException {
     var id = copy.logId(context.trust().identity().subject().cluster());
     if (cutBefore == 0) {
-      RatisRecovery.replay(copy.log(), id, into.state());
+      try {
+        RatisRecovery.replay(copy.log(), id, into.state());
+      } catch (EntryFailedException e) {
+        throw new IOException(
+            e.getMessage()
+                + "; install a fixed release, or run "
+                + GroupQuorum.cutCommand(copy.group(), context.shared().name(), e.health().index()),
+            e);
+      }
     } else {
       var cut = new LogCut(copy.log(), id, cutBefore);
       cut.replayKept(into.state());

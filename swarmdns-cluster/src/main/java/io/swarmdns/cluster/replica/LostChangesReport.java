@@ -89,7 +89,7 @@ public final class LostChangesReport implements CommittedChanges.EntrySink {
       Files.delete(partial);
       return;
     }
-    var file = directory.resolve("group-" + group + "-" + state.position().timeMillis() + ".txt");
+    var file = file(directory, group, state);
     Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
     LOG.error("the cluster has lost {} committed changes; they are listed in {}", changes, file);
   }
@@ -99,12 +99,19 @@ public final class LostChangesReport implements CommittedChanges.EntrySink {
   /// @param kept the state before the first of these entries
   public static void exportDropped(Path directory, int group, OfflineGroupState kept, LogCut cut)
       throws IOException {
-    export(
-        directory,
-        group,
-        kept.state(),
-        kept.store(),
-        sink -> cut.readDropped(sink::acceptUnapplied));
+    // After an interrupted cut, only the first report is complete.
+    if (!Files.exists(file(directory, group, kept.state()))) {
+      export(
+          directory,
+          group,
+          kept.state(),
+          kept.store(),
+          sink -> cut.readDropped(sink::acceptUnapplied));
+    }
+  }
+
+  private static Path file(Path directory, int group, GroupState state) {
+    return directory.resolve("group-" + group + "-" + state.position().timeMillis() + ".txt");
   }
 
   /// The entry may be malformed, and the state has none of its content.

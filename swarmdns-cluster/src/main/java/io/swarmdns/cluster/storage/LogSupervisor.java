@@ -99,6 +99,7 @@ public final class LogSupervisor implements LogListener, AutoCloseable {
 
   @Override
   public void healthChanged(LogHealth health) {
+    new HaltMarker(opener.directory()).update(health);
     switch (health) {
       case LogHealth.Ok _ -> LOG.debug("the replicated log is healthy");
       case LogHealth.Repaired(String what) ->
@@ -246,6 +247,7 @@ public final class LogSupervisor implements LogListener, AutoCloseable {
     statePolicy = LogOpener.StatePolicy.KEEP;
     log = next;
     currentLog.replace(next);
+    new HaltMarker(opener.directory()).update(next.status().health());
     LOG.warn("this node now uses peer ID {} in the replicated log", opener.peerId());
     onNewIncarnation.run();
   }

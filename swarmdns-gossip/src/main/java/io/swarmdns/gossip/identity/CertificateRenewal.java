@@ -146,7 +146,9 @@ public final class CertificateRenewal implements AutoCloseable {
           trust.identity().certificate().getNotAfter().toInstant(),
           ExceptionText.of(e),
           retryDelay);
-      monitor.failed(ExceptionText.of(e));
+      if (failures > 1) {
+        monitor.failed(ExceptionText.of(e));
+      }
       return retryDelay;
     }
   }

@@ -51,7 +51,8 @@ public sealed interface LogHealth {
               + disk.neededBytes()
               + " are needed";
       case Stopped(var reason) -> reason;
-      case Halted halted -> halted.reason();
+      // The reason may name a private zone, and this text reaches unauthenticated clients.
+      case Halted halted -> "cannot apply entry " + halted.index() + "; see swarmctl status";
       case Removed _ -> "this node was removed from the log's members";
     };
   }

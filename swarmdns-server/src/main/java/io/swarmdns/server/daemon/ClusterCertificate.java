@@ -42,12 +42,13 @@ final class ClusterCertificate implements Supplier<Optional<KeyStore.PrivateKeyE
             .getIssued();
     var secrets = CertificateKeys.of(keys);
     if (!issued.equals(known) && secrets.areReadable()) {
-      known = issued;
+
       try {
         current = issued.hasKey() ? Optional.of(open(issued, secrets)) : Optional.empty();
+        known = issued;
       } catch (GeneralSecurityException e) {
         LOG.error(
-            ProblemMarkers.UNTIL_RESTART,
+            ProblemMarkers.RECURRING,
             "cannot use the cluster's TLS certificate; run swarmctl certificate renew: {}",
             ExceptionText.of(e));
       }

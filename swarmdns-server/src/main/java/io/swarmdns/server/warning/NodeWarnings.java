@@ -1,5 +1,6 @@
 package io.swarmdns.server.warning;
 
+import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
 import io.swarmdns.cluster.status.BackupSummary;
@@ -76,9 +77,11 @@ public final class NodeWarnings {
 
   private static String adviceForDefect(int group, long index) {
     var command =
-        group == 0 ? "swarmdnsd recover" : "swarmctl group recover " + group + " --from NODE";
-    return "Queries are still answered. Restart the node; if the entry fails again, install a fixed release, which loses nothing. If no node can apply the entry, the last resort is: %s --cut-before %d"
-        .formatted(command, index);
+        group == 0
+            ? "swarmdnsd recover --cut-before " + index
+            : GroupQuorum.cutCommand(group, "NODE", index);
+    return "Queries are still answered. Restart the node; if the entry fails again, install a fixed release, which loses nothing. If no node can apply the entry, the last resort is: "
+        + command;
   }
 
   /// The free disk space below which a node warns: 1 GiB by default, less on a small disk.

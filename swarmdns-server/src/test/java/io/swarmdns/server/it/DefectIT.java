@@ -5,8 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
+import io.swarmdns.authority.placement.GroupPlacement;
+import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.cluster.replica.LostChangesReport;
 import io.swarmdns.cluster.storage.ClusterFiles;
+import io.swarmdns.cluster.storage.LogLocation;
+import io.swarmdns.cluster.storage.OfflineGroupState;
+import io.swarmdns.gossip.log.ratis.RatisRecovery;
+import io.swarmdns.proto.LogEntry;
 import io.swarmdns.testkit.time.Poll;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -176,6 +182,10 @@ class DefectIT {
       Operator.assertHas(
           source.daemon("recover", CONFIRM, "--cut-before", index(problem)).mustSucceed(),
           "dropped entry " + index(problem));
+      Operator.assertHas(
+          source.daemon("recover", CONFIRM, "--cut-before", index(problem)),
+          "code=1",
+          "omit --cut-before");
       defective.start(source);
     } else {
       owner().awaitRaised("group-without-leader", "software defect");
@@ -228,6 +238,54 @@ class DefectIT {
 
   @Tag("long")
   @Test
+  void aRecoveryThatFailsAtAnEntryCanBeRepeatedWithACut() throws Exception {
+    var node = cluster.add("n1");
+    nodes.add(node);
+    node.init();
+    defective.start(node);
+    cluster.awaitStable();
+    owner().run("group spread 1 --copies 1");
+    cluster.awaitStable();
+    owner().load("a.test --group 1", "www A " + ADDRESS + "\n");
+    var problem = failToAdd("dropped", "before");
+    awaitServed("www");
+    node.stop();
+    // The command would refuse this recovery, unless the failed nodes were unreachable.
+    recordPlainRecovery(node);
+    defective.start(node);
+    cluster.await("the node responds", () -> node.ctl("status").code() == 0);
+    var command = "group recover 1 --from n1 --cut-before " + index(problem);
+    owner().awaitRaised("task-failing", command);
+    owner().expect(3, command + "0 --yes");
+    owner().run(command + " --yes");
+    awaitServed("www");
+    owner().awaitResolved("task-failing");
+  }
+
+  private static void recordPlainRecovery(TestNode node) throws IOException {
+    var files = new ClusterFiles(node.data());
+    var id = LogLocation.id(files.identity().load().subject().cluster(), 0, 0);
+    try (var offline = new OfflineGroupState()) {
+      RatisRecovery.replay(files.log(), id, offline.state());
+      var settings = offline.state().settings();
+      var entry =
+          LogEntry.newBuilder()
+              .setFormat(FeatureLevel.CURRENT)
+              .setTimeMillis(System.currentTimeMillis())
+              .setSettings(
+                  GroupPlacement.recover(settings, 1, node.name(), settings.group(1).getFounding()))
+              .build();
+      RatisRecovery.makeOnlyVoter(
+          files.log(),
+          id,
+          RatisRecovery.end(files.log(), id).members().iterator().next(),
+          RatisRecovery.Damage.REFUSED,
+          () -> List.of(entry.toByteArray()));
+    }
+  }
+
+  @Tag("long")
+  @Test
   void aCutNamesTheRevocationsThatItDrops() throws Exception {
     var node = cluster.found("n1");
     nodes.add(node);
@@ -257,7 +315,9 @@ class DefectIT {
         answeredIds(
             node, 1, DefectiveBuild.FAILING_LOOKUP_ID, 2, DefectiveBuild.FAILING_RESPONSE_ID, 3));
     owner().awaitRaised("internal-error", "query engine");
+    owner().load("hidden.test --private", "");
     var problem = failToAdd("dropped", "after");
+    assertFalse(node.httpGet("/ready").contains("a.test"));
     node.stop();
     defective.start(node);
     awaitServed("www");

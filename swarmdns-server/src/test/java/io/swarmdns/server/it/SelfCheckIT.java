@@ -64,6 +64,15 @@ class SelfCheckIT {
       cluster.await(
           "the backup is copied without a command",
           () -> !owner.run("backup list").contains("cannot copy"));
+      cluster.await(
+          "so are the files of both nodes",
+          () ->
+              owner
+                      .run("backup list --files")
+                      .lines()
+                      .filter(line -> line.contains("s3://b/"))
+                      .count()
+                  == 2);
       owner.awaitRaised("secondaries", "server 127.0.0.1:");
       assertEquals(
           List.of(),
