@@ -55,7 +55,11 @@ record DependencyFaults(DependentCluster site) {
             "server " + DependentCluster.address(site.partner),
             "out of date"),
         new Fault(
-            "resolvers", this::stopResolvers, "alias", "record web.ours.test.", "target.example"),
+            "resolvers",
+            this::stopResolvers,
+            "alias",
+            "record web.ours.test.",
+            ":" + TestNode.RESOLVER_PORT),
         new Fault("geo", () -> remove(file("geo.mmdb")), "geo-file", "node n3", "geo.mmdb"),
         new Fault(
             "dnstap",
@@ -105,13 +109,9 @@ record DependencyFaults(DependentCluster site) {
             this::silenceResolvers,
             "alias",
             "record web.ours.test.",
-            "target.example"),
+            ":" + TestNode.RESOLVER_PORT),
         new Fault(
-            "geo",
-            () -> block(file("geo.mmdb")),
-            "task-failing",
-            "task geolocation reload",
-            "geo.mmdb"),
+            "geo", () -> block(file("geo.mmdb")), "geo-file", "node n3", "not a regular file"),
         new Fault("dnstap", this::silentCollector, "task-failing", "task dnstap", "no response"),
         new Fault(
             "certificate",
@@ -178,7 +178,7 @@ record DependencyFaults(DependentCluster site) {
     return () -> Files.move(away, path, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  /// Replaces a file with a named pipe, which blocks its readers.
+  /// Replaces a file with a named pipe, which blocks any reader that does not reject it.
   private AutoCloseable block(Path path) throws IOException {
     var restore = remove(path);
     site.run("mkfifo -m 600 " + path);
