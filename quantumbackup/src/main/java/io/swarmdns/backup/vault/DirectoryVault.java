@@ -124,17 +124,25 @@ public final class DirectoryVault extends OwnVault {
   public List<ObjectName> list(String start) throws IOException {
     var names = new ArrayList<ObjectName>();
     Path below = directory.resolve(start.substring(0, start.lastIndexOf('/') + 1));
-    if (Files.isDirectory(below)) {
-      try (Stream<Path> files = Files.walk(below)) {
-        files
-            .map(file -> directory.relativize(file).toString())
-            .filter(name -> name.startsWith(start))
-            .flatMap(name -> ObjectName.parse(name).stream())
-            .forEach(names::add);
-      }
-    }
+    collectNames(below, start, names);
     names.sort(null);
     return names;
+  }
+
+  /// Unlike `Files.walk`, this does not fail if retention deletes an object at the same time.
+  private void collectNames(Path below, String start, List<ObjectName> names) throws IOException {
+    if (!Files.isDirectory(below)) {
+      return;
+    }
+    try (var files = Files.newDirectoryStream(below)) {
+      for (Path file : files) {
+        var name = ObjectName.parse(directory.relativize(file).toString());
+        name.filter(found -> found.text().startsWith(start)).ifPresent(names::add);
+        if (name.isEmpty() && !Files.isSymbolicLink(file)) {
+          collectNames(file, start, names);
+        }
+      }
+    }
   }
 
   /// Returns an object's size in bytes, or 0 if the object does not exist.

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -172,5 +173,22 @@ class DirectoryVaultTest {
       assertEquals(Optional.empty(), ObjectName.parse(name), name);
     }
     assertEquals(Optional.of(POINT), ObjectName.parse(POINT.text()));
+  }
+
+  @Test
+  void aListingSurvivesConcurrentDeletions(@TempDir Path home) throws IOException {
+    var pruned = new DirectoryVault(home);
+    Files.createDirectories(home.resolve(ObjectName.points(0)));
+    var files = new ArrayList<Path>();
+    for (int sequence = 1; sequence <= 2_000; sequence++) {
+      files.add(Files.createFile(home.resolve(ObjectName.ofPoint(0, sequence).text())));
+    }
+    var retention =
+        CompletableFuture.runAsync(() -> files.forEach(file -> assertTrue(file.toFile().delete())));
+    while (!retention.isDone()) {
+      assertTrue(pruned.list("").size() <= files.size());
+    }
+    retention.join();
+    assertEquals(List.of(), pruned.list(""));
   }
 }
