@@ -67,7 +67,7 @@ public final class AdminService implements BindableService {
     return status.get().getWarningsList();
   }
 
-  /// Returns the problems of all reachable nodes, including those of hidden zones.
+  /// Returns the problems of all reachable nodes, without hiding any zone.
   public List<ClusterProblem> problems() {
     return status.get().getProblemsList();
   }

@@ -31,8 +31,8 @@ public final class ExceptionText {
     if (failure instanceof ConnectException
         && message == null
         && cause instanceof ClosedChannelException) {
-      return withoutMessage(
-          failure); // The JDK's HTTP client reports a refused connection in this way.
+      // The JDK's HTTP client reports a refused connection in this way.
+      return withoutMessage(failure);
     }
     // If an exception only wraps another one, its message is empty or contains the class name of
     // the cause, so describe the cause instead.

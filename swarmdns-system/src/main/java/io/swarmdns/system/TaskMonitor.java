@@ -97,7 +97,7 @@ public final class TaskMonitor {
   }
 
   /// Like [#failRun(String)], and logs the cause as a warning.
-  public static void failRun(Logger log, String format, Object... arguments) {
+  public static void failRun(Logger log, String format, @Nullable Object... arguments) {
     log.warn(format, arguments);
     failRun(MessageFormatter.basicArrayFormat(format, arguments));
   }

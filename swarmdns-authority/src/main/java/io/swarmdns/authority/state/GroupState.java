@@ -446,7 +446,7 @@ public final class GroupState extends GroupContents implements LogStateMachine {
   /// because it needs an upgrade or an entry has failed.
   @Override
   public Optional<LogSnapshot> snapshot() {
-    if (!uploads.isEmpty() || upgradeNeeded || defect != null) {
+    if (!uploads.isEmpty() || upgradeNeeded || defect != null || applyingIndex > position.index()) {
       return Optional.empty();
     }
     var frozen = images.map(cache -> cache.savingAfter(freeze())).orElseGet(this::freeze);

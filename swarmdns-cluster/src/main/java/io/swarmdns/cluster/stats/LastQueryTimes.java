@@ -104,8 +104,7 @@ final class LastQueryTimes implements AutoCloseable {
     }
   }
 
-  /// Drops the entries that have reached the base time of the table, which includes those of
-  /// deleted zones.
+  /// Drops the entries that have reached the base time of the table, also for deleted zones.
   synchronized void dropExpired() {
     var old = table();
     var trusted = clock.trustedMillis();

@@ -48,7 +48,6 @@ final class HealthMonitor implements AutoCloseable {
   private final CpuStarvation starvation = new CpuStarvation(System::nanoTime);
 
   // The following fields are used only by check(), which never runs concurrently.
-
   private final TrafficWarnings traffic;
   private final long[] heapBytes = new long[HEAP_SAMPLES];
   private int nextHeapSample;

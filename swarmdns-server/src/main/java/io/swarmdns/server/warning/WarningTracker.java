@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -24,16 +25,16 @@ public final class WarningTracker {
   /// gossiped to other nodes.
   public List<NodeTrouble> update(List<NodeWarning> warnings, Instant now) {
     var next = new LinkedHashMap<String, Entry>();
-    for (var warning : warnings) {
+    for (var warning : new LinkedHashSet<>(warnings)) {
       var key = warning.releasedCode() + " " + warning.subject();
-      if (next.containsKey(key) && !next.get(key).warning().equals(warning)) {
+      if (next.containsKey(key)) {
         key += " " + warning.description();
       }
       var known = entries.get(key);
-      if (known == null && !next.containsKey(key)) {
+      if (known == null) {
         LOG.warn("{}", warning.text());
       }
-      next.putIfAbsent(key, new Entry(warning, known == null ? now : known.since()));
+      next.put(key, new Entry(warning, known == null ? now : known.since()));
     }
     entries.forEach((key, former) -> {
       if (!next.containsKey(key)) {

@@ -51,9 +51,9 @@ public final class Responder implements AutoCloseable {
   private final ResponseWriter writer;
   private final ZoneFinder finder;
   private final TrafficRecorder traffic;
-  private long nowMillis;
+  private long nowMillis; // monotonic time at the start of the current batch
   private @Nullable Throwable defect;
-  private int failedCount; // monotonic time at the start of the current batch
+  private int failedCount;
   private Freshness freshness = Freshness.CURRENT; // for the current batch
   private OutdatedGroups outdated = OutdatedGroups.NONE; // for the current batch
   private Views views = Views.NONE; // for the current batch
