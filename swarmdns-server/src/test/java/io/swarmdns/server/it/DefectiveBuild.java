@@ -13,6 +13,7 @@ import java.lang.classfile.CodeTransform;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -91,7 +92,7 @@ public final class DefectiveBuild {
   }
 
   public static void check(LogEntry entry, String marker) {
-    if (entry.toByteString().toStringUtf8().contains(marker)) {
+    if (new String(entry.toByteArray(), StandardCharsets.ISO_8859_1).contains(marker)) {
       throw new IllegalStateException("injected defect");
     }
   }

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 
 /// Compares the table of problems with the tests, the alert rules and the manual.
 class ProblemTableTest {
+  private static final Pattern COMMAND =
+      Pattern.compile("swarm(ctl|dnsd)( (?!with|and|again)[\\w-]+)+");
   private static final Path ROOT = Path.of("..");
   private static final Pattern ASSERTION =
       Pattern.compile("(?:assert|await)Raised\\(\\s*\"([a-z-]+)\"");
@@ -84,7 +86,7 @@ class ProblemTableTest {
                   text(kind.severity()),
                   kind.title(),
                   kind.page(),
-                  kind.remedy(),
+                  COMMAND.matcher(kind.remedy()).replaceAll("`$0`"),
                   kind.alert().orElse("")));
     }
     if (Boolean.getBoolean("reference.update")) {

@@ -204,8 +204,8 @@ class NodeWarningsTest {
             Transport.UDP,
             RrType.A,
             i % 2 == 0 ? Rcode.SERVFAIL : Rcode.REFUSED,
-            AnswerKind.values()[0],
-            ZoneClass.values()[0]);
+            AnswerKind.ERROR,
+            ZoneClass.NONE);
         engine.happened(QueryEvent.DROPPED_RATE_LIMITED);
         engine.happened(QueryEvent.DROPPED_MALFORMED);
         frontend.add(FrontendCounters.Counter.UDP_RECEIVE_FULL, 1);
