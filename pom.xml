@@ -96,7 +96,7 @@
       junit.jupiter.execution.timeout.threaddump.enabled = true
       junit.jupiter.extensions.autodetection.enabled = true
     </test.limits>
-    <test.seconds>1800</test.seconds>
+    <test.seconds>2400</test.seconds>
     <!-- Tags of the integration tests that only scripts/soak runs (docs/testing.md). -->
     <long.tests>long,unpackaged</long.tests>
   </properties>

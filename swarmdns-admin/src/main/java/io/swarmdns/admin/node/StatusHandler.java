@@ -4,7 +4,7 @@ import io.grpc.Status;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
-import io.swarmdns.cluster.status.ProblemList;
+import io.swarmdns.authority.problem.ProblemList;
 import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.proto.SwarmStatus;
 import java.util.concurrent.RejectedExecutionException;

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.node;
 
 import io.swarmdns.cluster.recovery.RecoveryMonitor;
-import io.swarmdns.cluster.replica.PeerPoller;
+import io.swarmdns.gossip.channel.PeerPoller;
 import io.swarmdns.gossip.identity.ClockSkew;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.NodeStatusClient;

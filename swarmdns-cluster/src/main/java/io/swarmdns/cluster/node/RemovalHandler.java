@@ -2,9 +2,9 @@ package io.swarmdns.cluster.node;
 
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.replica.LeaderContact;
-import io.swarmdns.cluster.replica.PeerPoller;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.cluster.storage.RecoveryFile;
+import io.swarmdns.gossip.channel.PeerPoller;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.NodeStatusClient;

@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.cluster.replica.PeerPoller;
+import io.swarmdns.gossip.channel.PeerPoller;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.NodeStatusClient.RevocationStatus;
 import java.time.Duration;

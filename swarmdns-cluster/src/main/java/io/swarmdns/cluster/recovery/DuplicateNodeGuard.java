@@ -2,10 +2,10 @@ package io.swarmdns.cluster.recovery;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
-import io.swarmdns.cluster.replica.PeerPoller;
 import io.swarmdns.cluster.replica.Peers;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.gossip.channel.PeerChannels;
+import io.swarmdns.gossip.channel.PeerPoller;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.PrivateFiles;

@@ -12,6 +12,7 @@ import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.status.GossipedWarnings;
 import io.swarmdns.gossip.channel.PeerChannels;
+import io.swarmdns.gossip.channel.PeerPoller;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.membership.Member;
 import io.swarmdns.gossip.membership.Membership;

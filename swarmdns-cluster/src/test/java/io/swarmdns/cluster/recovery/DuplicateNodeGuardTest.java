@@ -3,8 +3,8 @@ package io.swarmdns.cluster.recovery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.cluster.node.ClusterFounder;
-import io.swarmdns.cluster.replica.PeerPoller;
 import io.swarmdns.cluster.storage.ClusterFiles;
+import io.swarmdns.gossip.channel.PeerPoller;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.testkit.time.Poll;

@@ -30,6 +30,7 @@ import io.swarmdns.server.observe.JobMetrics;
 import io.swarmdns.server.observe.Metrics;
 import io.swarmdns.server.observe.NodeMetrics;
 import io.swarmdns.server.observe.PlaceholderMonitor;
+import io.swarmdns.server.observe.ProblemMetrics;
 import io.swarmdns.server.observe.SignatureMonitor;
 import io.swarmdns.server.observe.StatusServer;
 import io.swarmdns.server.observe.TransferMetrics;
@@ -201,7 +202,7 @@ public final class Node implements AutoCloseable {
     sources.add(samples -> pools.report().collect(samples));
     sources.add(pools.drains());
     sources.add(geo);
-    sources.add(problems);
+    sources.add(new ProblemMetrics(problems::problemsForMetrics));
     sources.add(statisticsJob);
     sources.add(new HealthMetrics(health::snapshot));
     sources.add(

@@ -1,12 +1,9 @@
 package io.swarmdns.server.daemon;
 
+import io.swarmdns.authority.problem.ProblemList;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.cluster.node.ClusterHealth;
-import io.swarmdns.cluster.status.Metric;
-import io.swarmdns.cluster.status.MetricSamples;
-import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.cluster.status.NodeWarning;
-import io.swarmdns.cluster.status.ProblemList;
 import io.swarmdns.proto.ClusterProblem;
 import io.swarmdns.proto.NodeTrouble;
 import io.swarmdns.server.log.ProblemAppender;
@@ -17,13 +14,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// Logs and gossips this node's problems, and exports the cluster's problems as a metric. It has
 /// its own thread, so that it can report a hung timer or [HealthMonitor]. Thread-safe.
-final class ProblemReporter implements MetricSource, AutoCloseable {
+final class ProblemReporter implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 
   /// Bounds the error of the start times of problems that are derived on request.
@@ -109,23 +104,13 @@ final class ProblemReporter implements MetricSource, AutoCloseable {
         .update(own.stream().map(warning -> ProblemList.warning("", warning)).toList(), 0);
   }
 
-  @Override
-  public void collect(MetricSamples samples) {
-    List<ClusterProblem> problems;
+  /// The other metrics must survive a failure here, which the periodic task reports.
+  List<ClusterProblem> problemsForMetrics() {
     try {
-      problems = problems();
+      return problems();
     } catch (RuntimeException _) {
-      // The other metrics must survive, and the periodic task reports the failure.
-      problems = ownProblems();
+      return ownProblems();
     }
-    problems.stream()
-        .collect(Collectors.groupingBy(ClusterProblem::getCode))
-        .forEach((code, same) ->
-            samples.add(
-                Metric.PROBLEMS,
-                same.size(),
-                code,
-                same.getFirst().getSeverity().name().toLowerCase(Locale.ROOT)));
   }
 
   @Override

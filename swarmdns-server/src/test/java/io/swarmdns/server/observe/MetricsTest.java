@@ -10,6 +10,8 @@ import io.swarmdns.authority.health.CheckStatus;
 import io.swarmdns.authority.health.Verdict;
 import io.swarmdns.authority.jobs.JobScheduler;
 import io.swarmdns.authority.leader.EditCounts;
+import io.swarmdns.authority.problem.ProblemKind;
+import io.swarmdns.authority.problem.ProblemList;
 import io.swarmdns.cluster.health.KnownPool;
 import io.swarmdns.cluster.health.NodeDrains;
 import io.swarmdns.cluster.health.PoolReport;
@@ -144,6 +146,8 @@ class MetricsTest {
                   () -> 1,
                   () -> Optional.of(false)),
               SignatureMonitorTest.withOneZone(),
+              new ProblemMetrics(() ->
+                  new ProblemList().update(List.of(ProblemKind.NO_BACKUPS.warning("none")), 1)),
               new NodeMetrics("1.2.3", "ns1", () -> NodeState.READY),
               new RelayMetrics(() -> Optional.of(relaying)),
               new ClusterMetrics(() -> Optional.of(cluster), () -> Optional.of(new EditCounts())),

@@ -1,6 +1,5 @@
-package io.swarmdns.cluster.status;
+package io.swarmdns.authority.problem;
 
-import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.proto.ClusterProblem;
 import io.swarmdns.proto.ClusterProblem.Severity;
 import io.swarmdns.proto.NodeTrouble;

@@ -1,4 +1,4 @@
-package io.swarmdns.cluster.replica;
+package io.swarmdns.gossip.channel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
