@@ -145,7 +145,7 @@ class ChurnIT {
     JCMD.run(home, List.of(pid, "GC.run")).mustSucceed(); // Starts the cleaners of native objects.
     var histogram = JCMD.run(home, List.of(pid, "GC.class_histogram")).mustSucceed();
     var nativeMemory = JCMD.run(home, List.of(pid, "VM.native_memory")).mustSucceed();
-    Files.writeString(Path.of("target", "churn-" + round + ".txt"), nativeMemory + histogram);
+
     use.put(
         "own objects",
         histogram
@@ -158,6 +158,9 @@ class ChurnIT {
         "zone memory", number(node.httpGet("/metrics"), "(?m)^swarmdns_off_heap_bytes (.+)") >> 10);
     use.put("heap", number(histogram, "Total +[0-9]+ +([0-9]+)") >> 10);
     JCMD.run(home, List.of(pid, "System.trim_native_heap")).mustSucceed();
+    var mappings = JCMD.run(home, List.of(pid, "System.map")).mustSucceed();
+    Files.writeString(
+        Path.of("target", "churn-" + round + ".txt"), nativeMemory + mappings + histogram);
     use.put(
         "resident",
         number(Files.readString(Path.of("/proc", pid, "status")), "RssAnon:\\s+([0-9]+)"));
