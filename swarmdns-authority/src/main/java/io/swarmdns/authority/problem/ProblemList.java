@@ -67,12 +67,12 @@ public final class ProblemList {
                 .setTitle(kind.title())
                 .setRemedy(kind.remedy())
                 .setManual(kind.page()));
-    var ending = SEPARATOR + warning.getRemedy();
+    // During an upgrade, nodes do not mark the remedy in their text.
+    var remedy = warning.getRemedy().isEmpty() ? problem.getRemedy() : warning.getRemedy();
+    var ending = SEPARATOR + remedy;
     var text = warning.getText();
     if (text.endsWith(ending)) {
-      problem
-          .setMessage(text.substring(0, text.length() - ending.length()))
-          .setRemedy(warning.getRemedy());
+      problem.setMessage(text.substring(0, text.length() - ending.length())).setRemedy(remedy);
     }
     return problem;
   }
