@@ -159,8 +159,10 @@ class ChurnIT {
     use.put("heap", number(histogram, "Total +[0-9]+ +([0-9]+)") >> 10);
     JCMD.run(home, List.of(pid, "System.trim_native_heap")).mustSucceed();
     var mappings = JCMD.run(home, List.of(pid, "System.map")).mustSucceed();
+    var allocator = JCMD.run(home, List.of(pid, "System.native_heap_info")).mustSucceed();
     Files.writeString(
-        Path.of("target", "churn-" + round + ".txt"), nativeMemory + mappings + histogram);
+        Path.of("target", "churn-" + round + ".txt"),
+        nativeMemory + allocator + mappings + histogram);
     use.put(
         "resident",
         number(Files.readString(Path.of("/proc", pid, "status")), "RssAnon:\\s+([0-9]+)"));
