@@ -22,7 +22,6 @@ import java.util.Optional;
 /// restore point therefore contains its own wrapped keys, and its signature is not valid for any
 /// other kind of restore point.
 public final class FilePoints {
-  private static final int POINT_BYTES_MAX = 16 << 20;
 
   private FilePoints() {}
 
@@ -88,7 +87,7 @@ public final class FilePoints {
   public static Optional<BackupPoint> newest(
       Vault vault, String node, long untilMillis, SignerKeys signer) throws IOException {
     for (var name : vault.list(ObjectName.files(node)).reversed()) {
-      byte[] bytes = vault.read(name, POINT_BYTES_MAX);
+      byte[] bytes = vault.read(name, ObjectName.POINT_BYTES_MAX);
       if (claimedMillis(name, bytes) <= untilMillis) {
         return Optional.of(check(name, bytes, signer));
       }

@@ -28,7 +28,6 @@ import javax.crypto.spec.SecretKeySpec;
 public final class Heirs {
   private static final String HMAC = "HmacSHA384";
   private static final String LABEL = "swarmdns backup succession 1\n";
-  private static final int POINT_BYTES_MAX = 16 << 20;
   private static final int KEY_BYTES_MAX = 1 << 20;
 
   private Heirs() {}
@@ -94,7 +93,8 @@ public final class Heirs {
       return List.of();
     }
     try {
-      var point = BackupPoint.parseFrom(content(vault, points.getLast(), POINT_BYTES_MAX));
+      var point =
+          BackupPoint.parseFrom(content(vault, points.getLast(), ObjectName.POINT_BYTES_MAX));
       var key = ObjectName.ofKey(point.getEpoch());
       return EpochKey.parseFrom(content(vault, key, KEY_BYTES_MAX)).getSuccessionsList();
     } catch (IOException | IllegalArgumentException e) {

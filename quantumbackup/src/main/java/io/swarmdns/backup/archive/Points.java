@@ -23,8 +23,6 @@ public final class Points {
   /// The format version that this build writes, and the highest that it can read.
   static final int FORMAT = 1;
 
-  private static final int POINT_BYTES_MAX = 16 << 20;
-
   private Points() {}
 
   /// The metadata of a placement group's restore point.
@@ -128,7 +126,7 @@ public final class Points {
         continue;
       }
       try {
-        byte[] bytes = vault.read(name, POINT_BYTES_MAX);
+        byte[] bytes = vault.read(name, ObjectName.POINT_BYTES_MAX);
         if (!SwarmPart.isOfOtherCluster(signer.getSwarm(), bytes)) {
           points.add(check(name, bytes, signer));
         }

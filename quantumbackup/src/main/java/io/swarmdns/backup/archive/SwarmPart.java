@@ -21,7 +21,6 @@ import java.util.List;
 /// restored from the vault, uses its own sub-vault (a part). Without this separation, one cluster
 /// would delete objects that another needs, and mistake another's journal for its own.
 public final class SwarmPart {
-  private static final int POINT_BYTES_MAX = 16 << 20;
 
   private SwarmPart() {}
 
@@ -46,7 +45,7 @@ public final class SwarmPart {
   }
 
   private static byte[] read(Vault vault, ObjectName point) throws IOException {
-    return vault.read(point, POINT_BYTES_MAX);
+    return vault.read(point, ObjectName.POINT_BYTES_MAX);
   }
 
   /// Returns whether a restore point claims to belong to another cluster. Signatures are not

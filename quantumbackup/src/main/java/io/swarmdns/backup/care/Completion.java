@@ -23,7 +23,6 @@ import java.util.TreeSet;
 /// Objects that fail verification are rejected. If a forged restore point were accepted, the
 /// retention policy could keep the forgery and delete a genuine restore point too early.
 public final class Completion {
-  private static final int POINT_BYTES_MAX = 16 << 20;
   private static final int OBJECT_BYTES_MAX = 1 << 30;
 
   private final DirectoryVault vault;
@@ -52,7 +51,7 @@ public final class Completion {
   public List<ObjectName> mend() throws IOException, InterruptedException {
     var missing = new TreeSet<>(vault.aside());
     for (ObjectName point : vault.list(ObjectName.POINTS)) {
-      missing.addAll(contents.point(vault.read(point, POINT_BYTES_MAX)).objects());
+      missing.addAll(contents.point(vault.read(point, ObjectName.POINT_BYTES_MAX)).objects());
     }
     var left = new ArrayList<ObjectName>();
     for (ObjectName name : missing) { // in name order, so restore points come last

@@ -16,6 +16,9 @@ import java.util.regex.Pattern;
 /// `journal/GROUP/TERM/AFTER-LAST[-SPAN-TIME]`. No other form is accepted, so an untrusted name
 /// cannot refer to a path outside the vault.
 public record ObjectName(String text) implements Comparable<ObjectName> {
+  /// The size limit of a restore point.
+  public static final int POINT_BYTES_MAX = 16 << 20;
+
   private static final Pattern VALID =
       Pattern.compile(
           "objects/[0-9a-f]{64}|keys/[0-9a-f]{32}|points/([0-9]{1,3}|files-[a-z0-9-]{1,63})/[0-9]{12}"

@@ -18,6 +18,9 @@ record CertificateCheck(Settings settings, NameServerCheck hosts) {
   void run(List<NodeExamination> nodes, Checklist list) {
     if (nodes.stream().allMatch(NodeExamination::getUnencryptedOnly)) {
       list.markUnchecked(Checklist.Item.CERTIFICATE, Checklist.NOT_APPLICABLE);
+    } else if (nodes.stream()
+        .allMatch(node -> !node.hasUnencryptedOnly() || node.getUnencryptedOnly())) {
+      list.markUnchecked(Checklist.Item.CERTIFICATE, Checklist.UNKNOWN);
     }
     var primaries =
         settings.nodes().entrySet().stream()

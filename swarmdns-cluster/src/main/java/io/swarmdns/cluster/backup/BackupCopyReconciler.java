@@ -46,7 +46,6 @@ public final class BackupCopyReconciler {
   /// The interval at which the copies are checked even if nothing appears to have changed.
   private static final Duration RECHECK_INTERVAL = Duration.ofMinutes(10);
 
-  private static final int POINT_BYTES_MAX = 16 << 20;
   private static final int JOURNAL_BYTES_MAX = 1 << 30;
 
   private final ClusterContext context;
@@ -166,7 +165,7 @@ public final class BackupCopyReconciler {
       throws IOException {
     var contents = new StoredContents();
     var name = ObjectName.ofPoint(group, saved.getSequence());
-    var point = contents.point(from.read(name, POINT_BYTES_MAX));
+    var point = contents.point(from.read(name, ObjectName.POINT_BYTES_MAX));
     var objects = new LinkedHashSet<>(point.objects());
     objects.add(name);
     // Abandoned branches are not spread to further vaults.

@@ -40,7 +40,6 @@ public final class FileBackupScheduler {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
   private static final Duration COPY_INTERVAL = Duration.ofSeconds(15);
-  private static final int POINT_BYTES_MAX = 16 << 20;
   private static final long SIGN_SECONDS_MAX = 20;
   private static final Duration RETRY_INTERVAL = Duration.ofMinutes(10);
 
@@ -111,7 +110,8 @@ public final class FileBackupScheduler {
     var saved = last.get().getSavedGroup();
     var name = ObjectName.ofFiles(context.name(), saved.getSequence());
     var objects =
-        new ArrayList<>(new StoredContents().point(vault.read(name, POINT_BYTES_MAX)).objects());
+        new ArrayList<>(
+            new StoredContents().point(vault.read(name, ObjectName.POINT_BYTES_MAX)).objects());
     objects.add(name);
     var copies = holders.fileReplicator(options.copies());
     var next = saved.toBuilder();

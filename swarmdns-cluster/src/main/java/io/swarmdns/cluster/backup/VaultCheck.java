@@ -30,7 +30,6 @@ final class VaultCheck {
   private static final Logger LOG = LoggerFactory.getLogger(VaultCheck.class);
   private static final Duration FULL_INTERVAL = Duration.ofHours(1);
   private static final Duration REQUEST_MAX = Duration.ofSeconds(40);
-  private static final int POINT_BYTES_MAX = 16 << 20;
 
   /// Applies to a bucket that refuses to report its default retention.
   private static final Duration ASSUMED_LOCK = Duration.ofDays(2);
@@ -46,6 +45,7 @@ final class VaultCheck {
   /// Stays until a restart, so that the removal of a default retention is reported.
   private Duration requiredLock = Duration.ZERO;
 
+  private boolean isLockAssumed;
   private volatile Optional<Duration> lock = Optional.empty();
 
   /// @param points the newest restore point of each group
@@ -146,14 +146,21 @@ final class VaultCheck {
       }
       verified.add(point.getValue());
     }
-    content.succeeded();
+    if (!checked.equals(Expected.NOTHING)) { // A node without a leader has checked no backup.
+      content.succeeded();
+    }
   }
 
   private void updateLock(long seconds) {
+    if (isLockAssumed && seconds != OwnVault.UNKNOWN_LOCK) {
+      isLockAssumed = false;
+      lock = Optional.empty();
+    }
     if (seconds > 0) {
       requiredLock = Duration.ofSeconds(seconds);
       lock = Optional.of(requiredLock);
     } else if (seconds == OwnVault.UNKNOWN_LOCK && lock.isEmpty()) {
+      isLockAssumed = true;
       lock = Optional.of(ASSUMED_LOCK);
       LOG.warn(
           "{} may lock objects, so unchanged data is backed up daily; allow s3:GetBucketObjectLockConfiguration",
@@ -166,7 +173,7 @@ final class VaultCheck {
       return Optional.of("is missing");
     }
     var checks = new ObjectChecks(checked.signer());
-    byte[] bytes = from.read(point, POINT_BYTES_MAX);
+    byte[] bytes = from.read(point, ObjectName.POINT_BYTES_MAX);
     if (!checks.isGood(point, bytes)) {
       return Optional.of("has no signature that a restore would accept");
     }
@@ -179,7 +186,7 @@ final class VaultCheck {
       }
       if (name.hash().isEmpty()
           && !name.isPoint()
-          && !checks.isGood(name, from.read(name, POINT_BYTES_MAX))) {
+          && !checks.isGood(name, from.read(name, ObjectName.POINT_BYTES_MAX))) {
         return Optional.of("needs the damaged object " + name);
       }
       if (requiredLock.isPositive() && !from.isLocked(name, requiredLock)) {

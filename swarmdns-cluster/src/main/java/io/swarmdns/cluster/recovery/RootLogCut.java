@@ -1,5 +1,6 @@
 package io.swarmdns.cluster.recovery;
 
+import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.state.EntryText;
 import io.swarmdns.cluster.replica.LostChangesReport;
 import io.swarmdns.cluster.storage.ClusterFiles;
@@ -15,6 +16,7 @@ import io.swarmdns.proto.LogEntry;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.UUID;
 
 /// Drops an entry of group 0 that no node can apply, and all later entries. The node must be
@@ -51,9 +53,18 @@ public record RootLogCut(ClusterFiles files, long index) {
     }
     var recorder = new RecoveryRecorder(files, identity);
     if (!files.isStandalone()) {
+      var unreachable = new TreeSet<String>();
+      end.members().forEach(member -> unreachable.add(PeerIds.node(member.peerId())));
+      unreachable.remove(identity.subject().name());
       for (var peer : recorder.standings(end.members())) {
         requireBehind(peer);
+        unreachable.remove(peer.node());
       }
+      unreachable.forEach(node ->
+          lines.add(
+              "warning: "
+                  + node
+                  + " is unreachable; if it has applied the entry, the cut drops acknowledged changes"));
     }
     try (var offline = new OfflineGroupState()) {
       cut.replayKept(offline.state());

@@ -121,4 +121,14 @@ class VaultCheckTest {
     bucket.mode = MemoryBucket.Mode.READ_ONLY;
     assertRaised("vault-unusable", hourlyCheck(signer));
   }
+
+  @Test
+  void losingTheLeaderDoesNotEndTheProblem() {
+    bucket.objects.remove(POINT.text());
+    assertIncomplete(signer, "is missing");
+
+    check.poll(VaultCheck.Expected.NOTHING);
+
+    assertRaised("vault-incomplete", check.warning());
+  }
 }
