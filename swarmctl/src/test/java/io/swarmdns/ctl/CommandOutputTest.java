@@ -298,7 +298,8 @@ class CommandOutputTest {
     cluster.drainBlockers.clear();
     cluster.drainBlockers.add("its vote is needed");
     var run = cli.run("node", "drain", "ns2", "--timeout", "1s");
-    assertTrue(run.out().contains("must not be stopped yet: its vote is needed"), run.out());
+    assertTrue(run.err().contains("must not be stopped yet: its vote is needed"), run.err());
+    assertEquals(1, run.code());
   }
 
   @Test

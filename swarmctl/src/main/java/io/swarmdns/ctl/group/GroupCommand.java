@@ -8,6 +8,7 @@ import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.proto.GroupInfo;
 import io.swarmdns.proto.GroupNode;
+import io.swarmdns.proto.ListGroupsReply;
 import io.swarmdns.proto.ListGroupsRequest;
 import io.swarmdns.proto.SpreadZonesRequest;
 import java.lang.reflect.AnnotatedElement;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -43,7 +45,13 @@ public final class GroupCommand extends CommandGroup {
       name = "list",
       aliases = "ls",
       description = "Lists the placement groups and the nodes that hold them.",
-      footer = {"", "Example:", "  swarmctl group list"})
+      footer = {
+        "",
+        "BYTES is the memory that the zones use on each holder. QUERIES covers about the last hour.",
+        "",
+        "Example:",
+        "  swarmctl group list"
+      })
   void list() throws InterruptedException {
     var columns =
         Columns.<GroupInfo>none()
@@ -52,14 +60,25 @@ public final class GroupCommand extends CommandGroup {
             .with("NODES", "nodes", group -> names(group, GroupNode::getReady))
             .with("NOT READY", "not_ready", group -> names(group, node -> !node.getReady()))
             .with("LEAVING", "leaving", group -> names(group, GroupNode::getLeaving))
-            .with("VOTERS", "voters", group -> names(group, GroupNode::getVotes));
-    var request = ListGroupsRequest.getDefaultInstance();
+            .with("VOTERS", "voters", group -> names(group, GroupNode::getVotes))
+            .with("BYTES", "bytes", group -> group.hasBytes() ? group.getBytes() : null)
+            .with("QUERIES", "queries", group -> group.hasQueries() ? group.getQueries() : null)
+            .withDetail("FULL", "full", GroupInfo::getFull);
+    var request = ListGroupsRequest.newBuilder().setUsage(true).build();
     var reply = session.cluster().call(admin -> admin.listGroups(request));
     session.list(columns, "groups", "no groups", reply.getGroupsList());
     session.print(
         reply.getGroupsForNewZones() == 0
             ? "new zones are placed on every node"
             : "new zones are placed in groups 1 to " + reply.getGroupsForNewZones());
+    for (var group : reply.getGroupsList()) {
+      if (group.getFull()) {
+        session.print(
+            "new zones avoid group "
+                + group.getGroup()
+                + ", because one of its nodes lacks memory or disk space; see swarmctl status");
+      }
+    }
   }
 
   private static List<String> names(GroupInfo group, Predicate<GroupNode> which) {
@@ -86,11 +105,10 @@ public final class GroupCommand extends CommandGroup {
     @Option(
         names = "--copies",
         paramLabel = "N",
-        defaultValue = "3",
         description =
             "Number of primary nodes that hold each group, spread"
-                + " over as many regions as possible. Default: 3.")
-    private int copies;
+                + " over as many regions as possible. Default: unchanged, initially 3.")
+    private @Nullable Integer wantedCopies;
 
     @Option(
         names = "--no-wait",
@@ -101,7 +119,14 @@ public final class GroupCommand extends CommandGroup {
 
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
-      var request = SpreadZonesRequest.newBuilder().setGroups(groups).setCopies(copies).build();
+      // Version 0.2.0 ignores keep_copies, and needs the number.
+      int copies = wantedCopies != null ? wantedCopies : listGroups(session).getCopies();
+      var request =
+          SpreadZonesRequest.newBuilder()
+              .setGroups(groups)
+              .setCopies(copies)
+              .setKeepCopies(wantedCopies == null)
+              .build();
       session.cluster().call(admin -> admin.spreadZones(request));
       if (!noWait) {
         awaitGroups(session);
@@ -117,6 +142,12 @@ public final class GroupCommand extends CommandGroup {
       return ExitCode.DONE;
     }
 
+    private static ListGroupsReply listGroups(CommandSession session) throws InterruptedException {
+      return session
+          .cluster()
+          .call(admin -> admin.listGroups(ListGroupsRequest.getDefaultInstance()));
+    }
+
     /// Waits until all groups accept edits, and reports each group as it becomes available.
     private void awaitGroups(CommandSession session) throws InterruptedException {
       var reported = new HashSet<Integer>();
@@ -129,11 +160,7 @@ public final class GroupCommand extends CommandGroup {
                   + WAIT_MAX.toMinutes()
                   + " minutes; see swarmctl group list and swarmctl status");
         }
-        var reply =
-            session
-                .cluster()
-                .call(admin -> admin.listGroups(ListGroupsRequest.getDefaultInstance()));
-        reply.getGroupsList().stream()
+        listGroups(session).getGroupsList().stream()
             .filter(group -> group.getGroup() > 0 && group.getGroup() <= groups)
             .filter(GroupInfo::getFounded)
             // Calls are routed to a group only after gossip has reported one of its nodes.

@@ -106,9 +106,7 @@ public final class NodeCommand extends CommandGroup {
               + " and waits until it is safe to stop.",
       footer = {
         "",
-        "A drained node still answers queries, but its /ready endpoint returns 503."
-            + " If the node is still needed when --timeout expires, the command prints"
-            + " the reason. To reverse the drain, use swarmctl node undrain.",
+        "A drained node still answers queries, but its /ready endpoint returns 503. If the node is still needed when --timeout expires, the command fails and names the remedy. The node stays drained until you run swarmctl node undrain.",
         "",
         "Example:",
         "  swarmctl node drain ns3 && swarmctl watch"
@@ -132,24 +130,28 @@ public final class NodeCommand extends CommandGroup {
         Thread.sleep(POLL_MILLIS);
         done = drain(session);
       }
-      session.done(node + " is draining" + advice(done));
+      if (!done.getNeeded().isEmpty()) {
+        throw CommandFailure.failed(
+            node
+                + " is draining, but must not be stopped yet: "
+                + done.getNeeded()
+                + ". "
+                + (done.getAdvice().isEmpty()
+                    ? "Repeat the command to check again"
+                    : done.getAdvice()));
+      }
+      session.done(
+          node
+              + " is draining"
+              + (done.hasNeeded()
+                  ? " and can be stopped now"
+                  : "; see swarmctl node show " + node));
       return ExitCode.DONE;
     }
 
     private Done drain(CommandSession session) throws InterruptedException {
       var request = NodeRequest.newBuilder().setNode(node).setForce(force).build();
       return session.cluster().call(admin -> admin.drainNode(request));
-    }
-
-    private String advice(Done done) {
-      if (!done.hasNeeded()) {
-        return "; see swarmctl node show " + node;
-      }
-      return done.getNeeded().isEmpty()
-          ? " and can be stopped now"
-          : ", but must not be stopped yet: "
-              + done.getNeeded()
-              + ". Repeat the command to check again";
     }
   }
 

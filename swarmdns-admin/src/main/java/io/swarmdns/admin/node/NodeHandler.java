@@ -55,8 +55,26 @@ public record NodeHandler(
           }
           return Optional.of(replace(seen, seen.getNode().toBuilder().setDraining(true)));
         });
-    var blocker = removalCheck.drainBlocker(name, context.clusterSettings());
-    return Done.newBuilder().setNeeded(blocker.orElse("")).build();
+    var settings = context.clusterSettings();
+    var done = Done.newBuilder().setNeeded("");
+    removalCheck
+        .drainBlocker(name, settings)
+        .ifPresent(reason -> done.setNeeded(reason).setAdvice(drainRemedy(name, settings)));
+    return done.build();
+  }
+
+  private static String drainRemedy(String node, Settings settings) {
+    boolean holdsOnlyCopy =
+        settings.copies() == 1
+            && settings.groups().values().stream()
+                .anyMatch(group -> group.getNodesList().contains(node));
+    return (holdsOnlyCopy
+            ? "Copy its groups to another primary node with swarmctl group spread "
+                + settings.placedGroups()
+                + " --copies 2"
+            : "Start or undrain the other nodes, or add a primary node")
+        + ", and repeat the command; or run swarmctl node undrain "
+        + node;
   }
 
   public Done undrain(Actor actor, NodeRequest request) throws InterruptedException {

@@ -8,8 +8,10 @@ import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.proto.PlacedGroup;
+import io.swarmdns.proto.Role;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -38,7 +40,7 @@ public record NodeRemovalCheck(
   /// Returns the reason why the live nodes still need the given node; empty if the node can be
   /// removed.
   public Optional<String> blocker(String node, Settings now) {
-    return blocker(node, now, nodes::isAlive);
+    return blocker(node, now, nodes::isAlive, nodes::isAlive);
   }
 
   /// Returns the reason why a draining node must not be stopped yet; empty if it may be stopped.
@@ -46,16 +48,21 @@ public record NodeRemovalCheck(
   /// time.
   Optional<String> drainBlocker(String node, Settings now) {
     var enrolled = now.nodes();
-    return blocker(
-        node,
-        now,
+    Predicate<String> stays =
         other ->
             nodes.isAlive(other)
                 && enrolled.containsKey(other)
-                && !enrolled.get(other).getDraining());
+                && !enrolled.get(other).getDraining();
+    // A witness has a copy of the zones, but answers no queries.
+    return blocker(
+        node,
+        now,
+        stays,
+        stays.and(other -> Objects.requireNonNull(enrolled.get(other)).getRole() != Role.WITNESS));
   }
 
-  private Optional<String> blocker(String node, Settings now, Predicate<String> counts) {
+  private Optional<String> blocker(
+      String node, Settings now, Predicate<String> counts, Predicate<String> countsAsCopy) {
     return localGroups.get().stream()
         .flatMap(group -> voteBlocker(node, group, counts).stream())
         .findFirst()
@@ -66,7 +73,7 @@ public record NodeRemovalCheck(
                     "its vote is needed for a quorum in placement group " + quorum.group()))
         .or(() ->
             now.groups().entrySet().stream()
-                .filter(group -> isOnlyHolder(node, group.getKey(), group.getValue()))
+                .filter(group -> isOnlyHolder(node, group.getKey(), group.getValue(), countsAsCopy))
                 .findFirst()
                 .map(group ->
                     "it holds the only available copy of the zones in placement group "
@@ -109,13 +116,15 @@ public record NodeRemovalCheck(
     return PeerIds.voters(group.log().status());
   }
 
-  private boolean isOnlyHolder(String node, int number, PlacedGroup group) {
+  private boolean isOnlyHolder(
+      String node, int number, PlacedGroup group, Predicate<String> counts) {
     var holders =
         Stream.concat(group.getNodesList().stream(), group.getLeavingList().stream()).toList();
     return group.getFounded()
         && holders.contains(node)
         && holders.stream()
             .filter(other -> !other.equals(node))
+            .filter(counts)
             .noneMatch(other -> nodes.servesGroup(other, number));
   }
 }

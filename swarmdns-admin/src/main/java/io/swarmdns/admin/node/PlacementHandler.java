@@ -13,6 +13,7 @@ import io.swarmdns.gossip.identity.BootstrapPlan;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.GroupInfo;
 import io.swarmdns.proto.ListGroupsReply;
+import io.swarmdns.proto.ListGroupsRequest;
 import io.swarmdns.proto.PlacedGroup;
 import io.swarmdns.proto.SetVotersRequest;
 import io.swarmdns.proto.SpreadZonesRequest;
@@ -32,7 +33,12 @@ public record PlacementHandler(AdminContext context) {
         actor,
         now ->
             SettingsChanges.policy(
-                now, policy -> policy.setPlacedGroups(groups).setCopies(copies)));
+                now,
+                policy ->
+                    policy
+                        .setPlacedGroups(groups)
+                        .setCopies(request.getKeepCopies() ? policy.getCopies() : copies)
+                        .setBalanced(now.featureLevel() >= FeatureLevel.BALANCED_PLACEMENT)));
   }
 
   /// Sets the number of voters, and names the groups that have too few nodes.
@@ -66,7 +72,7 @@ public record PlacementHandler(AdminContext context) {
     return asked;
   }
 
-  public ListGroupsReply list() {
+  public ListGroupsReply list(ListGroupsRequest request) {
     var now = context.clusterSettings();
     Map<Integer, Long> zones = new HashMap<>();
     now.placedZones().values().forEach(zone -> zones.merge(zone.getGroup(), 1L, Long::sum));
@@ -78,6 +84,9 @@ public record PlacementHandler(AdminContext context) {
     now.groups()
         .forEach((number, group) ->
             reply.addGroups(info(number, group, zones.getOrDefault(number, 0L))));
+    if (request.getUsage()) {
+      new GroupUsage(context).addTo(reply);
+    }
     return reply.build();
   }
 
@@ -86,6 +95,7 @@ public record PlacementHandler(AdminContext context) {
         GroupInfo.newBuilder()
             .setGroup(number)
             .setZones(zones)
+            .setFull(group.getFull())
             .setFounded(group.getFounded() && !group.hasRecovery());
     var voters =
         number == 0

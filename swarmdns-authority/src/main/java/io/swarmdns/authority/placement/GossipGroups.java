@@ -3,6 +3,7 @@ package io.swarmdns.authority.placement;
 import io.swarmdns.proto.GroupPart;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.Phase;
+import io.swarmdns.proto.PlacedGroup;
 import java.util.Optional;
 
 /// Reads a node's placement group memberships from its gossip metadata.
@@ -22,6 +23,13 @@ public final class GossipGroups {
     return group == 0
         ? node.getPhase() == Phase.READY || node.getPhase() == Phase.DRAINING
         : part(node, group).filter(GroupPart::getReady).isPresent();
+  }
+
+  /// Returns whether the node still runs the log of an earlier assignment, which it is going to
+  /// discard.
+  public static boolean hasObsoleteLog(NodeMetadata node, int group, PlacedGroup placed) {
+    int assignment = placed.getAssignmentsOrDefault(node.getName(), 0);
+    return part(node, group).filter(part -> part.getAssignment() < assignment).isPresent();
   }
 
   static Optional<GroupPart> part(NodeMetadata node, int group) {

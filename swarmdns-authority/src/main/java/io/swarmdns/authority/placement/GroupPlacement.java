@@ -8,31 +8,21 @@ import io.swarmdns.proto.Role;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /// Decides which nodes hold each placement group, and how the assignment changes as nodes join and
 /// leave. Only one member of a group changes at a time, and only a few groups change at once.
 ///
-/// Each group is placed on as many primary nodes as the configured number of copies. The copies are
-/// spread first across regions, and then across the availability zones ("zone labels") within a
-/// region. Ties go to the node with the lowest weight, which is a hash of group and node
-/// (rendezvous hashing, Thaler and Ravishankar 1998). A new node therefore takes its share of
-/// groups from all other nodes, a removed node's groups are spread over all other nodes, and the
-/// remaining assignments do not change. Every backup node holds every group. Witnesses are added
-/// while a group lacks live voters, or if they provide its third region. The first copies go to
-/// nodes that can vote, so the group survives the loss of all non-voting nodes.
+/// [HolderSelector] selects the nodes of each group, and [GroupBalancer] evens out their load.
 ///
 /// The decision is a pure function: the same input produces the same change.
 public final class GroupPlacement {
@@ -43,20 +33,17 @@ public final class GroupPlacement {
   /// on every node that holds it.
   public static final int GROUPS_MAX = 64;
 
-  private static final int VOTERS_MIN = 3;
-
-  /// With fewer regions, one of them has a majority of the voters.
-  private static final int REGIONS_MIN = 3;
-
   private final Settings settings;
   private final Predicate<String> isDead;
   private final Map<String, NodePlacement> places = new TreeMap<>();
+  private final HolderSelector selector;
 
   private GroupPlacement(
       Settings settings, Collection<NodePlacement> places, Predicate<String> isDead) {
     this.settings = settings;
     this.isDead = isDead;
     places.forEach(place -> this.places.put(place.node(), place));
+    selector = new HolderSelector(settings, this.places.values(), isDead);
   }
 
   /// Returns the next settings change for group placement. The result is empty if the placement is
@@ -67,7 +54,11 @@ public final class GroupPlacement {
   public static Optional<SettingsChange.Builder> next(
       Settings settings, Collection<NodePlacement> places, Predicate<String> isDead) {
     var placement = new GroupPlacement(settings, places, isDead);
-    return placement.foundGroups().or(placement::nextMove).or(placement::replaceDeadVoter);
+    return placement
+        .foundGroups()
+        .or(placement::nextMove)
+        .or(placement::replaceDeadVoter)
+        .or(placement::markFullGroups);
   }
 
   /// Assigns nodes to the configured placement groups that do not exist yet. The first assigned
@@ -81,7 +72,8 @@ public final class GroupPlacement {
       if (known.getFounded() || (known.getNodesCount() > 0 && !isGone(known.getNodes(0)))) {
         continue;
       }
-      var nodes = targetNodes(group, NodePlacement::available);
+      var nodes = selector.targetNodes(group, List.of());
+      selector.countGroup(nodes);
       if (!nodes.isEmpty()) {
         replace(
             change,
@@ -98,22 +90,13 @@ public final class GroupPlacement {
     for (var entry : settings.groups().entrySet()) {
       var group = entry.getValue();
       var holders = group.getNodesList();
-      Predicate<NodePlacement> holds = place -> holders.contains(place.node()) && !place.gone();
-      var primaries = nodesWithRole(Role.PRIMARY, holds.and(this::canVote));
-      if (group.getFounded()
-          && !group.hasRecovery()
-          && countLive(primaries) > 0
-          && holders.stream().anyMatch(isDead)) {
+      if (group.getFounded() && !group.hasRecovery() && holders.stream().anyMatch(isDead)) {
         var witness =
-            witnesses(primaries, nodesWithRole(Role.WITNESS, holds.or(NodePlacement::available)))
-                .stream()
-                .map(NodePlacement::node)
+            selector.witnessesFor(holders).stream()
                 .filter(node -> !holders.contains(node) && !group.getLeavingList().contains(node))
                 .findFirst();
         if (witness.isPresent()) {
-          var change = SettingsChange.newBuilder();
-          replace(change, entry.getKey(), group.toBuilder().addNodes(witness.get()));
-          return Optional.of(change);
+          return Optional.of(change(entry.getKey(), assign(group.toBuilder(), witness.get())));
         }
       }
     }
@@ -140,40 +123,89 @@ public final class GroupPlacement {
     change.addSet(Setting.newBuilder().setKey(key).setPlacedGroup(next));
   }
 
+  private SettingsChange.Builder change(int group, PlacedGroup.Builder next) {
+    var change = SettingsChange.newBuilder();
+    replace(change, group, next);
+    return change;
+  }
+
+  /// Adds a node. The number of the assignment gives the node a peer ID that this log has never
+  /// had.
+  private PlacedGroup.Builder assign(PlacedGroup.Builder group, String node) {
+    if (settings.featureLevel() >= FeatureLevel.BALANCED_PLACEMENT) {
+      int number = group.getLastAssignment() + 1;
+      group.setLastAssignment(number).putAssignments(node, number);
+    }
+    return group.addNodes(node);
+  }
+
+  /// Removes a node. An enrolled node holds the group until the other nodes have caught up.
+  private PlacedGroup.Builder unassign(PlacedGroup.Builder group, String node) {
+    var staying = new ArrayList<>(group.getNodesList());
+    staying.remove(node);
+    group.clearNodes().addAllNodes(staying);
+    return places.containsKey(node) ? group.addLeaving(node) : group.removeAssignments(node);
+  }
+
   private Optional<SettingsChange.Builder> nextMove() {
     var groups = settings.groups();
     long moving = groups.values().stream().filter(group -> group.getLeavingCount() > 0).count();
     if (moving >= MOVES_MAX) {
       return Optional.empty();
     }
-    for (var entry : groups.entrySet()) {
-      var group = entry.getValue();
-      if (group.getFounded() && !group.hasRecovery() && group.getLeavingCount() == 0) {
-        var next = nextMembership(entry.getKey(), group);
-        if (next.isPresent()) {
-          var change = SettingsChange.newBuilder();
-          replace(change, entry.getKey(), next.get());
-          return Optional.of(change);
-        }
+    var movable = new TreeMap<>(groups);
+    movable
+        .values()
+        .removeIf(
+            group -> !group.getFounded() || group.hasRecovery() || group.getLeavingCount() > 0);
+    for (var entry : movable.entrySet()) {
+      var next = nextMembership(entry.getKey(), entry.getValue());
+      if (next.isPresent()) {
+        return Optional.of(change(entry.getKey(), next.get()));
       }
     }
-    return Optional.empty();
+    // A group that is moving may have further steps, which would change the load again.
+    return settings.isBalanced() && moving == 0
+        ? new GroupBalancer(selector).next(movable).map(this::apply)
+        : Optional.empty();
+  }
+
+  private SettingsChange.Builder apply(GroupBalancer.Move move) {
+    var group = unassign(settings.group(move.group()).toBuilder(), move.from().node());
+    return change(move.group(), assign(group, move.to().node()));
+  }
+
+  /// Records the groups that lack room, so that all nodes select the same group for a new zone.
+  private Optional<SettingsChange.Builder> markFullGroups() {
+    if (settings.featureLevel() < FeatureLevel.BALANCED_PLACEMENT) {
+      return Optional.empty();
+    }
+    var fullNodes =
+        selector.nodesWithRole(Role.PRIMARY, place -> !place.hasRoom()).stream()
+            .map(NodePlacement::node)
+            .toList();
+    var change = SettingsChange.newBuilder();
+    settings
+        .groups()
+        .forEach((number, group) -> {
+          boolean isFull = !Collections.disjoint(group.getNodesList(), fullNodes);
+          if (isFull != group.getFull()) {
+            replace(change, number, group.toBuilder().setFull(isFull));
+          }
+        });
+    return change.getSetCount() == 0 ? Optional.empty() : Optional.of(change);
   }
 
   /// Returns the group with one node added, removed or replaced, or empty if no change is needed or
   /// possible.
   private Optional<PlacedGroup.Builder> nextMembership(int number, PlacedGroup group) {
-    var now = new LinkedHashSet<>(group.getNodesList());
+    var now = group.getNodesList();
     // Do not start a move if no node is left to copy the group from. Such a move would never
     // finish, and would block the moves of other groups.
     if (now.stream().allMatch(this::isGone) || now.stream().anyMatch(this::isRegionUnknown)) {
       return Optional.empty();
     }
-    // A temporarily unavailable node keeps its groups. The groups are reassigned only when the node
-    // is considered permanently gone.
-    var wanted =
-        targetNodes(
-            number, place -> place.available() || (now.contains(place.node()) && !place.gone()));
+    var wanted = selector.targetNodes(number, now);
     var joining = wanted.stream().filter(node -> !now.contains(node)).findFirst();
     var leaving =
         now.stream()
@@ -183,127 +215,9 @@ public final class GroupPlacement {
       return Optional.empty();
     }
     var next = group.toBuilder();
-    leaving.ifPresent(node -> {
-      now.remove(node);
-      if (places.containsKey(node)) {
-        next.addLeaving(node); // holds the group until the others catch up
-      }
-    });
-    joining.ifPresent(now::add);
-    return Optional.of(next.clearNodes().addAllNodes(now));
-  }
-
-  /// Returns the nodes that should hold the placement group, in order of preference. The first is
-  /// always a primary node, because the first node creates the group's log.
-  private Set<String> targetNodes(int group, Predicate<NodePlacement> usable) {
-    var chosen = new ArrayList<NodePlacement>();
-    var primaries = new ArrayList<>(nodesWithRole(Role.PRIMARY, usable));
-    while (chosen.size() < settings.copies() && !primaries.isEmpty()) {
-      var voting = primaries.stream().filter(this::canVote).toList();
-      boolean needsVoter =
-          chosen.size() < Math.max(VOTERS_MIN, settings.wantedVoters()) && !voting.isEmpty();
-      var next = farthest(group, needsVoter ? voting : primaries, chosen);
-      chosen.add(next);
-      primaries.remove(next);
-    }
-    var voters = chosen.stream().filter(this::canVote).toList();
-    if (voters.isEmpty()) {
-      return Set.of();
-    }
-    var nodes = new LinkedHashSet<String>();
-    chosen.forEach(place -> nodes.add(place.node()));
-    witnesses(voters, nodesWithRole(Role.WITNESS, usable))
-        .forEach(place -> nodes.add(place.node()));
-    nodesWithRole(Role.BACKUP, usable).forEach(place -> nodes.add(place.node()));
-    return nodes;
-  }
-
-  /// Selects the witnesses of a group. A witness stores all zones of its groups, so it joins only
-  /// where it is needed.
-  private List<NodePlacement> witnesses(
-      List<NodePlacement> primaries, List<NodePlacement> candidates) {
-    if (settings.featureLevel()
-        < FeatureLevel.PARTIAL_FAILURES) { // An older leader would undo other choices.
-      return candidates.stream().limit(Math.max(0, VOTERS_MIN - primaries.size())).toList();
-    }
-    var all = Stream.concat(primaries.stream(), candidates.stream()).toList();
-    int wanted =
-        all.size() >= settings.wantedVoters()
-            ? Math.max(VOTERS_MIN, settings.wantedVoters())
-            : VOTERS_MIN;
-    int wantedRegions = countRegions(all) >= REGIONS_MIN ? REGIONS_MIN : 1;
-    var voters = new ArrayList<>(primaries);
-    var left = new ArrayList<>(candidates);
-    while (!left.isEmpty()
-        && (countLive(voters) < wanted || countRegions(voters) < wantedRegions)) {
-      var next =
-          Collections.min(left, Comparator.comparingLong(place -> countInRegion(place, voters)));
-      left.remove(next);
-      voters.add(next);
-    }
-    return voters.subList(primaries.size(), voters.size());
-  }
-
-  private long countLive(List<NodePlacement> nodes) {
-    return nodes.stream().map(NodePlacement::node).filter(isDead.negate()).count();
-  }
-
-  private static long countRegions(List<NodePlacement> nodes) {
-    return nodes.stream().map(NodePlacement::region).distinct().count();
-  }
-
-  private boolean canVote(NodePlacement place) {
-    return settings
-        .get(Kind.NODE, place.node())
-        .map(Setting::getNode)
-        .map(GroupRoster::canVote)
-        .orElse(true);
-  }
-
-  /// Selects the node that adds the most geographic diversity to the nodes already chosen. Prefers
-  /// the least used region, then the least used availability zone within a region, and then the
-  /// lowest hash weight for the group.
-  ///
-  /// @param from the candidates; must not be empty
-  public static NodePlacement farthest(
-      int group, List<NodePlacement> from, List<NodePlacement> chosen) {
-    return from.stream()
-        .min(
-            Comparator.comparingLong((NodePlacement place) -> countInRegion(place, chosen))
-                .thenComparingLong(place -> countInZoneLabel(place, chosen))
-                .thenComparing(place -> weight(group, place.node()), Long::compareUnsigned)
-                .thenComparing(NodePlacement::node))
-        .orElseThrow();
-  }
-
-  private List<NodePlacement> nodesWithRole(Role role, Predicate<NodePlacement> usable) {
-    return places.values().stream()
-        .filter(place -> place.role() == role && usable.test(place))
-        .toList();
-  }
-
-  private static long countInRegion(NodePlacement place, List<NodePlacement> chosen) {
-    return chosen.stream().filter(other -> other.region().equals(place.region())).count();
-  }
-
-  private static long countInZoneLabel(NodePlacement place, List<NodePlacement> chosen) {
-    return chosen.stream()
-        .filter(other -> other.region().equals(place.region()))
-        .filter(other -> other.zoneLabel().equals(place.zoneLabel()))
-        .count();
-  }
-
-  /// Computes a node's rendezvous hash weight for a group; the lowest weight wins. The hash is
-  /// FNV-1a followed by the SplitMix64 finalizer, because FNV-1a alone mixes the last characters
-  /// poorly. Every leader must compute the same value.
-  static long weight(int group, String node) {
-    long hash = 0xcbf29ce484222325L;
-    for (byte octet : (group + " " + node).getBytes(StandardCharsets.UTF_8)) {
-      hash = (hash ^ (octet & 0xff)) * 0x100000001b3L;
-    }
-    hash = (hash ^ (hash >>> 30)) * 0xbf58476d1ce4e5b9L;
-    hash = (hash ^ (hash >>> 27)) * 0x94d049bb133111ebL;
-    return hash ^ (hash >>> 31);
+    leaving.ifPresent(node -> unassign(next, node));
+    joining.ifPresent(node -> assign(next, node));
+    return Optional.of(next);
   }
 
   /// Returns a settings change that replaces a placement group's log with a new log, with the given
@@ -342,8 +256,9 @@ public final class GroupPlacement {
   ///
   /// @param log the status of the group's log on this node
   /// @param alive tests whether the named node is alive
+  /// @param ready tests whether the named node serves the group
   public static Optional<PlacedGroup> advanceState(
-      PlacedGroup group, LogStatus log, Predicate<String> alive) {
+      PlacedGroup group, LogStatus log, Predicate<String> alive, Predicate<String> ready) {
     if (!log.isLeader()) {
       return Optional.empty();
     }
@@ -351,14 +266,21 @@ public final class GroupPlacement {
       return Optional.of(group.toBuilder().setFounded(true).clearRecovery().build());
     }
     boolean all =
-        group.getNodesList().stream().filter(alive).allMatch(node -> hasCaughtUp(node, log));
+        group.getNodesList().stream()
+            .filter(alive)
+            .allMatch(node -> ready.test(node) && hasCaughtUp(node, log));
     var stay =
         group.getLeavingList().stream()
             .filter(node -> !all || PeerIds.voters(log).contains(node) || isLeader(node, log))
             .toList();
-    return stay.size() == group.getLeavingCount()
-        ? Optional.empty()
-        : Optional.of(group.toBuilder().clearLeaving().addAllLeaving(stay).build());
+    if (stay.size() == group.getLeavingCount()) {
+      return Optional.empty();
+    }
+    var next = group.toBuilder().clearLeaving().addAllLeaving(stay);
+    group.getLeavingList().stream()
+        .filter(node -> !stay.contains(node))
+        .forEach(next::removeAssignments);
+    return Optional.of(next.build());
   }
 
   private static boolean hasCaughtUp(String node, LogStatus log) {
@@ -372,9 +294,21 @@ public final class GroupPlacement {
     return log.leader().map(PeerIds::node).equals(Optional.of(node));
   }
 
-  /// Returns the default placement group for a new zone, or 0 if the cluster has no other groups.
+  /// Returns the default placement group for a new zone, or 0 if the cluster has no other groups. A
+  /// full group is selected only if all are full.
   public static int groupFor(Settings settings, String origin) {
     int groups = Math.min(GROUPS_MAX, settings.placedGroups());
-    return groups == 0 ? 0 : 1 + (int) Long.remainderUnsigned(weight(0, origin), groups);
+    if (groups == 0) {
+      return 0;
+    }
+    int preferred = 1 + (int) Long.remainderUnsigned(HolderSelector.weight(0, origin), groups);
+    if (!settings.group(preferred).getFull()) {
+      return preferred;
+    }
+    return IntStream.rangeClosed(1, groups)
+        .boxed()
+        .filter(group -> !settings.group(group).getFull())
+        .min(Comparator.comparingLong(group -> HolderSelector.weight(group, origin)))
+        .orElse(preferred);
   }
 }

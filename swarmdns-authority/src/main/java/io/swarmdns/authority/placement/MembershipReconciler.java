@@ -163,7 +163,9 @@ public final class MembershipReconciler {
         last == null ? "" : last.region(),
         live == null ? 0 : Math.max(1, now - live.aliveSinceMillis()),
         silent,
-        peerId.equals(self) || status.isCaughtUp(peerId, LAG_MAX),
+        // A node that has not applied the log may still find an earlier removal of its peer ID.
+        peerId.equals(self)
+            || (live != null && live.hasCaughtUp() && status.isCaughtUp(peerId, LAG_MAX)),
         peerId.equals(self) || isResponsive(peerId, status),
         enrolment.getDraining());
   }

@@ -97,6 +97,10 @@ public final class FeatureLevel {
   /// Gossiped warnings have a subject, and the recovery of a placement group can cut its log.
   public static final int PROBLEMS = 12;
 
+  /// Placement groups number the assignments of their nodes, are balanced, and can be marked as
+  /// full.
+  public static final int BALANCED_PLACEMENT = 12;
+
   /// The highest feature level that this build supports.
   public static final int CURRENT = 12;
 

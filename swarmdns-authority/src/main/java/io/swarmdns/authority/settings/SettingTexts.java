@@ -32,7 +32,8 @@ final class SettingTexts {
         + name(setting)
         + (group.hasRecovery()
             ? " recovered at " + group.getNodes(0)
-            : " is held by " + String.join(", ", group.getNodesList()));
+            : " is held by " + String.join(", ", group.getNodesList()))
+        + (group.getFull() ? ", and has no room for new zones" : "");
   }
 
   static String view(Optional<Setting> before, Setting now) {

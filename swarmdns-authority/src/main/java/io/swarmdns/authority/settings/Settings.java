@@ -300,6 +300,11 @@ public final class Settings {
     return copies > 0 ? copies : COPIES;
   }
 
+  /// Returns whether groups move so that equivalent nodes hold equally many.
+  public boolean isBalanced() {
+    return policy().getBalanced();
+  }
+
   /// Whether the cluster is guarded, which means that witnesses and backup nodes are limited to
   /// changes that concern only themselves.
   public boolean isGuarded() {

@@ -34,8 +34,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 
 class GroupPlacementTest {
@@ -79,7 +83,7 @@ class GroupPlacementTest {
                 Setting.newBuilder()
                     .setKey(Settings.key(Kind.NODE, name))
                     .setNode(EnrolledNode.newBuilder().setRole(role))));
-    places.put(name, new NodePlacement(name, role, region, "", true, false));
+    places.put(name, new NodePlacement(name, role, region, "", true, false, true));
   }
 
   private void remove(String name) {
@@ -93,7 +97,7 @@ class GroupPlacementTest {
 
   private void gone(String name) {
     var place = place(name);
-    places.put(name, new NodePlacement(name, place.role(), place.region(), "", false, true));
+    places.put(name, new NodePlacement(name, place.role(), place.region(), "", false, true, true));
   }
 
   /// Applies the next placement change, as the leader would. Returns whether there was one.
@@ -106,8 +110,11 @@ class GroupPlacementTest {
   private void settle() {
     settings()
         .groups()
-        .forEach((number, group) ->
-            replace(number, group.toBuilder().setFounded(true).clearLeaving().build()));
+        .forEach((number, group) -> {
+          if (!group.getFounded() || group.getLeavingCount() > 0) {
+            replace(number, group.toBuilder().setFounded(true).clearLeaving().build());
+          }
+        });
   }
 
   private void replace(int number, PlacedGroup group) {
@@ -324,7 +331,7 @@ class GroupPlacementTest {
     sixPrimariesInThreeRegions();
     spread(GROUPS, 3);
     converge();
-    places.put("n3", new NodePlacement("n3", Role.PRIMARY, "r0", "", false, false));
+    places.put("n3", new NodePlacement("n3", Role.PRIMARY, "r0", "", false, false, true));
     assertFalse(step());
     gone("n3");
     assertTrue(step());
@@ -371,7 +378,7 @@ class GroupPlacementTest {
           .build();
 
   private static Optional<PlacedGroup> settled(PlacedGroup group, LogStatus log) {
-    return GroupPlacement.advanceState(group, log, _ -> true);
+    return GroupPlacement.advanceState(group, log, _ -> true, _ -> true);
   }
 
   @Test
@@ -432,8 +439,8 @@ class GroupPlacementTest {
     spread(1, 2);
     converge();
     var holders = settings().group(1).getNodesList();
-    holders.forEach(
-        name -> places.put(name, new NodePlacement(name, Role.PRIMARY, "", "", false, false)));
+    holders.forEach(name ->
+        places.put(name, new NodePlacement(name, Role.PRIMARY, "", "", false, false, true)));
     assertFalse(step());
     holders.forEach(this::gone);
     assertFalse(step());
@@ -471,8 +478,118 @@ class GroupPlacementTest {
     wantVoters(3, 3);
     var lost = nodes(1).iterator().next();
     dead.add(lost);
-    places.put(lost, new NodePlacement(lost, Role.PRIMARY, "", "", false, false));
+    places.put(lost, new NodePlacement(lost, Role.PRIMARY, "", "", false, false, true));
     converge();
     assertTrue(nodes(1).containsAll(List.of("w", lost)));
+  }
+
+  private void spreadBalanced(int groups, int copies) {
+    change(
+        SettingsChange.newBuilder()
+            .addSet(
+                Setting.newBuilder()
+                    .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
+                    .setFeatureLevel(FeatureLevel.CURRENT))
+            .addSet(
+                Setting.newBuilder()
+                    .setKey(Settings.key(Kind.SWARM, Settings.SINGLETON))
+                    .setSwarm(
+                        SwarmPolicy.newBuilder()
+                            .setPlacedGroups(groups)
+                            .setCopies(copies)
+                            .setBalanced(true))));
+    converge();
+  }
+
+  private long groupCount(String node) {
+    return settings().groups().values().stream()
+        .filter(group -> group.getNodesList().contains(node))
+        .count();
+  }
+
+  private int copiesMade() {
+    return settings().groups().values().stream().mapToInt(PlacedGroup::getLastAssignment).sum();
+  }
+
+  @Test
+  void joiningAndLeavingMoveOnlyTheShareOfThatNode() {
+    for (int i = 1; i <= 6; i++) {
+      node("n" + i, Role.PRIMARY, "");
+    }
+    spreadBalanced(8, 3);
+    places.keySet().forEach(node -> assertEquals(4, groupCount(node), node));
+    assertEquals(0, copiesMade());
+
+    node("n7", Role.PRIMARY, "");
+    converge();
+    assertEquals(3, groupCount("n7"));
+    assertEquals(3, copiesMade());
+
+    long share = groupCount("n2");
+    remove("n2");
+    converge();
+    places.keySet().forEach(node -> assertEquals(4, groupCount(node), node));
+    assertTrue(copiesMade() <= 3 + share + 1, "copies: " + copiesMade());
+  }
+
+  @RepeatedTest(20)
+  void equivalentNodesDifferByAtMostOneGroup(RepetitionInfo seed) {
+    var random = new SplittableRandom(seed.getCurrentRepetition());
+    int regions = random.nextInt(1, 4);
+    int groups = random.nextInt(1, 20);
+    node("first", Role.PRIMARY, "r0");
+    for (int step = 0; step < 25; step++) {
+      var name = "n" + random.nextInt(12);
+      if (!places.containsKey(name)) {
+        var region = "r" + random.nextInt(regions);
+        node(name, Role.PRIMARY, region);
+        places.put(
+            name,
+            new NodePlacement(
+                name, Role.PRIMARY, region, "rack" + random.nextInt(2), true, false, true));
+      } else {
+        remove(name);
+      }
+      converge();
+      spreadBalanced(groups, random.nextInt(2, 6));
+      var loads =
+          places.values().stream()
+              .collect(
+                  Collectors.groupingBy(
+                      place -> place.region() + place.zoneLabel(),
+                      Collectors.summarizingLong(place -> groupCount(place.node()))));
+      loads
+          .values()
+          .forEach(load -> assertTrue(load.getMax() - load.getMin() <= 1, loads::toString));
+    }
+  }
+
+  @Test
+  void aRegainedGroupHasANewAssignment() {
+    node("n1", Role.PRIMARY, "");
+    node("n2", Role.PRIMARY, "");
+    for (int round = 1; round <= 3; round++) {
+      spreadBalanced(1, 1);
+      spreadBalanced(1, 2);
+      var group = settings().group(1);
+      assertEquals(round, group.getAssignmentsOrThrow(group.getNodes(1)));
+    }
+  }
+
+  @Test
+  void newZonesAvoidTheGroupsOfANodeWithoutRoom() {
+    node("n1", Role.PRIMARY, "");
+    node("n2", Role.PRIMARY, "");
+    spreadBalanced(4, 1);
+    for (boolean hasRoom : List.of(false, true)) {
+      places.put("n1", new NodePlacement("n1", Role.PRIMARY, "", "", true, false, hasRoom));
+      converge();
+      var used = new HashSet<String>();
+      for (int i = 0; i < 100; i++) {
+        used.addAll(
+            settings().group(GroupPlacement.groupFor(settings(), "z" + i + ".")).getNodesList());
+      }
+      assertEquals(hasRoom ? Set.of("n1", "n2") : Set.of("n2"), used);
+    }
   }
 }

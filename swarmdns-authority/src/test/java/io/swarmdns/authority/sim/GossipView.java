@@ -97,7 +97,8 @@ final class GossipView {
                 facts.node(),
                 facts.logPort(),
                 facts.region(),
-                sighting.aliveSinceMillis));
+                sighting.aliveSinceMillis,
+                true));
       }
     }
     return heard;

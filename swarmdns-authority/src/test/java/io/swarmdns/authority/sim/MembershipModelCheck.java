@@ -76,7 +76,7 @@ final class MembershipModelCheck {
     }
 
     GossipNode gossipNode() {
-      return new GossipNode(name, peerId(), name, port, region, aliveSinceMillis);
+      return new GossipNode(name, peerId(), name, port, region, aliveSinceMillis, true);
     }
   }
 

@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.backup;
 
-import io.swarmdns.authority.placement.GroupPlacement;
+import io.swarmdns.authority.placement.HolderSelector;
 import io.swarmdns.authority.placement.NodePlacement;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;
@@ -83,7 +83,7 @@ final class BackupReplicator {
     left.removeIf(place -> !place.available());
     while (!left.isEmpty()
         && (scope == Scope.ALL || have.size() < copiesWanted || lacksRegion(have, left))) {
-      var next = GroupPlacement.farthest(group, left, have);
+      var next = HolderSelector.farthest(group, left, have);
       left.remove(next);
       if (copyTo(from, objects, next)) {
         have.add(next);

@@ -183,7 +183,7 @@ public final class VaultRegistry {
     return external.values().stream()
         .map(check -> check.vault().place())
         .map(place ->
-            new NodePlacement(place.toString(), Role.BACKUP, place.region(), "", true, false))
+            new NodePlacement(place.toString(), Role.BACKUP, place.region(), "", true, false, true))
         .toList();
   }
 

@@ -14,6 +14,7 @@ import io.swarmdns.cluster.audit.AuditLogger;
 import io.swarmdns.cluster.audit.AuditRecorder;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.cluster.storage.ClusterOptions;
+import io.swarmdns.cluster.storage.IncarnationFile;
 import io.swarmdns.cluster.storage.LogLocation;
 import io.swarmdns.cluster.storage.LogOpener;
 import io.swarmdns.gossip.identity.Admission;
@@ -201,7 +202,13 @@ public final class LocalGroup implements AutoCloseable {
 
   /// Returns whether this copy belongs to the generation of the group that the settings describe.
   boolean matches(PlacedGroup placed) {
-    return placed.getFounding() == location.founding();
+    return placed.getFounding() == location.founding()
+        && placed.getAssignmentsOrDefault(node, 0) <= assignment();
+  }
+
+  private int assignment() {
+    return IncarnationFile.assignment(
+        context.admission().predecessors(), PeerIds.incarnation(group.peerId()));
   }
 
   /// Returns the freshness of the group's zones relative to the other nodes, and starts or stops
@@ -332,7 +339,11 @@ public final class LocalGroup implements AutoCloseable {
   }
 
   private Optional<PlacedGroup> settled(Settings cluster, Peers peers) {
-    return GroupPlacement.advanceState(cluster.group(number()), group.status(), peers::isAlive);
+    return GroupPlacement.advanceState(
+        cluster.group(number()),
+        group.status(),
+        peers::isAlive,
+        other -> peers.hasCaughtUp(other, number()));
   }
 
   /// Records in the cluster's settings that the group's log now exists, or that departing nodes may
@@ -369,6 +380,7 @@ public final class LocalGroup implements AutoCloseable {
             GroupPart.newBuilder()
                 .setGroup(number())
                 .setBeginning(PeerIds.incarnation(group.peerId()))
+                .setAssignment(assignment())
                 .setReady(ready)
                 .setQuorum(quorum.report())
                 .build());

@@ -4,6 +4,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.authority.state.DeletedZoneSerials;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.cluster.storage.IncarnationFile;
 import io.swarmdns.cluster.storage.LogLocation;
 import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.relay.LocalCopies;
@@ -149,6 +150,7 @@ public final class LocalGroups implements LocalCopies, AutoCloseable {
   private void open(int number, PlacedGroup placed) {
     try {
       var place = location(number, placed);
+      removeObsoleteLog(place);
       GroupRecovery.startLog(context, place, placed);
       var group = new LocalGroup(place, stores.get(), context);
       connect(group);
@@ -396,18 +398,35 @@ public final class LocalGroups implements LocalCopies, AutoCloseable {
             .toList();
     try (var groups = Files.list(directory)) {
       for (var group : groups.filter(path -> !kept.contains(path)).toList()) {
-        var copy = GroupRecovery.parse(group);
-        if (handedOver.remove(group) || copy.isEmpty()) {
-          FileTrees.delete(group);
-        } else {
-          GroupRecovery.setAside(context.files(), copy.get(), "is no longer assigned to this node");
-        }
+        removeFiles(group, "is no longer assigned to this node");
       }
     } catch (IOException e) {
       TaskMonitor.failRun(
           LOG,
           "cannot delete the files of a placement group that this node no longer holds: {}",
           ExceptionText.of(e));
+    }
+  }
+
+  /// Removes the log of a group that this node has lost and regained without noticing. The log
+  /// would receive the removal of its own peer ID.
+  private void removeObsoleteLog(LogLocation location) throws IOException {
+    int incarnation = location.assignment() == 0 ? 0 : location.incarnation().read();
+    if (incarnation > 0
+        && IncarnationFile.assignment(context.admission().predecessors(), incarnation)
+            < location.assignment()) {
+      removeFiles(
+          context.files().group(location.group(), location.founding()),
+          "was removed from this node, and then assigned to it again");
+    }
+  }
+
+  private void removeFiles(Path group, String reason) throws IOException {
+    var copy = GroupRecovery.parse(group);
+    if (handedOver.remove(group) || copy.isEmpty()) {
+      FileTrees.delete(group);
+    } else {
+      GroupRecovery.setAside(context.files(), copy.get(), reason);
     }
   }
 

@@ -8,6 +8,7 @@ import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.placement.NodePlacement;
 import io.swarmdns.authority.placement.VoterPlacement;
+import io.swarmdns.authority.problem.ProblemKind;
 import io.swarmdns.authority.settings.FeatureLevel;
 import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.status.GossipedWarnings;
@@ -135,7 +136,14 @@ public final class Peers {
         metadata.getRegion(),
         metadata.getZoneLabel(),
         isAlive(node) && metadata.getPhase() == Phase.READY && !enrolled.getDraining(),
-        clock.millis() - aliveMillis > NodePlacement.GONE_AFTER_MILLIS);
+        clock.millis() - aliveMillis > NodePlacement.GONE_AFTER_MILLIS,
+        hasRoom(metadata));
+  }
+
+  private static boolean hasRoom(NodeMetadata node) {
+    var shortages = Set.of(ProblemKind.MEMORY.code(), ProblemKind.DISK.code());
+    return !node.getDiskFull()
+        && node.getTroublesList().stream().map(NodeTrouble::getCode).noneMatch(shortages::contains);
   }
 
   /// Returns whether a node has been down for so long that its votes move to other nodes.
@@ -378,6 +386,10 @@ public final class Peers {
     return alive;
   }
 
+  boolean hasCaughtUp(String node, int group) {
+    return alive(group).stream().anyMatch(each -> each.node().equals(node) && each.hasCaughtUp());
+  }
+
   /// Returns the names of the other live nodes that have a copy of a placement group and answer
   /// queries.
   List<String> otherHolders(int group) {
@@ -389,14 +401,17 @@ public final class Peers {
         .toList();
   }
 
-  private static GossipNode toNode(NodeMetadata metadata, int group, long aliveSinceMillis) {
+  private GossipNode toNode(NodeMetadata metadata, int group, long aliveSinceMillis) {
+    boolean isObsolete =
+        group != 0 && GossipGroups.hasObsoleteLog(metadata, group, settings.get().group(group));
     return new GossipNode(
         metadata.getName(),
-        GossipGroups.peerId(metadata, group),
+        isObsolete ? "" : GossipGroups.peerId(metadata, group),
         metadata.getSwarmHost(),
         metadata.getLogPort() + group,
         metadata.getRegion(),
-        aliveSinceMillis);
+        aliveSinceMillis,
+        group == 0 || GossipGroups.serves(metadata, group));
   }
 
   /// Returns the nodes that should serve an edit of a group's zones. Each node's name maps to an

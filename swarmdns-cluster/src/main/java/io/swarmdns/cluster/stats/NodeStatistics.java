@@ -22,6 +22,8 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -252,6 +254,20 @@ public final class NodeStatistics {
     return report
         .setObservation(observation.get())
         .setFirstQueryMillis(history.firstQueryMillis(request.getObservedZone()));
+  }
+
+  /// Returns the recent queries for the zones of each placement group, or empty without statistics.
+  public Optional<Map<Integer, Long>> queriesByGroup(Duration period) {
+    if (!isAvailable()) {
+      return Optional.empty();
+    }
+    collectCounts(_ -> true);
+    int sinceMinute = Resolution.minute(clock.millis() - period.toMillis());
+    var queries = new HashMap<Integer, Long>();
+    for (var zone : served.current().zones()) {
+      queries.merge(zone.group(), history.queries(zone.id().toString(), sinceMinute), Long::sum);
+    }
+    return Optional.of(queries);
   }
 
   /// The metrics have no authentication, so they name only public zones.

@@ -214,6 +214,19 @@ final class TrafficHistory {
     }
   }
 
+  /// Returns the number of queries in a zone's buckets that end after this minute.
+  synchronized long queries(String zone, int sinceMinute) {
+    var traffic = zones.get(zone);
+    if (traffic == null) {
+      return 0;
+    }
+    var period = NodeReportRequest.Period.newBuilder().setSinceMinute(sinceMinute).build();
+    return select(traffic.counts, period, 0).stream()
+        .flatMap(bucket -> bucket.getResponsesList().stream())
+        .mapToLong(Long::longValue)
+        .sum();
+  }
+
   private static List<TrafficBucket> select(
       Timeline timeline, NodeReportRequest.Period period, long hiddenUntilMillis) {
     return timeline.since(period.getSinceMinute()).stream()

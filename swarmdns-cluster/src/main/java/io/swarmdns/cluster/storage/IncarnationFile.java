@@ -28,6 +28,17 @@ public record IncarnationFile(Path file, Path log, UUID group) {
 
   private static final Logger LOG = LoggerFactory.getLogger(IncarnationFile.class);
 
+  /// Returns the number above which a node's incarnations start. The file is deleted with a
+  /// placement group, so each assignment of the group has its own range of numbers.
+  static int floor(int predecessors, int assignment) {
+    return (predecessors + assignment) * PER_NODE;
+  }
+
+  /// Returns the assignment to which an incarnation belongs; the inverse of [#floor].
+  public static int assignment(int predecessors, int incarnation) {
+    return Math.max(0, (incarnation - 1) / PER_NODE - predecessors);
+  }
+
   /// Returns the incarnation, or 0 if the node has never had a log.
   ///
   /// @throws IOException if the file is damaged and there is no log that contains the number

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 ///
 /// @param group the group's number
 /// @param founding the generation of the group, which increases whenever the group gets a new log
+/// @param assignment the number under which the group was assigned to this node, or 0
 /// @param directory the log's directory, to which only the log writes
 /// @param incarnationFile the file that counts how often the node has started this log empty
 /// @param contactFile the file that records the last contact with the group's leader
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 public record LogLocation(
     int group,
     int founding,
+    int assignment,
     Path directory,
     Path incarnationFile,
     Path contactFile,
@@ -57,6 +59,7 @@ public record LogLocation(
   public static LogLocation ofRootGroup(
       ClusterFiles files, ClusterOptions options, Admission admission, String cluster) {
     return new LogLocation(
+        0,
         0,
         0,
         files.log(),
@@ -95,6 +98,7 @@ public record LogLocation(
     return new LogLocation(
         group,
         placed.getFounding(),
+        placed.getAssignmentsOrDefault(self, 0),
         directory.resolve("log"),
         directory.resolve("beginning"),
         directory.resolve("contact"),

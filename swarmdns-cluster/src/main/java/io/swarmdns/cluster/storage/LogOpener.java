@@ -213,7 +213,9 @@ public final class LogOpener {
     return PeerIds.of(
         name,
         incarnation.nextAbove(
-            Math.max(highestUsed, admission.predecessors() * IncarnationFile.PER_NODE)));
+            Math.max(
+                highestUsed,
+                IncarnationFile.floor(admission.predecessors(), location.assignment()))));
   }
 
   private RatisLogOptions logOptions() {

@@ -56,7 +56,8 @@ class BackupReplicatorTest {
   }
 
   private void place(String name, Role role, boolean available, boolean gone) {
-    places.put(name, new NodePlacement(name, role, name.substring(0, 2), "", available, gone));
+    places.put(
+        name, new NodePlacement(name, role, name.substring(0, 2), "", available, gone, true));
   }
 
   private DirectoryVault vault(String node) {
@@ -109,7 +110,7 @@ class BackupReplicatorTest {
 
   @Test
   void externalVaultsAlwaysGetACopy() throws IOException {
-    external.add(new NodePlacement("s3://", Role.BACKUP, "s3", "", true, false));
+    external.add(new NodePlacement("s3://", Role.BACKUP, "s3", "", true, false, true));
     // the bucket is unreachable
     assertEquals(Spread.DURABLE, replicate(List.of("eu1")).getSpread());
     places.put("s3://", external.getFirst());

@@ -1,0 +1,70 @@
+package io.swarmdns.admin.node;
+
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.proto.GroupInfo;
+import io.swarmdns.proto.ListGroupsReply;
+import io.swarmdns.proto.ListGroupsRequest;
+import io.swarmdns.zone.store.ZoneStore;
+import java.time.Duration;
+import java.util.HashMap;
+
+/// Collects the size and the query count of each placement group from all reachable nodes. Blocks.
+record GroupUsage(AdminContext context) {
+  private static final Duration QUERY_PERIOD = Duration.ofHours(1);
+
+  /// Operators list the groups during failures, so a silent node must not delay the reply for long.
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  void addTo(ListGroupsReply.Builder reply) {
+    addLocal(reply);
+    var request = ListGroupsRequest.newBuilder().setUsage(true).build();
+    var groups = new HashMap<Integer, GroupInfo.Builder>();
+    reply.getGroupsBuilderList().forEach(group -> groups.put(group.getGroup(), group));
+    var peers =
+        context
+            .remoteGroups()
+            .callPeers(admin -> admin.withDeadlineAfter(TIMEOUT).listGroups(request));
+    for (var peer : peers) {
+      for (var reported : peer.getGroupsList()) {
+        var sum = groups.get(reported.getGroup());
+        if (sum != null) {
+          merge(reported, sum);
+        }
+      }
+    }
+  }
+
+  private void addLocal(ListGroupsReply.Builder reply) {
+    var queries = context.nodeInfo().statistics().queriesByGroup(QUERY_PERIOD);
+    for (var group : reply.getGroupsBuilderList()) {
+      context
+          .groups()
+          .apply(group.getGroup())
+          .ifPresent(held -> group.setBytes(bytes(held.store())));
+      queries.ifPresent(counts -> group.setQueries(counts.getOrDefault(group.getGroup(), 0L)));
+    }
+  }
+
+  /// Each holder has all zones of its group, whereas a query counts only at the node that received
+  /// it.
+  private static void merge(GroupInfo reported, GroupInfo.Builder sum) {
+    if (reported.hasBytes()) {
+      sum.setBytes(Math.max(sum.getBytes(), reported.getBytes()));
+    }
+    if (reported.hasQueries()) {
+      sum.setQueries(sum.getQueries() + reported.getQueries());
+    }
+  }
+
+  private static long bytes(ZoneStore store) {
+    long bytes = 0;
+    for (var zone : store.current().zones()) {
+      try (var version = store.lease(zone.id()).orElse(null)) {
+        if (version != null) {
+          bytes += version.get().imageLength() + version.get().editedBytes();
+        }
+      }
+    }
+    return bytes;
+  }
+}
