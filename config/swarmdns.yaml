@@ -464,6 +464,12 @@ relay:
   # [whole number from 1 to 128] SWARMDNS_RELAY_COMPARED_PEERS
   #compared-peers: 128
 
+  # Whether /serving and /ready fail while this node reaches neither a holder of some zones nor
+  # a majority of the voters. This also withdraws the last survivor of an outage. If false, they
+  # fail only while the node can answer for no zone.
+  # [true or false] SWARMDNS_RELAY_WITHDRAW_IN_MINORITY
+  #withdraw-in-minority: false
+
 # Zone transfers to and from other DNS servers.
 transfers:
   # Source addresses of this node's requests to primary and secondary servers, for servers that
@@ -638,8 +644,7 @@ rate-limit:
   # [true or false] SWARMDNS_RATE_LIMIT_ENABLED
   #enabled: true
 
-  # Maximum positive answers per second for one name. Also limits the queries per second that
-  # are relayed to other nodes for one zone. 0: no limit.
+  # Maximum positive answers per second for one name. 0: no limit.
   # [whole number from 0 to 1000000] SWARMDNS_RATE_LIMIT_ANSWERS_PER_SECOND
   #answers-per-second: 200
 
@@ -675,8 +680,7 @@ rate-limit:
 
   # One in this many rate-limited responses is sent truncated or with a cookie instead of being
   # dropped, so that a legitimate client can retry, for example over TCP. 0: all are dropped. 1:
-  # none is dropped. Unless the value is 0, all-per-second and the limit on relayed queries drop
-  # nothing.
+  # none is dropped. Unless the value is 0, all-per-second drops nothing.
   # [whole number from 0 to 100] SWARMDNS_RATE_LIMIT_SLIP
   #slip: 2
 

@@ -222,6 +222,7 @@ record AdminOperations(OperationTable rows, AdminContext context, GroupHandlerRe
         .forClusterManagers()
         .http("POST voters", "Sets the number of voters");
     rows.unary(AdminGrpc.getListGroupsMethod(), READ, (_, request) -> placement.list(request))
+        .forwardable()
         .http("GET groups", "Lists the placement groups");
     rows.unary(
             AdminGrpc.getRecoverGroupMethod(), MANAGE, new GroupRecoveryHandler(context)::recover)

@@ -274,6 +274,7 @@ public final class TestNode implements AutoCloseable {
             number -> Optional.ofNullable(groups.get(number)).map(group -> group.context),
             this::leader,
             this::remoteGroups,
+            this::remoteGroups,
             node -> Optional.ofNullable(gossip.get(node)),
             List::of,
             () -> hasIssuerKey ? Optional.of(authority) : Optional.empty(),

@@ -42,6 +42,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,7 +119,8 @@ final class ProxyProtocolTest {
       Transport transport, String address, int port, InetAddress local) {
     var from = ClientPrefix.of(InetAddress.ofLiteral(address));
     var to = ClientPrefix.of(local);
-    return new ClientAddress(transport, from.high(), from.low(), port, "", to.high(), to.low());
+    return new ClientAddress(
+        transport, from.high(), from.low(), port, "", to.high(), to.low(), Optional.empty());
   }
 
   /// Answers the next relayed query, which must be the query with ID 1, and returns its client.

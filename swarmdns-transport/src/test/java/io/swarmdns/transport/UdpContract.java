@@ -34,6 +34,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -290,7 +291,8 @@ public abstract class UdpContract {
                 client.getLocalPort(),
                 "",
                 address.high(),
-                address.low()),
+                address.low(),
+                Optional.empty()),
             asked.exchange().client());
         asked.answer();
         assertArrayEquals(Queries.answer(Queries.query(5)), receive(client));

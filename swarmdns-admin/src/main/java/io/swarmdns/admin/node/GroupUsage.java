@@ -1,6 +1,9 @@
 package io.swarmdns.admin.node;
 
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.GroupInfo;
 import io.swarmdns.proto.ListGroupsReply;
 import io.swarmdns.proto.ListGroupsRequest;
@@ -17,13 +20,10 @@ record GroupUsage(AdminContext context) {
 
   void addTo(ListGroupsReply.Builder reply) {
     addLocal(reply);
-    var request = ListGroupsRequest.newBuilder().setUsage(true).build();
+
     var groups = new HashMap<Integer, GroupInfo.Builder>();
     reply.getGroupsBuilderList().forEach(group -> groups.put(group.getGroup(), group));
-    var peers =
-        context
-            .remoteGroups()
-            .callPeers(admin -> admin.withDeadlineAfter(TIMEOUT).listGroups(request));
+    var peers = context.remoteGroups().callPeers(GroupUsage::read);
     for (var peer : peers) {
       for (var reported : peer.getGroupsList()) {
         var sum = groups.get(reported.getGroup());
@@ -31,6 +31,18 @@ record GroupUsage(AdminContext context) {
           merge(reported, sum);
         }
       }
+    }
+  }
+
+  private static ListGroupsReply read(AdminGrpc.AdminBlockingStub peer) {
+    try {
+      return peer.withDeadlineAfter(TIMEOUT)
+          .listGroups(ListGroupsRequest.newBuilder().setUsage(true).build());
+    } catch (StatusRuntimeException e) {
+      if (e.getStatus().getCode() != Status.Code.PERMISSION_DENIED) {
+        throw e;
+      }
+      return ListGroupsReply.getDefaultInstance(); // Version 0.2.0 refuses this call from a node.
     }
   }
 

@@ -51,8 +51,9 @@ import java.util.function.Supplier;
 /// @param rootGroup placement group 0, which every node holds
 /// @param groups the placement groups that this node holds, by number, including group 0
 /// @param leaders clients that submit edits to the leader of any placement group
-/// @param holderChannels channels to the control ports of the other live nodes that hold a group,
-///   most preferred first
+/// @param holderChannels channels to the control ports of the other live nodes that hold a group
+/// @param holdersInTurn the same channels in the order of the router, for calls that need only one
+///   holder
 /// @param gossip the last known state of a node; empty if no gossip from that node has arrived
 ///   since this node started
 /// @param pheromones the routing statistics for each peer that queries can be relayed to
@@ -81,6 +82,7 @@ public record AdminContext(
     IntFunction<Optional<GroupContext>> groups,
     IntFunction<LeaderClient> leaders,
     IntFunction<List<Channel>> holderChannels,
+    IntFunction<List<Channel>> holdersInTurn,
     Function<String, Optional<GossipNodeState>> gossip,
     Supplier<List<PeerPheromone>> pheromones,
     Supplier<Optional<ClusterCa>> authority,
@@ -147,7 +149,7 @@ public record AdminContext(
   }
 
   public RemoteGroupClient remoteGroups() {
-    return new RemoteGroupClient(holderChannels, this::clusterSettings);
+    return new RemoteGroupClient(holderChannels, holdersInTurn, this::clusterSettings);
   }
 
   public StatisticsPeers statistics() {

@@ -13,7 +13,7 @@ import java.util.List;
 /// blocks.
 ///
 /// If the node is unreachable or reports that it does not hold the zones, the call is retried on
-/// the next node, provided that no response has arrived and the call has a single request message.
+/// the next node, provided that no response has arrived and only one request message was sent.
 /// Retrying an edit is safe because of its request ID.
 final class CallProxy<Q, R> extends ServerCall.Listener<Q> {
   private final ServerCall<Q, R> inbound;
@@ -26,6 +26,7 @@ final class CallProxy<Q, R> extends ServerCall.Listener<Q> {
   private boolean answered;
   private boolean ended;
   private boolean halfClosed;
+  private boolean hasFurtherMessages;
 
   /// Flow control: whether requests are paused until the target node is ready, and whether
   /// responses are paused until the client is ready.
@@ -73,6 +74,7 @@ final class CallProxy<Q, R> extends ServerCall.Listener<Q> {
   @Override
   public synchronized void onMessage(Q message) {
     if (!ended) {
+      hasFurtherMessages = true;
       outbound.sendMessage(message);
       requestNext();
     }
@@ -101,7 +103,7 @@ final class CallProxy<Q, R> extends ServerCall.Listener<Q> {
   }
 
   private boolean isRetryable() {
-    return !answered && inbound.getMethodDescriptor().getType().clientSendsOneMessage();
+    return !answered && !hasFurtherMessages;
   }
 
   /// Passes the target node's responses back to the client.

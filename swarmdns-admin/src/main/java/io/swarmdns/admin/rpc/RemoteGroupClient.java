@@ -20,9 +20,13 @@ import java.util.function.Supplier;
 /// Calls the other nodes that hold a placement group, on behalf of the caller of the current call.
 /// Thread-safe.
 ///
-/// @param nodes channels to the control ports of the other live nodes that hold a group, most
-///   preferred first
-public record RemoteGroupClient(IntFunction<List<Channel>> nodes, Supplier<Settings> settings) {
+/// @param nodes channels to the control ports of the other live nodes that hold a group
+/// @param nodesInTurn the same channels in the order of the router; a call to a silent node fails
+///   early
+public record RemoteGroupClient(
+    IntFunction<List<Channel>> nodes,
+    IntFunction<List<Channel>> nodesInTurn,
+    Supplier<Settings> settings) {
   /// The timeout for a call to one node.
   private static final long TIMEOUT_MILLIS = 5_000;
 
@@ -30,11 +34,15 @@ public record RemoteGroupClient(IntFunction<List<Channel>> nodes, Supplier<Setti
   /// list is empty if no other node that holds the group is alive, or if the caller's calls cannot
   /// be forwarded.
   List<Channel> channels(int group) {
+    return forwarding(group, nodesInTurn);
+  }
+
+  private List<Channel> forwarding(int group, IntFunction<List<Channel>> holders) {
     return ForwardedCallInterceptor.headers(
             Caller.current(), group, settings.get().order().latest())
         .map(MetadataUtils::newAttachHeadersInterceptor)
         .map(headers ->
-            nodes.apply(group).stream()
+            holders.apply(group).stream()
                 .map(node -> ClientInterceptors.intercept(node, headers))
                 .toList())
         .orElse(List.of());
@@ -53,7 +61,7 @@ public record RemoteGroupClient(IntFunction<List<Channel>> nodes, Supplier<Setti
   /// Calls all other nodes of the group, and returns the replies of those that are reachable.
   /// Blocks.
   public <T> List<T> callAll(int group, Function<AdminBlockingStub, T> question) {
-    return PeerPoller.callAll(channels(group), node -> call(node, question));
+    return PeerPoller.callAll(forwarding(group, nodes), node -> call(node, question));
   }
 
   /// Returns the replies of all other reachable nodes, or an empty list if the current call was
@@ -63,7 +71,7 @@ public record RemoteGroupClient(IntFunction<List<Channel>> nodes, Supplier<Setti
       return List.of();
     }
     return PeerPoller.callAll(
-        channels(0),
+        forwarding(0, nodes),
         node -> {
           try {
             return call(node, question);

@@ -94,6 +94,16 @@ public enum ProblemKind {
       "troubleshooting",
       "Changes cannot reach the leader",
       "Check that this node reaches the leader's peer port, also with large packets"),
+  NO_HOLDER(
+      CRITICAL,
+      "routing",
+      "A node reaches no holder of some zones",
+      "Start the nodes of the placement group, or repair the network; see swarmctl group list"),
+  BROKEN_ROUTE(
+      WARNING,
+      "routing",
+      "A node cannot relay queries to a running peer",
+      "Check that this node reaches the other node's peer port, also with large packets"),
   NO_COMMITS(
       CRITICAL,
       "troubleshooting",

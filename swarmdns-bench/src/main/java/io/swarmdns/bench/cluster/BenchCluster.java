@@ -99,17 +99,23 @@ public final class BenchCluster implements AutoCloseable {
     if (nodes.isEmpty()) {
       node.initCluster();
     } else {
-      node.command("join", List.of(token()));
+      node.command("join", List.of(token(nodes.getFirst())));
     }
     nodes.add(node);
     return node;
   }
 
-  private String token() throws IOException {
+  /// Enrols a removed node again with an empty data directory, without starting it.
+  public void rejoin(BenchNode node) throws IOException, InterruptedException {
+    clearDirectory(node.home().data());
+    node.command("join", List.of(token(nodesExcept(node).getFirst())));
+  }
+
+  private static String token(BenchNode at) throws IOException {
     try {
-      return nodes.getFirst().admin().token();
+      return at.admin().token();
     } catch (StatusException e) {
-      throw new IOException("cannot create a join token on node " + nodes.getFirst().name(), e);
+      throw new IOException("cannot create a join token on node " + at.name(), e);
     }
   }
 

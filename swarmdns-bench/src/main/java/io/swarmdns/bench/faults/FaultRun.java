@@ -71,12 +71,20 @@ public final class FaultRun {
     boolean hasRecovered = setVoters(cluster, setup.voters());
     while (hasRecovered && !faults.isEmpty()) {
       var kinds = new ArrayList<>(List.of(faults.removeFirst()));
-      if (random.nextBoolean() && !faults.isEmpty() && !faults.getFirst().destroysData()) {
+      boolean isFault = !kinds.getFirst().changesPlacement();
+      if (isFault && !restoreCopies(cluster)) {
+        return false;
+      }
+      if (isFault
+          && random.nextBoolean()
+          && !faults.isEmpty()
+          && !faults.getFirst().destroysData()
+          && !faults.getFirst().changesPlacement()) {
         kinds.add(faults.removeFirst());
       }
       hasRecovered = runRound(cluster, kinds, plan(cluster, kinds, random.split()));
     }
-    return hasRecovered && setVoters(cluster, DEFAULT_VOTERS);
+    return hasRecovered && restoreCopies(cluster) && setVoters(cluster, DEFAULT_VOTERS);
   }
 
   private boolean setVoters(SoakCluster cluster, int voters) throws InterruptedException {
@@ -88,6 +96,18 @@ public final class FaultRun {
                 cluster.nodes().getFirst(),
                 "set " + voters + " voters",
                 () -> cluster.setVoters(voters)));
+  }
+
+  /// With fewer copies, a fault could destroy the only voter's log.
+  private boolean restoreCopies(SoakCluster cluster) throws InterruptedException {
+    return cluster.copies() == setup.voters()
+        || runRound(
+            cluster,
+            List.of(),
+            FaultPlan.ofAction(
+                cluster.nodes().getFirst(),
+                "set " + setup.voters() + " copies",
+                () -> cluster.setCopies(setup.voters())));
   }
 
   /// Assigns each fault to a different node, and prefers the leader of group 0.

@@ -101,6 +101,12 @@ public final class FaultsSoak extends ClusterBenchCommand {
       throw new ParameterException(
           spec.commandLine(), "--voters must be 3 or 5, and at most --nodes");
     }
+    if (groups == 1
+        && kinds.remove(NodeFault.COPIES)
+        && spec.commandLine().getParseResult().hasMatchedOption("--kinds")) {
+      throw new ParameterException(
+          spec.commandLine(), "--kinds copies requires --groups 2 or more");
+    }
     if (isSkipped(NetworkNamespaces.missingPrerequisite().or(PowerCut::missingPrerequisite))) {
       return 0;
     }

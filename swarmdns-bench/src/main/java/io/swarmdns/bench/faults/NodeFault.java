@@ -21,13 +21,20 @@ public enum NodeFault {
   DROPPED_CONNECTIONS,
   LARGE_PACKETS,
   FEW_DESCRIPTORS,
-  POWER_CUT;
+  POWER_CUT,
+  COPIES,
+  DRAIN,
+  REPLACE;
 
   ActiveFault inject(SoakCluster cluster, SoakNode node, SplittableRandom random)
       throws IOException, InterruptedException {
     var machine = new MachineFaults(node, random);
     var network = new NetworkFaults(cluster, node, random);
+    var placement = new PlacementChanges(cluster, node, random);
     return switch (this) {
+      case COPIES -> placement.changeCopies();
+      case DRAIN -> placement.drain();
+      case REPLACE -> placement.replace();
       case KILL -> machine.kill();
       case FREEZE -> machine.freeze();
       case RESTART -> machine.stop();
@@ -51,6 +58,12 @@ public enum NodeFault {
   /// cluster.
   boolean destroysData() {
     return this == DAMAGED_FILE || this == MISSING_FILE || this == POWER_CUT;
+  }
+
+  /// Returns whether this is an action that moves votes. It has its own round, because the checks
+  /// of other faults need to know the voters.
+  boolean changesPlacement() {
+    return this == COPIES || this == DRAIN || this == REPLACE;
   }
 
   /// Returns the name used in the output and as a `RESULT` key.

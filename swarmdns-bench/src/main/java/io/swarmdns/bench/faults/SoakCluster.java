@@ -36,9 +36,11 @@ final class SoakCluster implements AutoCloseable {
   private BenchCluster processes = new BenchCluster();
 
   private String apiKey = "";
+  private int copies;
 
   private SoakCluster(SoakSetup setup) {
     this.setup = setup;
+    copies = setup.voters();
   }
 
   /// Creates a cluster with one node per namespace of the network.
@@ -97,7 +99,7 @@ final class SoakCluster implements AutoCloseable {
     }
     processes.awaitHealthy();
     if (setup.groups() > 1) {
-      spread();
+      setCopies(copies);
     }
     awaitHealthy();
     nodes.forEach(SoakNode::takeStartReport);
@@ -152,21 +154,34 @@ final class SoakCluster implements AutoCloseable {
     return Optional.of(apiKey).filter(key -> !key.isEmpty());
   }
 
-  private void spread() throws IOException, InterruptedException {
-    var admin = processes.node(0).admin();
+  int copies() {
+    return copies;
+  }
+
+  /// Does not wait until the groups have moved.
+  void setCopies(int count) throws IOException {
     try {
-      admin.spread(setup.groups(), setup.voters());
+      processes.node(0).admin().spread(setup.groups(), count);
+      copies = count;
     } catch (StatusException e) {
-      throw new IOException("creating the placement groups failed", e);
+      throw new IOException("cannot set the number of copies to " + count, e);
     }
-    Await.until(
-        "the placement groups are ready on their nodes", BenchCluster.TIMEOUT, this::isPlaced);
+  }
+
+  private boolean isBalanced() {
+    var status = BenchCluster.status(processes.node(0));
+    var counts =
+        status.stream()
+            .flatMap(each -> each.getNodesList().stream())
+            .mapToInt(node -> node.getMetadata().getGroupsCount())
+            .summaryStatistics();
+    return status.isPresent() && counts.getMax() - counts.getMin() <= 1;
   }
 
   private boolean isPlaced() {
     return setup.groups() == 1
         || processes.nodes().stream()
-            .allMatch(node -> PlacedZones.arePlaced(node.admin(), setup.groups(), setup.voters()));
+            .allMatch(node -> PlacedZones.arePlaced(node.admin(), setup.groups(), copies));
   }
 
   BenchCluster processes() {
@@ -195,6 +210,7 @@ final class SoakCluster implements AutoCloseable {
           }
           return processes.isHealthy()
               && isPlaced()
+              && isBalanced()
               && nodes.stream().allMatch(SoakNode::isRunning);
         });
     nodes.forEach(SoakNode::requireAnswers);

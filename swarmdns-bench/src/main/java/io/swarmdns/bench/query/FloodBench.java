@@ -49,6 +49,8 @@ public final class FloodBench extends ClusterBenchCommand {
     /// Random names, at a SwarmDNS node that must relay all queries. The other servers hold the
     /// zone.
     RELAYED(QueryMix.NXDOMAIN),
+    /// Like [#RELAYED], but each legitimate name has been queried once before the flood.
+    RELAYED_KNOWN(QueryMix.NXDOMAIN),
     /// A reflection attack that uses many existing names.
     SPOOFED(QueryMix.POSITIVE),
     /// TLS handshakes that the clients abandon after the server's signature.
@@ -96,8 +98,8 @@ public final class FloodBench extends ClusterBenchCommand {
       var result = new StringBuilder("RESULT flood case=" + flood);
       for (var kind : BenchServer.DEFAULTS) {
         double good =
-            flood == Flood.RELAYED && kind == BenchServer.OURS
-                ? measureRelaying()
+            (flood == Flood.RELAYED || flood == Flood.RELAYED_KNOWN) && kind == BenchServer.OURS
+                ? measureRelaying(flood)
                 : measureServer(kind, flood);
         result.append(" %s_good_percent=%.1f".formatted(kind.label(), good));
       }
@@ -127,7 +129,7 @@ public final class FloodBench extends ClusterBenchCommand {
     }
   }
 
-  private double measureRelaying() throws Exception {
+  private double measureRelaying(Flood flood) throws Exception {
     var limited =
         program()
             .wrappedIn(
@@ -144,7 +146,7 @@ public final class FloodBench extends ClusterBenchCommand {
       var relaying = cluster.node(cluster.node(0).name().equals(holder) ? 1 : 0);
       cluster.awaitIdle();
       relaying.pin("0");
-      return floodQueries(relaying.home().dns(), Flood.RELAYED);
+      return floodQueries(relaying.home().dns(), flood);
     }
   }
 
@@ -166,6 +168,11 @@ public final class FloodBench extends ClusterBenchCommand {
 
   private double floodQueries(InetSocketAddress server, Flood flood) throws Exception {
     var queries = flood.mix.file(ZONE, bench.home().data());
+    var client =
+        new LegitimateClient(InetAddress.getLoopbackAddress(), server, ZONE, Optional.empty());
+    if (flood == Flood.RELAYED_KNOWN) {
+      var _ = client.goodPercent(seconds());
+    }
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       // The client needs additional time for its last responses.
       var sent =
@@ -174,10 +181,7 @@ public final class FloodBench extends ClusterBenchCommand {
                   .home()
                   .loadGenerator()
                   .flood(server, queries, 1.1 * (warmUpSeconds(server) + seconds()) + 1, rate));
-      double good =
-          measure(
-              new LegitimateClient(
-                  InetAddress.getLoopbackAddress(), server, ZONE, Optional.empty()));
+      double good = measure(client);
       System.out.printf(
           "  port %d: %.0f flood queries per second%n",
           server.getPort(), sent.get().sent() / sent.get().seconds());

@@ -42,6 +42,10 @@ public final class RelayBench extends ClusterBenchCommand {
     PEER_FAULTS,
     /// One node is flooded with queries for zones that it does not hold.
     FLOOD,
+    /// See [RelayReflection].
+    REFLECTION,
+    /// See [DnsdistComparison].
+    DNSDIST,
     /// One node is added and another is removed, so that placement groups move.
     MOVES;
 
@@ -85,6 +89,12 @@ public final class RelayBench extends ClusterBenchCommand {
     }
     if (parts.contains(Part.COST)) {
       new RelayCost(this).measure(seconds);
+    }
+    if (parts.contains(Part.REFLECTION)) {
+      new RelayReflection(this).measure(seconds);
+    }
+    if (parts.contains(Part.DNSDIST)) {
+      DnsdistComparison.measure(this, seconds);
     }
     if (parts.contains(Part.MOVES)) {
       new RebalanceUnderLoad(this, perSecond).measure(quick);

@@ -6,6 +6,7 @@ import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.cluster.replica.HolderChannels;
 import io.swarmdns.cluster.replica.Peers;
 import io.swarmdns.cluster.storage.ClusterFiles;
 import io.swarmdns.cluster.storage.ClusterOptions;
@@ -47,6 +48,7 @@ public record ClusterContext(
     ClusterSigner signer,
     GroupContext rootGroup,
     Peers peers,
+    HolderChannels holders,
     PeerPoller poller,
     IntFunction<Optional<GroupContext>> groups,
     IntFunction<LeaderClient> leaders,

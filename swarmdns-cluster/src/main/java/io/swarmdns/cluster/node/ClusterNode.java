@@ -21,8 +21,10 @@ import io.swarmdns.cluster.recovery.DuplicateNodeGuard;
 import io.swarmdns.cluster.recovery.RecoveryMonitor;
 import io.swarmdns.cluster.recovery.RecoveryService;
 import io.swarmdns.cluster.relay.RelayEndpoints;
+import io.swarmdns.cluster.relay.RouteMonitor;
 import io.swarmdns.cluster.relay.WitnessRelayGuard;
 import io.swarmdns.cluster.replica.GroupReplica;
+import io.swarmdns.cluster.replica.HolderChannels;
 import io.swarmdns.cluster.replica.LeaderContact;
 import io.swarmdns.cluster.replica.LocalGroup;
 import io.swarmdns.cluster.replica.LocalGroups;
@@ -107,6 +109,7 @@ public final class ClusterNode implements AutoCloseable {
   private final AdaptivePoller ticker;
   private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
   private final NodeRelay relay = new NodeRelay();
+  private final RouteMonitor routes = new RouteMonitor(System::nanoTime);
   private final SharedHeartbeats heartbeats = new SharedHeartbeats(PeerIds::node);
   private final PeerChannels channels;
   private final EnrolledKeys keys;
@@ -335,7 +338,7 @@ public final class ClusterNode implements AutoCloseable {
           ticker.markActive();
         });
     membership.subscribe(MembershipListener.onAnyChange(this::onMembershipChanged));
-    var context = context(peers, nodes);
+    var context = context(peers, new HolderChannels(membership::members, channels, relay), nodes);
     var admin = services.create(context);
     var adminServices = admin.services().stream().map(BindableService::bindService).toList();
     if (ports.isPresent()) {
@@ -356,6 +359,15 @@ public final class ClusterNode implements AutoCloseable {
     ticker.start(() -> supervision.run(() -> tick(reconciler, settingsWriter)));
     ticker.pollNow(); // A sole voter is ready at once.
 
+    if (queries.isPresent()) {
+      var observer = new RouteObserver(relay, peers, groups, context.rootGroup());
+      timer.repeatOn(
+          "route check",
+          workers,
+          RouteMonitor.INTERVAL,
+          RouteMonitor.INTERVAL,
+          () -> routes.update(observer.observe()));
+    }
     var saving = LeaderContact.SAVE_INTERVAL;
     timer.repeatOn("leader contact file", workers, saving, saving, groups::saveLeaderContact);
   }
@@ -375,7 +387,8 @@ public final class ClusterNode implements AutoCloseable {
     return services;
   }
 
-  private ClusterContext context(Peers peers, Function<String, Optional<PeerGrpc.PeerStub>> nodes) {
+  private ClusterContext context(
+      Peers peers, HolderChannels holders, Function<String, Optional<PeerGrpc.PeerStub>> nodes) {
     IntFunction<Optional<GroupContext>> held =
         number -> groups.get(number).flatMap(LocalGroup::groupContext);
     return new ClusterContext(
@@ -388,6 +401,7 @@ public final class ClusterNode implements AutoCloseable {
         signing.signer(),
         held.apply(0).orElseThrow(),
         peers,
+        holders,
         poller,
         held,
         new GroupLeaderClients(held, peers, nodes, timer, workers),
@@ -478,6 +492,10 @@ public final class ClusterNode implements AutoCloseable {
   /// Returns whether this node is behind, but only in placement groups in which it finds no leader.
   public boolean lagsWithoutLeader() {
     return groups.lagsWithoutLeader();
+  }
+
+  public RouteMonitor routes() {
+    return routes;
   }
 
   /// Returns whether this process is stopping because another process runs as the same node.

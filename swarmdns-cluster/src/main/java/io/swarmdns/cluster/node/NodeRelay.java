@@ -6,13 +6,16 @@ import io.swarmdns.cluster.replica.Peers;
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.gossip.membership.SwimMembership;
 import io.swarmdns.gossip.relay.PeerPheromone;
+import io.swarmdns.gossip.relay.PeerRoute;
+import io.swarmdns.gossip.relay.PeerRoutes;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /// Connects the query relay to the node's membership and state. A witness and a standalone node
 /// have no relay; then every method does nothing. Thread-safe.
-final class NodeRelay {
+final class NodeRelay implements PeerRoutes {
   private volatile Optional<RelayEndpoints> endpoints = Optional.empty();
   private volatile Optional<RelayTargets> targets = Optional.empty();
 
@@ -52,5 +55,15 @@ final class NodeRelay {
       targets.ifPresent(RelayTargets::started);
     }
     endpoints.ifPresent(relay -> relay.draining(state == NodeState.DRAINING));
+  }
+
+  @Override
+  public List<PeerRoute> ranking() {
+    return endpoints.map(relay -> relay.routes().ranking()).orElse(List.of());
+  }
+
+  @Override
+  public CompletableFuture<?> probe(String peer) {
+    return endpoints.orElseThrow().routes().probe(peer);
   }
 }

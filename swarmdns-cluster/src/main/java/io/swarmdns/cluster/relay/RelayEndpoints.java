@@ -5,9 +5,11 @@ import io.swarmdns.cluster.status.RelayMetrics;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.relay.LocalCopies;
 import io.swarmdns.gossip.relay.PeerPheromone;
+import io.swarmdns.gossip.relay.PeerRoutes;
 import io.swarmdns.gossip.relay.QueryRelay;
 import io.swarmdns.gossip.relay.RelayPeer;
 import io.swarmdns.gossip.relay.RelayService;
+import io.swarmdns.gossip.route.LoopUtilization;
 import io.swarmdns.transport.core.DeferredQuery;
 import io.swarmdns.transport.core.Relay;
 import io.swarmdns.zone.answer.Responder;
@@ -41,6 +43,7 @@ public final class RelayEndpoints implements Relay, AutoCloseable {
       ClusterTrust trust,
       Options options,
       Responder engine,
+      LoopUtilization direct,
       LocalCopies local,
       ScheduledExecutorService timer)
       throws IOException {
@@ -53,7 +56,7 @@ public final class RelayEndpoints implements Relay, AutoCloseable {
             new SplittableRandom(new SecureRandom().nextLong()));
     region = engine.region();
     responder = RelayedQueryResponder.ofPeers(engine);
-    service = new RelayService(responder, local, options.coreShare(), timer);
+    service = new RelayService(responder, local, options.coreShare(), direct, timer);
   }
 
   /// Returns the gRPC service to which peers relay queries.
@@ -74,6 +77,10 @@ public final class RelayEndpoints implements Relay, AutoCloseable {
   /// Returns the pheromone weight of the route to each peer.
   public List<PeerPheromone> pheromones() {
     return outbound.pheromones();
+  }
+
+  public PeerRoutes routes() {
+    return outbound;
   }
 
   /// Returns the log index of a placement group's newest edit that this node's clients have seen in

@@ -4,10 +4,12 @@ import io.swarmdns.gossip.relay.ClientQuery;
 import io.swarmdns.gossip.relay.RelayedQueryHandler;
 import io.swarmdns.system.RateLimitedLogger;
 import io.swarmdns.transport.core.ClientAddress;
+import io.swarmdns.transport.core.RelayedResponses;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.answer.QueriesFailedException;
 import io.swarmdns.zone.answer.Responder;
+import io.swarmdns.zone.answer.ResponderSettings;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.DomainName;
 import java.lang.foreign.Arena;
@@ -21,8 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /// Answers the queries that other nodes relay to this node. The responses match those of a direct
 /// query, because the same kind of engine is used, with the original client's address and transport
-/// and the receiving node's region and view. A query that this node cannot answer is not relayed
-/// again.
+/// and the receiving node's region, view and response options. A query that this node cannot answer
+/// is not relayed again.
 ///
 /// All callers share one engine under a lock. One engine is sufficient, because relayed queries may
 /// use at most one processor core. Thread-safe.
@@ -37,7 +39,14 @@ public final class RelayedQueryResponder implements RelayedQueryHandler, AutoClo
   private static final int STREAM_ANSWER_BYTES = 0xffff;
   private static final int ALIGNMENT_BYTES = 64;
 
+  /// The node that applies the rate limits.
+  private enum Limits {
+    HERE,
+    AT_SENDER
+  }
+
   private final Responder engine;
+  private final Limits limits;
   private final Consumer<Batch> access;
   private final BatchBuffer udp = new BatchBuffer(Transport.UDP, SLOTS, UDP_ANSWER_BYTES);
 
@@ -51,10 +60,11 @@ public final class RelayedQueryResponder implements RelayedQueryHandler, AutoClo
   ///
   /// @param engine the engine, which must not be shared
   public RelayedQueryResponder(Responder engine) {
-    this(engine, Batch::permit);
+    this(engine, Limits.HERE, Batch::permit);
   }
 
-  private RelayedQueryResponder(Responder engine, Consumer<Batch> access) {
+  private RelayedQueryResponder(Responder engine, Limits limits, Consumer<Batch> access) {
+    this.limits = limits;
     this.engine = engine;
     this.access = access;
   }
@@ -65,6 +75,7 @@ public final class RelayedQueryResponder implements RelayedQueryHandler, AutoClo
   static RelayedQueryResponder ofPeers(Responder engine) {
     return new RelayedQueryResponder(
         engine,
+        Limits.AT_SENDER,
         batch -> {
           // flags queries that need another node, but does not relay them
           batch.offer(Integer.MAX_VALUE);
@@ -86,7 +97,7 @@ public final class RelayedQueryResponder implements RelayedQueryHandler, AutoClo
       int taken = buffer.load(queries, from);
       options.accept(buffer.batch);
       try {
-        engine.answer(buffer.batch);
+        engine.answer(buffer.batch, settingsFor(queries.get(from)));
       } catch (QueriesFailedException e) {
         LOG.warn("internal error in the query engine; a relayed query was not answered", e);
       }
@@ -94,6 +105,15 @@ public final class RelayedQueryResponder implements RelayedQueryHandler, AutoClo
       from += taken;
     }
     return outcomes;
+  }
+
+  private ResponderSettings settingsFor(ClientQuery query) {
+    var own = engine.settings();
+    var limiting = limits == Limits.HERE ? own.limiting() : null;
+    return query
+        .options()
+        .map(options -> RelayedResponses.settings(own, options, limiting))
+        .orElse(own);
   }
 
   /// Answers one query that the request handler has accepted.
@@ -106,7 +126,7 @@ public final class RelayedQueryResponder implements RelayedQueryHandler, AutoClo
     var query = query(message, client, client.region(), Optional.empty());
     var outcomes =
         answer(List.of(query), access.andThen(batch -> key.ifPresent(batch::signedWith)));
-    return outcomes.getFirst() instanceof Outcome.Answer(byte[] answer)
+    return outcomes.getFirst() instanceof Outcome.Answer(byte[] answer, _)
         ? Optional.of(answer)
         : Optional.empty();
   }
@@ -128,7 +148,8 @@ public final class RelayedQueryResponder implements RelayedQueryHandler, AutoClo
         region,
         client.localHigh(),
         client.localLow(),
-        view);
+        view,
+        client.options());
   }
 
   private BatchBuffer bufferFor(ClientQuery query) {
@@ -182,6 +203,7 @@ public final class RelayedQueryResponder implements RelayedQueryHandler, AutoClo
         if (query.transport() != first.transport()
             || !query.region().equals(first.region())
             || !query.view().equals(first.view())
+            || !query.options().equals(first.options())
             || end + stride(length) > queries.byteSize()) {
           break;
         }
@@ -213,7 +235,7 @@ public final class RelayedQueryResponder implements RelayedQueryHandler, AutoClo
           byte[] message = new byte[length];
           MemorySegment.copy(
               answers, ValueLayout.JAVA_BYTE, slot * answerStride, message, 0, length);
-          to.add(new Outcome.Answer(message));
+          to.add(new Outcome.Answer(message, RelayedResponses.account(batch, slot)));
         }
       }
     }

@@ -33,7 +33,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +42,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /// Provides views of the other nodes, based on gossip, for placement, relaying, replication and
 /// backups. Thread-safe.
@@ -292,29 +291,18 @@ public final class Peers {
             + (failures.isEmpty() ? ": none is reachable" : ": " + String.join("; ", failures)));
   }
 
-  /// Returns channels to the control ports of the nodes that [#holderChannels] selects.
+  /// Returns channels to the control ports of all other live nodes that have caught up with a
+  /// placement group. To reach any one of them, use [HolderChannels].
   public List<Channel> controlChannels(int group) {
-    // A node's control port is one below its peer port.
-    return holderChannels(group, address -> new HostPort(address.host(), address.port() - 1));
-  }
-
-  /// Returns channels to the other live nodes that hold a placement group and have caught up with
-  /// it. READY nodes come first.
-  public List<Channel> holderChannels(int group) {
-    return holderChannels(group, address -> address);
-  }
-
-  private List<Channel> holderChannels(int group, UnaryOperator<HostPort> port) {
     return membership.members().stream()
         .filter(member -> GossipGroups.serves(member.metadata(), group))
-        .sorted(
-            Comparator.comparing((Member member) -> member.metadata().getPhase() != Phase.READY))
-        .<Channel>map(member -> channels.toNode(member.name(), port.apply(member.address())))
+        .<Channel>map(
+            member -> channels.toNode(member.name(), HolderChannels.controlPort(member.address())))
         .toList();
   }
 
   /// Returns the other nodes to which queries can be relayed, namely the nodes that last reported
-  /// that they serve at least one group. A node that gossip considers dead is included for a grace
+  /// that they hold at least one group. A node that gossip considers dead is included for a grace
   /// period, because the relay connection shows more reliably whether the node is alive. The
   /// connection works before gossip rediscovers a node, and also while gossip mistakes a busy node
   /// for dead.
@@ -334,7 +322,8 @@ public final class Peers {
       relays.put(member.name(), relayPeer(member.address(), member.metadata()));
     }
     return relays.values().stream()
-        .filter(peer -> !peer.groups().isEmpty() || lagsToo(peer.name()))
+        .filter(peer ->
+            !peer.groups().isEmpty() || !peer.unconfirmed().isEmpty() || lagsToo(peer.name()))
         .toList();
   }
 
@@ -353,11 +342,16 @@ public final class Peers {
   }
 
   private static RelayPeer relayPeer(HostPort address, NodeMetadata node) {
-    return new RelayPeer(
-        node.getName(),
-        address,
-        Math.max(1, node.getCores()),
-        node.getRole() == Role.WITNESS ? Set.of() : groups(node));
+    int cores = Math.max(1, node.getCores());
+    if (node.getRole() == Role.WITNESS) {
+      return new RelayPeer(node.getName(), address, cores, Set.of());
+    }
+    var unconfirmed =
+        node.getGroupsList().stream()
+            .filter(part -> !part.getReady())
+            .map(GroupPart::getGroup)
+            .collect(Collectors.toSet());
+    return new RelayPeer(node.getName(), address, cores, groups(node), unconfirmed);
   }
 
   /// Returns the groups that a node reports as served. This node's settings are not used, because

@@ -192,8 +192,9 @@ record DnsRequest(
   /// response with the TC flag, so that the client retries over TCP.
   ///
   /// @param more the number of bytes that will be appended to the response
-  byte[] truncateToFit(byte[] answer, int more) {
-    if (answer.length + more <= Math.max(UDP_PAYLOAD_MIN, udpPayloadSize().orElse(0))) {
+  byte[] truncateToFit(byte[] answer, int more, int udpBytesMax) {
+    if (answer.length + more
+        <= Math.clamp(udpPayloadSize().orElse(0), UDP_PAYLOAD_MIN, udpBytesMax)) {
       return answer;
     }
     byte[] truncated = response(Rcode.NOERROR);

@@ -66,9 +66,11 @@ public record DnsRequestHandler(
 
   private static final int STREAM_BYTES_MAX = 0xffff - TSIG_RESERVE_BYTES;
 
-  /// The largest UDP payload that avoids IP fragmentation (RFC 8085 §3.2), less a reserve for the
-  /// TSIG and OPT records.
-  private static final int UDP_BYTES_MAX = 1_232 - 200;
+  /// The largest UDP payload that avoids IP fragmentation (RFC 8085 §3.2).
+  private static final int UDP_BYTES_MAX = 1_232;
+
+  /// The space for the TSIG and OPT records of an IXFR over UDP.
+  private static final int UDP_RESERVE_BYTES = 200;
 
   /// Answers ordinary queries in the same way as the frontends.
   @FunctionalInterface
@@ -211,7 +213,7 @@ public record DnsRequestHandler(
       byte[] answer, byte[] query, ClientAddress client, TsigSharedKey key) {
     return client.transport() == Transport.UDP
         ? DnsRequest.parse(query)
-            .map(it -> it.truncateToFit(answer, key.recordBytes()))
+            .map(it -> it.truncateToFit(answer, key.recordBytes(), client.udpBytesMax()))
             .orElse(answer)
         : answer;
   }
@@ -349,7 +351,7 @@ public record DnsRequestHandler(
             TRANSFER_DENIED, zone.id(), requester, "the zone has no enabled SOA record");
         sink.send(request.response(Rcode.NOTAUTH));
       } else {
-        handleTransfer(request, held.get().served(), zone.resolver(), single, sink);
+        handleTransfer(request, held.get().served(), zone.resolver(), client, sink);
       }
     }
     return Outcome.ANSWERED;
@@ -374,8 +376,13 @@ public record DnsRequestHandler(
   }
 
   private void handleTransfer(
-      DnsRequest request, ZoneVersion version, ZoneResolver resolver, boolean single, XfrSink sink)
+      DnsRequest request,
+      ZoneVersion version,
+      ZoneResolver resolver,
+      ClientAddress client,
+      XfrSink sink)
       throws InterruptedException {
+    boolean single = client.transport() == Transport.UDP;
     long start = System.nanoTime();
     var query =
         new XfrRequest(
@@ -385,7 +392,9 @@ public record DnsRequestHandler(
                 ? request.serial()
                 : OptionalInt.empty(),
             single,
-            single ? UDP_BYTES_MAX : STREAM_BYTES_MAX);
+            single
+                ? Math.min(UDP_BYTES_MAX, client.udpBytesMax()) - UDP_RESERVE_BYTES
+                : STREAM_BYTES_MAX);
     var sent =
         (mayHaveOtherZone(request, version.id(), resolver.view())
                 ? transfers.withoutHistory()

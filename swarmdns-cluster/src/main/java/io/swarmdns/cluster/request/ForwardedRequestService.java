@@ -12,9 +12,11 @@ import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.proto.RelayedQuery;
 import io.swarmdns.proto.RequestAnswer;
 import io.swarmdns.proto.RequestsGrpc;
+import io.swarmdns.proto.ResponseOptions;
 import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.store.Zone;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Handles the DNS requests that other nodes forward on behalf of their clients.
@@ -54,6 +56,8 @@ public final class ForwardedRequestService extends RequestsGrpc.RequestsImplBase
   private ClientMessage trusted(RelayedQuery query, String node) {
     var transport = Transport.valueOf(query.getWay().name());
     int port = query.getClientPort();
+    Optional<ResponseOptions> options =
+        query.hasOptions() ? Optional.of(query.getOptions()) : Optional.empty();
     var reported =
         message(
             query,
@@ -64,11 +68,13 @@ public final class ForwardedRequestService extends RequestsGrpc.RequestsImplBase
                 port,
                 query.getRegion(),
                 query.getLocalHigh(),
-                query.getLocalLow()));
+                query.getLocalLow(),
+                options));
     if (!NodePermissions.isRestricted(settings.get(), node)) {
       return reported;
     }
-    var anonymous = message(query, new ClientAddress(transport, 0, 0, port, query.getRegion()));
+    var anonymous =
+        message(query, new ClientAddress(transport, 0, 0, port, query.getRegion(), 0, 0, options));
     if (!handler
         .get()
         .route(reported)

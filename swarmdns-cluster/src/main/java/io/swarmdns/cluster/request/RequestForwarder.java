@@ -7,6 +7,7 @@ import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.swarmdns.authority.xfrout.XfrSink;
+import io.swarmdns.cluster.replica.HolderChannels;
 import io.swarmdns.cluster.request.DnsRequestHandler.Outcome;
 import io.swarmdns.proto.RelayedQuery;
 import io.swarmdns.proto.RequestsGrpc;
@@ -15,14 +16,11 @@ import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.Zone;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntFunction;
 
 /// Forwards a request to a node that holds the zone.
 ///
 /// @param zones the table of all zones that are known to this node
-/// @param remoteGroups returns channels to the other live nodes that hold a placement group, in
-///   order of preference
-public record RequestForwarder(ServedZones zones, IntFunction<List<Channel>> remoteGroups) {
+public record RequestForwarder(ServedZones zones, HolderChannels holders) {
 
   /// Returns the nodes to which a request should be forwarded, because this node does not hold the
   /// zone or its copy may be outdated. The list is empty if the request should be handled locally.
@@ -34,7 +32,10 @@ public record RequestForwarder(ServedZones zones, IntFunction<List<Channel>> rem
             zone.held() == null
                 || zones.freshness() != Freshness.CURRENT
                 || zones.outdated().affects(zone.group()))
-        .map(zone -> remoteGroups.apply(zone.group()))
+        .map(zone ->
+            zone.held() == null
+                ? holders.forDnsRequest(zone.group())
+                : holders.peerPorts(zone.group()))
         .orElse(List.of());
   }
 
@@ -55,15 +56,15 @@ public record RequestForwarder(ServedZones zones, IntFunction<List<Channel>> rem
             .setLocalHigh(client.localHigh())
             .setLocalLow(client.localLow())
             .setRegion(zones.steering().region())
-            .setWay(RelayedQuery.Way.valueOf(client.transport().name()))
-            .build();
+            .setWay(RelayedQuery.Way.valueOf(client.transport().name()));
+    client.options().ifPresent(query::setOptions);
     boolean answered = false;
     var call = Context.current().withCancellation();
     var outside = call.attach();
     try {
       var answers =
           ClientCalls.blockingServerStreamingCall(
-              node, RequestsGrpc.getAnswerMethod(), CallOptions.DEFAULT, query);
+              node, RequestsGrpc.getAnswerMethod(), CallOptions.DEFAULT, query.build());
       while (answers.hasNext()) {
         answered = true;
         if (!sink.send(answers.next().getMessage().toByteArray())) {

@@ -44,18 +44,17 @@ public record RelayMetrics(Supplier<Optional<Counters>> counters) implements Met
     samples.add(Metric.RELAY_HOSTED, hosted.overloaded().sum(), "overloaded");
     samples.add(Metric.RELAY_HOSTED, hosted.failed().sum(), "failed");
     for (var pheromone : ends.pheromones()) {
-      if (pheromone.connected()) {
-        samples.add(Metric.TRAIL_DELAY, (long) pheromone.expectedMicros(), pheromone.name());
-        samples.addSeconds(
-            Metric.TRAIL_DELAY_SECONDS,
-            Duration.ofNanos((long) (pheromone.expectedMicros() * 1e3)),
-            pheromone.name());
-        samples.add(Metric.TRAIL_OUTSTANDING, pheromone.outstanding(), pheromone.name());
-        samples.add(
-            Metric.TRAIL_OPEN,
-            pheromone.ejected() || pheromone.draining() ? 0 : 1,
-            pheromone.name());
-      }
+
+      samples.add(Metric.TRAIL_DELAY, (long) pheromone.expectedMicros(), pheromone.name());
+      samples.addSeconds(
+          Metric.TRAIL_DELAY_SECONDS,
+          Duration.ofNanos((long) (pheromone.expectedMicros() * 1e3)),
+          pheromone.name());
+      samples.add(Metric.TRAIL_OUTSTANDING, pheromone.outstanding(), pheromone.name());
+      samples.add(
+          Metric.TRAIL_OPEN,
+          !pheromone.connected() || pheromone.ejected() || pheromone.draining() ? 0 : 1,
+          pheromone.name());
     }
   }
 }

@@ -59,7 +59,8 @@ final class DnsRequestFuzzTest {
     assertEquals(Rcode.REFUSED, answer.getRcode());
     assertArrayEquals(request.name().wire(), answer.getQuestion().getName().toWireCanonical());
     assertEquals(request.udpPayloadSize().isPresent(), answer.getOPT() != null);
-    assertTrue(request.truncateToFit(new byte[MESSAGE_BYTES_MAX], 1).length < MESSAGE_BYTES_MAX);
+    assertTrue(
+        request.truncateToFit(new byte[MESSAGE_BYTES_MAX], 1, 1232).length < MESSAGE_BYTES_MAX);
 
     var again = DnsRequest.parse(serialize(request)).orElseThrow();
     assertEquals(request.requestType(), again.requestType());

@@ -81,8 +81,8 @@ class DnsRequestTest {
   @Test
   void aSignedResponseTooLargeForUdpIsTruncated() throws IOException {
     byte[] answer = new byte[500];
-    assertArrayEquals(answer, read(query(Type.SOA)).truncateToFit(answer, 12));
-    var truncated = new Message(read(query(Type.SOA)).truncateToFit(answer, 13));
+    assertArrayEquals(answer, read(query(Type.SOA)).truncateToFit(answer, 12, 1232));
+    var truncated = new Message(read(query(Type.SOA)).truncateToFit(answer, 13, 1232));
     assertTrue(truncated.getHeader().getFlag(Flags.TC));
   }
 

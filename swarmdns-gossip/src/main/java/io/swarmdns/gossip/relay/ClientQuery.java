@@ -1,5 +1,6 @@
 package io.swarmdns.gossip.relay;
 
+import io.swarmdns.proto.ResponseOptions;
 import java.util.Optional;
 
 /// A client's query, with the client information that the answering node needs.
@@ -13,6 +14,8 @@ import java.util.Optional;
 ///   node that answers
 /// @param localHigh the first eight bytes of the address that received the query
 /// @param view the client's view, or empty if the node that answers has to select it
+/// @param options the settings of the node that received the query, or empty if that node runs
+///   version 0.2.0
 public record ClientQuery(
     byte[] message,
     long clientHigh,
@@ -22,7 +25,8 @@ public record ClientQuery(
     String region,
     long localHigh,
     long localLow,
-    Optional<String> view) {
+    Optional<String> view,
+    Optional<ResponseOptions> options) {
   /// The size of the message ID, which the response repeats (RFC 1035 §4.1.1).
   static final int MESSAGE_MIN_BYTES = 2;
 
@@ -50,6 +54,16 @@ public record ClientQuery(
   /// Creates a query without a region, a local address or a view.
   public ClientQuery(
       byte[] message, long clientHigh, long clientLow, int clientPort, Transport transport) {
-    this(message, clientHigh, clientLow, clientPort, transport, "", 0, 0, Optional.empty());
+    this(
+        message,
+        clientHigh,
+        clientLow,
+        clientPort,
+        transport,
+        "",
+        0,
+        0,
+        Optional.empty(),
+        Optional.empty());
   }
 }

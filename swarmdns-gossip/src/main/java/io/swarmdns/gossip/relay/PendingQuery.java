@@ -186,7 +186,7 @@ final class PendingQuery {
       end(RelayReply::unanswered);
     } else {
       byte[] message = answer.getMessage().toByteArray();
-      end(to -> to.answered(message));
+      end(to -> to.answered(message, answer.getAccount()));
     }
   }
 

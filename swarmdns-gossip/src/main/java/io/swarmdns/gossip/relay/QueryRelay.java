@@ -23,7 +23,7 @@ import javax.net.ssl.SSLException;
 /// All relaying runs on one thread with dedicated connections, because waking a thread costs more
 /// than relaying a query. Frontends enqueue their queries and wake the thread once for many
 /// queries. The accumulated queries for a peer are sent in one message. Thread-safe.
-public final class QueryRelay implements AutoCloseable {
+public final class QueryRelay implements PeerRoutes, AutoCloseable {
   /// The name prefix of the relay thread.
   public static final String THREAD_NAME = "swarm-relay";
 
@@ -53,6 +53,9 @@ public final class QueryRelay implements AutoCloseable {
 
   private static final long QUIET_AFTER_NANOS = 10_000_000_000L;
 
+  /// While the polls are frequent, only one in this many updates [#ranking].
+  private static final int POLLS_PER_RANKING = 10;
+
   private final LongSupplier nanoClock;
   private final ChannelLoop loop;
   private final RelayDispatcher dispatcher;
@@ -64,6 +67,7 @@ public final class QueryRelay implements AutoCloseable {
   private final AtomicLong pendingBytes = new AtomicLong();
   private final AtomicBoolean woken = new AtomicBoolean();
   private volatile boolean closed;
+  private volatile List<PeerRoute> ranking = List.of();
 
   // Confined to the relay thread.
   private int pollGeneration;
@@ -117,6 +121,9 @@ public final class QueryRelay implements AutoCloseable {
     }
     try {
       dispatcher.poll();
+      if (pollGeneration % POLLS_PER_RANKING == 0 || !dispatcher.awaitsAnswers()) {
+        ranking = dispatcher.peerTable().ranking();
+      }
     } finally {
       idle = !dispatcher.awaitsAnswers();
       schedulePoll(!idle ? POLL_NANOS : isQuiet() ? QUIET_POLL_NANOS : IDLE_POLL_NANOS);
@@ -190,6 +197,10 @@ public final class QueryRelay implements AutoCloseable {
       }
     }
     dispatcher.flush();
+    markActive();
+  }
+
+  private void markActive() {
     relayedNanos = nanoClock.getAsLong();
     if (idle && !closed) {
       idle = false;
@@ -216,6 +227,21 @@ public final class QueryRelay implements AutoCloseable {
   /// there is none.
   public long seenEdit(int group) {
     return seen.recent(group);
+  }
+
+  @Override
+  public List<PeerRoute> ranking() {
+    return ranking;
+  }
+
+  @Override
+  public CompletableFuture<?> probe(String peer) {
+    var reply = new CompletableFuture<String>();
+    run(() -> {
+      dispatcher.peerTable().probe(peer, () -> reply.complete(peer));
+      markActive();
+    });
+    return reply;
   }
 
   /// Returns the routing statistics of each peer. Blocks until the relay thread has collected them.

@@ -32,6 +32,7 @@ final class RelayConnection {
   private final RelayLink link;
   private final Map<Long, SentBatch> sent = new LinkedHashMap<>();
   private List<PendingQuery> unsent = new ArrayList<>();
+  private final List<Runnable> probes = new ArrayList<>();
   private int outstanding;
 
   /// The send time of the first message since the peer's last reply. Valid only while `awaitsReply`
@@ -81,6 +82,16 @@ final class RelayConnection {
   /// Records that a message has arrived from the peer.
   void markReceived() {
     awaitsReply = false;
+    probes.forEach(Runnable::run);
+    probes.clear();
+  }
+
+  /// Runs an action at the peer's next message. All waiting actions share one scout.
+  void probe(Runnable onReply, long nowNanos) {
+    probes.add(onReply);
+    if (!awaitsReply) {
+      send(nowNanos);
+    }
   }
 
   /// Returns whether the peer has sent nothing for `nanos` after a request.

@@ -45,9 +45,6 @@ final class RelayDispatcher {
   /// The minimum queue length assumed for a peer that reports overload.
   private static final int OVERLOADED_QUEUE = 1_000;
 
-  /// The minimum interval between two scouts if no query is relayed in between.
-  private static final long IDLE_SCOUT_INTERVAL_NANOS = 250_000_000;
-
   private final PheromoneRouter router;
   private final RelayPeerTable peerTable;
   private final UnverifiedLimiter limiter;
@@ -58,8 +55,6 @@ final class RelayDispatcher {
   /// The queries that are waiting for a link to a suitable peer, for example after startup or a
   /// network partition.
   private final Queue<PendingQuery> unlinked = new ArrayDeque<>();
-
-  private long scoutAllowedNanos;
 
   /// @param clock a monotonic clock in nanoseconds
   RelayDispatcher(
@@ -75,7 +70,7 @@ final class RelayDispatcher {
     this.counters = counters;
     this.seen = seen;
     this.clock = clock;
-    scoutAllowedNanos = clock.getAsLong();
+
     peerTable = new RelayPeerTable(router, opener, clock, random, this::received, this::linkLost);
   }
 
@@ -118,7 +113,9 @@ final class RelayDispatcher {
 
   private boolean expectsLink(PendingQuery query, long now) {
     return peerTable.isAwaited(query.group(), now)
-        || (!query.hasLocalAnswer() && (peerTable.isLinking(query.group()) || expectsPeers()));
+        || (!query.hasLocalAnswer()
+            && query.fallback() == null
+            && (peerTable.isLinking(query.group()) || expectsPeers()));
   }
 
   /// A starting node learns its peers from the same log as its zones. If a query failed for lack of
@@ -147,8 +144,9 @@ final class RelayDispatcher {
   private boolean dispatch(PendingQuery query, long now) {
     int slot =
         router.choose(query.untried(peerTable.candidates(query.group())), query.lastSlot(), now);
-    if (slot == PheromoneRouter.NO_PEER && (query.hasLocalAnswer() || !seen.isNodeCurrent())) {
-      // Gossip may not have started yet, or not have reported yet that a peer has caught up.
+    if (slot == PheromoneRouter.NO_PEER) {
+      // The last rank: holders that gossip does not report as current, for example for lack of a
+      // leader.
       slot = router.choose(query.untried(peerTable.holders(query.group())), query.lastSlot(), now);
     }
     if (slot == PheromoneRouter.NO_PEER) {
@@ -161,7 +159,7 @@ final class RelayDispatcher {
   private void dispatch(PendingQuery query, int slot, long now) {
     query.sentTo(slot);
     router.sent(slot, now);
-    scoutAllowedNanos = now;
+
     var connection = peerTable.connectionTo(slot);
     if (!connection.hasCapacity()) {
       peerTable.countFailure(slot, RelayFailure.OVERLOAD, now);
@@ -277,18 +275,9 @@ final class RelayDispatcher {
   }
 
   /// One scout per poll is enough: under heavy traffic, the answers also report the load.
-  ///
-  /// A silent peer gets no further scouts, because they would only queue behind the unanswered
-  /// message. If the peer is overloaded, the scouts of all other nodes would keep it overloaded.
-  /// For the same reason, slow peers are scouted frequently only while there are queries to route.
   private void sendScout(long now) {
-    if (now - scoutAllowedNanos < 0) {
-      return;
-    }
     int slot = router.nextScout(now);
-    if (slot != PheromoneRouter.NO_PEER
-        && !peerTable.connectionTo(slot).isSilentFor(OVERDUE_MIN_NANOS, now)) {
-      scoutAllowedNanos = now + IDLE_SCOUT_INTERVAL_NANOS;
+    if (slot != PheromoneRouter.NO_PEER) {
       send(slot, now);
     }
   }
@@ -449,11 +438,15 @@ final class RelayDispatcher {
       query.markBehind(from.slot());
       misdirected(query, now);
     } else if (notHere || message.getBehind()) {
-      // Without a local copy to compare with, the answer is usable only if the peer lags in other
-      // groups.
-      if (!notHere && from.lagsOnlyOutside(query.group()) && !query.hasSeenLaterThan(edit)) {
+      // The peer would give this answer to its own clients. It is usable if the peer has loaded the
+      // group.
+      if (!notHere
+          && edit != SeenEdits.NONE
+          && from.isListedHolder(query.group())
+          && !query.hasSeenLaterThan(edit)) {
         query.keepFallback(reply);
       }
+      query.markBehind(from.slot());
       misdirected(query, now);
     } else if (newer != PheromoneRouter.NO_PEER) {
       query.keepFallback(reply);
@@ -471,5 +464,9 @@ final class RelayDispatcher {
     return peerTable.all().stream()
         .map(peerState -> peerState.pheromone(bySlot.get(peerState.slot()), now))
         .toList();
+  }
+
+  RelayPeerTable peerTable() {
+    return peerTable;
   }
 }

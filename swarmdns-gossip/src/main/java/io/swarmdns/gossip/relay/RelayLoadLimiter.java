@@ -1,6 +1,7 @@
 package io.swarmdns.gossip.relay;
 
 import io.swarmdns.gossip.route.LoadMeter;
+import io.swarmdns.gossip.route.LoopUtilization;
 import io.swarmdns.proto.LoadReport;
 
 /// Limits the CPU time that this node spends on queries relayed by other nodes. Queries beyond a
@@ -21,12 +22,14 @@ final class RelayLoadLimiter {
   private static final long WORK_MAX_NANOS = 100_000;
 
   private final LoadMeter meter = new LoadMeter();
+  private final LoopUtilization direct;
   private final CpuBudget answerBudget;
   private final CpuBudget rejectBudget;
 
   /// @param share the share of one core for answering queries; rejecting queries has a separate
   ///   budget of the same size
-  RelayLoadLimiter(double share, long nowNanos) {
+  RelayLoadLimiter(double share, LoopUtilization direct, long nowNanos) {
+    this.direct = direct;
     answerBudget = new CpuBudget(share, nowNanos);
     rejectBudget = new CpuBudget(share, nowNanos);
   }
@@ -69,7 +72,10 @@ final class RelayLoadLimiter {
     return LoadReport.newBuilder()
         .setHeldNanos(heldNanos)
         .setServiceNanos(meter.serviceNanos())
-        .setQueue(meter.queue() + (int) (answerBudget.debtNanos(nowNanos) / queryNanos))
+        .setQueue(
+            meter.queue()
+                + direct.queue(nowNanos)
+                + (int) (answerBudget.debtNanos(nowNanos) / queryNanos))
         .build();
   }
 }

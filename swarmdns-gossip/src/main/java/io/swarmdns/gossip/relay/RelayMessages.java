@@ -19,6 +19,7 @@ final class RelayMessages {
   static RelayedQuery of(ClientQuery query) {
     var message = RelayedQuery.newBuilder();
     query.view().ifPresent(message::setView);
+    query.options().ifPresent(message::setOptions);
     return message
         // No copy is needed: a query's bytes are never modified.
         .setMessage(UnsafeByteOperations.unsafeWrap(query.message()))
@@ -72,7 +73,8 @@ final class RelayMessages {
               query.getRegion(),
               query.getLocalHigh(),
               query.getLocalLow(),
-              query.hasView() ? Optional.of(query.getView()) : Optional.empty()));
+              query.hasView() ? Optional.of(query.getView()) : Optional.empty(),
+              query.hasOptions() ? Optional.of(query.getOptions()) : Optional.empty()));
     }
     return queries;
   }

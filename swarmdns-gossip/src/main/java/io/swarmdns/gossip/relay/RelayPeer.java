@@ -11,8 +11,16 @@ import java.util.Set;
 /// @param groups the placement groups that the node currently serves, excluding groups that the
 ///   node is still fetching. The set is empty if only the node's address is known; the node then
 ///   reports its groups over the relay link
-public record RelayPeer(String name, HostPort address, int cores, Set<Integer> groups) {
+/// @param unconfirmed the further groups that the node has opened, but in which it has not caught
+///   up with a leader
+public record RelayPeer(
+    String name, HostPort address, int cores, Set<Integer> groups, Set<Integer> unconfirmed) {
   public RelayPeer {
     groups = Set.copyOf(groups);
+    unconfirmed = Set.copyOf(unconfirmed);
+  }
+
+  public RelayPeer(String name, HostPort address, int cores, Set<Integer> groups) {
+    this(name, address, cores, groups, Set.of());
   }
 }

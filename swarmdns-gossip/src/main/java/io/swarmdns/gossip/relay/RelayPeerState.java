@@ -2,6 +2,7 @@ package io.swarmdns.gossip.relay;
 
 import io.swarmdns.gossip.route.Pheromone;
 import io.swarmdns.gossip.route.PheromoneRouter;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -72,18 +73,30 @@ final class RelayPeerState {
   /// Returns the peer's placement groups according to gossip. If gossip lists none, returns the
   /// groups that the peer has reported on the link.
   Set<Integer> groups() {
-    return peer.groups().isEmpty() ? edits.keySet() : peer.groups();
+    return peer.groups().isEmpty() && peer.unconfirmed().isEmpty() ? edits.keySet() : peer.groups();
   }
 
-  /// Returns whether gossip reports that the peer is not ready as a whole, but is current in this
-  /// group.
-  boolean lagsOnlyOutside(int group) {
-    return !peer.groups().contains(0) && peer.groups().contains(group);
+  /// Returns whether gossip reports that the peer has opened the group, and so has read the
+  /// placement of the zones.
+  boolean isListedHolder(int group) {
+    return peer.groups().contains(group) || peer.unconfirmed().contains(group);
+  }
+
+  PeerRoute route() {
+    var loaded = new HashSet<>(peer.groups());
+    for (int group : peer.unconfirmed()) {
+      if (edits.getOrDefault(group, SeenEdits.NONE) != SeenEdits.NONE) {
+        loaded.add(group);
+      }
+    }
+    return new PeerRoute(peer.name(), peer.address(), loaded);
   }
 
   /// Returns whether the peer may have a copy of the group, even an outdated one.
   boolean mayHold(int group) {
-    return edits.containsKey(group) || groups().contains(group) || groups().isEmpty();
+    return edits.containsKey(group)
+        || isListedHolder(group)
+        || (groups().isEmpty() && peer.unconfirmed().isEmpty());
   }
 
   /// For a connected peer, returns whether the peer has applied this edit of the group. For a

@@ -100,6 +100,18 @@ final class RelayPeerTable {
     return byName.values().stream().anyMatch(each -> each.mayHave(group, edit));
   }
 
+  List<PeerRoute> ranking() {
+    return router.ranking(clock.getAsLong()).stream().map(slot -> at(slot).route()).toList();
+  }
+
+  /// Runs an action at the peer's next reply, if its link is established.
+  void probe(String name, Runnable onReply) {
+    var peerState = byName.get(name);
+    if (peerState != null && peerState.slot() != PheromoneRouter.NO_PEER) {
+      connectionTo(peerState.slot()).probe(onReply, clock.getAsLong());
+    }
+  }
+
   /// Returns the peer in a router slot.
   RelayPeerState at(int slot) {
     return Objects.requireNonNull(bySlot[slot]);

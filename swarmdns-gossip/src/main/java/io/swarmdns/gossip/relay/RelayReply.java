@@ -1,12 +1,15 @@
 package io.swarmdns.gossip.relay;
 
+import io.swarmdns.proto.RateAccount;
+
 /// Receives the outcome of a relayed query. Exactly one of the outcome methods is called, once, on
 /// either the relay thread or the thread that submitted the query. The methods must not block.
 public interface RelayReply {
   /// Called when a peer has answered.
   ///
   /// @param message the DNS response of at most 65,535 bytes, starting with the query's ID
-  void answered(byte[] message);
+  /// @param account the account for response rate limiting
+  void answered(byte[] message, RateAccount account);
 
   /// Called when a peer has decided that the client gets no response.
   void unanswered();

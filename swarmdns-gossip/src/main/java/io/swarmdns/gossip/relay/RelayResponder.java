@@ -105,10 +105,11 @@ final class RelayResponder {
 
   private RelayedAnswer toMessage(RelayedQueryHandler.Outcome outcome) {
     return switch (outcome) {
-      case RelayedQueryHandler.Outcome.Answer(byte[] message) -> {
+      case RelayedQueryHandler.Outcome.Answer(byte[] message, var account) -> {
         counters.answered().increment();
         yield RelayedAnswer.newBuilder()
             .setMessage(UnsafeByteOperations.unsafeWrap(message))
+            .setAccount(account)
             .build();
       }
       case RelayedQueryHandler.Outcome.NoResponse() -> {

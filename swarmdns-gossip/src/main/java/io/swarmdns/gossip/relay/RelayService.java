@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.gossip.route.LoopUtilization;
 import io.swarmdns.proto.RelayGrpc;
 import io.swarmdns.proto.RelayedAnswers;
 import io.swarmdns.proto.RelayedQueries;
@@ -34,6 +35,7 @@ public final class RelayService extends RelayGrpc.RelayImplBase implements AutoC
       RelayedQueryHandler handler,
       LocalCopies local,
       double coreShare,
+      LoopUtilization direct,
       ScheduledExecutorService timer) {
     if (!(coreShare > 0)) {
       throw new IllegalArgumentException(
@@ -44,7 +46,7 @@ public final class RelayService extends RelayGrpc.RelayImplBase implements AutoC
         new RelayResponder(
             handler,
             local,
-            new RelayLoadLimiter(coreShare, System.nanoTime()),
+            new RelayLoadLimiter(coreShare, direct, System.nanoTime()),
             counters,
             System::nanoTime);
   }

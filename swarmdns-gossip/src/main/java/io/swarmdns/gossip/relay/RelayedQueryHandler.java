@@ -1,5 +1,6 @@
 package io.swarmdns.gossip.relay;
 
+import io.swarmdns.proto.RateAccount;
 import java.util.List;
 
 /// Answers relayed queries from this node's own zones. A relayed query is never relayed again.
@@ -15,7 +16,7 @@ public interface RelayedQueryHandler {
   /// The result of handling one relayed query.
   sealed interface Outcome {
     /// @param message the DNS response, at most 65,535 bytes
-    record Answer(byte[] message) implements Outcome {}
+    record Answer(byte[] message, RateAccount account) implements Outcome {}
 
     /// This node's policy is to send no response to the client.
     record NoResponse() implements Outcome {}

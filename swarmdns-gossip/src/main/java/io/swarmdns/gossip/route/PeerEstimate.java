@@ -8,6 +8,12 @@ final class PeerEstimate {
   /// report cannot include.
   private static final int SENDS_REMEMBERED = 256;
 
+  /// A peer counts as silent once a message has had no reply for this long.
+  private static final long SILENT_AFTER_NANOS = 50_000_000;
+
+  /// The time after which an unanswered message counts as lost.
+  private static final long LOST_AFTER_NANOS = 2_000_000_000;
+
   private final RouterConstants constants;
   private int workers;
   private final long[] sends = new long[SENDS_REMEMBERED];
@@ -34,6 +40,8 @@ final class PeerEstimate {
   private boolean draining;
 
   private long scoutedNanos;
+  private boolean awaitsReply;
+  private long silentSinceNanos;
 
   PeerEstimate(
       RouterConstants constants,
@@ -102,8 +110,9 @@ final class PeerEstimate {
     return awaitsScout || nowNanos < ejectedUntilNanos;
   }
 
-  boolean isDraining() {
-    return draining;
+  /// Returns 0 for a peer in service, and higher numbers for peers that are less preferred.
+  int rank(long nowNanos) {
+    return (isEjected(nowNanos) ? 2 : 0) + (draining ? 1 : 0);
   }
 
   void drain(boolean leaving) {
@@ -113,6 +122,7 @@ final class PeerEstimate {
   void sent(long nowNanos) {
     sends[sent++ & SENDS_REMEMBERED - 1] = nowNanos;
     outstanding++;
+    awaitReply(nowNanos);
     waitFrom(nowNanos);
     unreported++;
   }
@@ -135,6 +145,7 @@ final class PeerEstimate {
     reportedQueue = queue;
     meanQueue = hasReported ? meanQueue + constants.queueMeanWeight() * (queue - meanQueue) : queue;
     hasReported = true;
+    awaitsReply = false;
     lastReportNanos = nowNanos;
     countUnreported(nowNanos - (long) network);
     if (awaitsScout) {
@@ -174,6 +185,7 @@ final class PeerEstimate {
   /// Records a failure, and returns whether the peer has reached the number of consecutive failures
   /// for ejection.
   boolean failed(long nowNanos, RelayFailure reason) {
+    awaitsReply &= reason == RelayFailure.TIMEOUT;
     if (reason == RelayFailure.OVERLOAD) {
       return false;
     }
@@ -198,6 +210,21 @@ final class PeerEstimate {
 
   void scouted(long nowNanos) {
     scoutedNanos = nowNanos;
+    awaitReply(nowNanos);
+  }
+
+  private void awaitReply(long nowNanos) {
+    if (!awaitsReply || nowNanos - silentSinceNanos >= LOST_AFTER_NANOS) {
+      awaitsReply = true;
+      silentSinceNanos = nowNanos;
+    }
+  }
+
+  /// A silent peer gets no scouts, because they would only queue behind the unanswered message. If
+  /// the peer is overloaded, the scouts of all other nodes would keep it overloaded.
+  boolean acceptsScout(long nowNanos) {
+    long silentNanos = nowNanos - silentSinceNanos;
+    return !awaitsReply || silentNanos < SILENT_AFTER_NANOS || silentNanos >= LOST_AFTER_NANOS;
   }
 
   /// Returns the time of the peer's last load report or of the last scout sent to it, whichever is

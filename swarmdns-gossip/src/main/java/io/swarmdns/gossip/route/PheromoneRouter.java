@@ -2,11 +2,13 @@ package io.swarmdns.gossip.route;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Selects the peer for a relayed query, in the style of ant colony routing. Every answer updates
@@ -42,6 +44,10 @@ public final class PheromoneRouter {
   /// queries again.
   private static final long REVISIT_NANOS = 50_000_000;
 
+  /// The minimum interval between two scouts if no query is sent in between, so that scouts add
+  /// little to an overload.
+  private static final long SCOUT_PAUSE_NANOS = 250_000_000;
+
   /// The maximum backlog of scouts. Any further scouts would be too late to be useful.
   private static final double SCOUTS_DUE_MAX = 8;
 
@@ -60,6 +66,7 @@ public final class PheromoneRouter {
   private double scoutsDue;
   private long scoutedNanos;
   private long revisitedNanos;
+  private boolean hasQueriedSinceScout = true;
 
   /// @param random the source of all random choices; a seeded generator makes them reproducible
   public PheromoneRouter(RouterConstants constants, RandomGenerator random) {
@@ -136,7 +143,7 @@ public final class PheromoneRouter {
     peer(slot).resize(Math.max(1, workers));
   }
 
-  /// Marks a peer as draining, so that it receives no more queries.
+  /// Marks a peer as draining, so that other peers are preferred.
   public void drain(int slot) {
     peer(slot).drain(true);
   }
@@ -146,44 +153,65 @@ public final class PheromoneRouter {
     peer(slot).drain(false);
   }
 
-  /// Selects the peer for a query. If all candidates are ejected, returns the best of them, because
-  /// there is no alternative.
+  /// Selects the peer for a query. A draining peer is selected only if all others are ejected, and
+  /// an ejected peer only if there is no alternative.
   ///
   /// @param candidates the slots of the peers that can answer the query
   /// @param excluded a candidate that has already been tried, or [#NO_PEER]
-  /// @return the selected slot, or [#NO_PEER] if every candidate is draining, excluded or removed
+  /// @return the selected slot, or [#NO_PEER] if every candidate is excluded or removed
   public int choose(int[] candidates, int excluded, long nowNanos) {
-    if (candidates.length == 0) {
-      return NO_PEER;
+    if (candidates.length > constants.sampleSize()) {
+      int sampled = best(candidates, constants.sampleSize(), excluded, nowNanos);
+      if (sampled != NO_PEER && peer(sampled).rank(nowNanos) == 0) {
+        return sampled;
+      }
     }
-    boolean all = candidates.length <= constants.sampleSize();
-    int sample = all ? candidates.length : constants.sampleSize();
+    return candidates.length == 0
+        ? NO_PEER
+        : best(candidates, candidates.length, excluded, nowNanos);
+  }
+
+  private int best(int[] candidates, int sample, int excluded, long nowNanos) {
     int start = random.nextInt(candidates.length);
     int best = NO_PEER;
-    boolean bestEjected = true;
+    int bestRank = Integer.MAX_VALUE;
     double bestNanos = Double.POSITIVE_INFINITY;
     for (int i = 0; i < sample; i++) {
-      int index = all ? (start + i) % candidates.length : random.nextInt(candidates.length);
+      int index =
+          sample == candidates.length ? (start + i) % sample : random.nextInt(candidates.length);
       int slot = candidates[index];
-      PeerEstimate peer = slot == excluded || slot >= peers.length ? null : peers[slot];
-      if (peer == null || peer.isDraining()) {
+      var peer = slot == excluded ? null : known(slot);
+      if (peer == null) {
         continue;
       }
-      boolean ejected = peer.isEjected(nowNanos);
+      int rank = peer.rank(nowNanos);
       double nanos = peer.expectedNanos(nowNanos, herd);
-      if (ejected == bestEjected ? nanos < bestNanos : bestEjected) {
+      if (rank == bestRank ? nanos < bestNanos : rank < bestRank) {
         best = slot;
-        bestEjected = ejected;
+        bestRank = rank;
         bestNanos = nanos;
       }
     }
     return best;
   }
 
+  /// Returns the slots of all peers in the order in which [#choose] prefers them. Allocates memory.
+  public List<Integer> ranking(long nowNanos) {
+    var order =
+        Comparator.comparingInt((PeerEstimate peer) -> peer.rank(nowNanos))
+            .thenComparingDouble(peer -> peer.expectedNanos(nowNanos, herd));
+    return IntStream.range(0, peers.length)
+        .filter(slot -> peers[slot] != null)
+        .boxed()
+        .sorted(Comparator.comparing(this::peer, order))
+        .toList();
+  }
+
   /// Records that a query was sent to a peer.
   public void sent(int slot, long nowNanos) {
     peer(slot).sent(nowNanos);
     retries.deposit();
+    hasQueriedSinceScout = true;
     scoutsDue = Math.min(SCOUTS_DUE_MAX, scoutsDue + constants.scoutsPerQuery());
   }
 
@@ -250,6 +278,9 @@ public final class PheromoneRouter {
   /// peer's load. Call this method after each query until it returns [#NO_PEER], and periodically
   /// when there are no queries.
   public int nextScout(long nowNanos) {
+    if (!hasQueriedSinceScout && nowNanos - scoutedNanos < SCOUT_PAUSE_NANOS) {
+      return NO_PEER;
+    }
     int waiting = nextToRevisit(nowNanos);
     if (waiting != NO_PEER) {
       return sendScout(waiting, nowNanos);
@@ -259,12 +290,13 @@ public final class PheromoneRouter {
       return NO_PEER;
     }
     scoutsDue = Math.max(0, scoutsDue - 1);
-    int one = anyPeer();
-    return one == NO_PEER ? NO_PEER : sendScout(staler(one, anyPeer()), nowNanos);
+    int one = anyPeer(nowNanos);
+    return one == NO_PEER ? NO_PEER : sendScout(staler(one, anyPeer(nowNanos)), nowNanos);
   }
 
   private int sendScout(int slot, long nowNanos) {
     scoutedNanos = nowNanos;
+    hasQueriedSinceScout = false;
     peer(slot).scouted(nowNanos);
     return slot;
   }
@@ -278,6 +310,7 @@ public final class PheromoneRouter {
       var peer = peers[slot];
       if (peer != null
           && peer.awaitsScout()
+          && peer.acceptsScout(nowNanos)
           && nowNanos - peer.lastContactNanos() >= REVISIT_NANOS) {
         return slot;
       }
@@ -288,12 +321,12 @@ public final class PheromoneRouter {
 
   /// Returns a random peer other than those that are ejected until they reply to a scout, or
   /// [#NO_PEER].
-  private int anyPeer() {
+  private int anyPeer(long nowNanos) {
     int start = random.nextInt(peers.length);
     for (int i = 0; i < peers.length; i++) {
       int slot = (start + i) % peers.length;
       var peer = peers[slot];
-      if (peer != null && !peer.awaitsScout()) {
+      if (peer != null && !peer.awaitsScout() && peer.acceptsScout(nowNanos)) {
         return slot;
       }
     }

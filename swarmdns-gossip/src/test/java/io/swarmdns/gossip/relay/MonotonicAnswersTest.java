@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.gossip.identity.HostPort;
+import io.swarmdns.proto.RateAccount;
 import io.swarmdns.proto.RelayedAnswer;
 import io.swarmdns.proto.RelayedAnswers;
 import java.util.HashMap;
@@ -47,7 +48,7 @@ class MonotonicAnswersTest {
     }
 
     @Override
-    public void answered(byte[] message) {
+    public void answered(byte[] message, RateAccount account) {
       assertEquals(PENDING, edit);
       edit = Byte.toUnsignedLong(message[message.length - 1]);
       outdatedWhenAnswered = local.outdated;
@@ -253,9 +254,13 @@ class MonotonicAnswersTest {
   }
 
   @Test
-  void withoutALocalCopyTheAnswerOfAPeerThatIsBehindIsNotUsed() {
+  void withoutALocalCopyAPeerThatIsBehindIsUsedUnlessItsAnswerIsOlder() {
     link(Map.of("a", behind(96)));
     var outcomes = fixture.relay();
+    letPeersAnswer();
+    assertEquals(List.of("answered"), outcomes.all());
+    peers.put("a", behind(95));
+    outcomes = fixture.relay();
     letPeersAnswer();
     assertEquals(List.of("failed"), outcomes.all());
   }

@@ -11,6 +11,8 @@ import io.swarmdns.gossip.channel.PeerChannels;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.TestCluster;
 import io.swarmdns.gossip.relay.RelayedQueryHandler.Outcome;
+import io.swarmdns.gossip.route.LoopUtilization;
+import io.swarmdns.proto.RateAccount;
 import io.swarmdns.proto.RelayGrpc;
 import io.swarmdns.proto.RelayedAnswers;
 import io.swarmdns.proto.RelayedQueries;
@@ -75,6 +77,7 @@ class QueryRelayTest {
               },
               new FakeCopies(),
               CORES,
+              new LoopUtilization(() -> new long[0]),
               timer);
       server = serve(name, service);
       open.add(this);
@@ -104,7 +107,9 @@ class QueryRelayTest {
 
   /// Answers with a copy of the query that has one byte appended.
   private static Outcome echo(ClientQuery query) {
-    return new Outcome.Answer(Arrays.copyOf(query.message(), query.message().length + 1));
+    return new Outcome.Answer(
+        Arrays.copyOf(query.message(), query.message().length + 1),
+        RateAccount.getDefaultInstance());
   }
 
   /// A clock for tests with so much data that a busy machine would exceed the query timeout.
@@ -145,7 +150,7 @@ class QueryRelayTest {
   /// exceptionally if relaying fails.
   private static final class Reply extends CompletableFuture<byte[]> implements RelayReply {
     @Override
-    public void answered(byte[] message) {
+    public void answered(byte[] message, RateAccount account) {
       assertTrue(complete(message));
     }
 
@@ -191,7 +196,12 @@ class QueryRelayTest {
 
   @Test
   void theLongestMessagesFit() throws Exception {
-    var host = new Host("a", query -> new Outcome.Answer(Arrays.copyOf(query.message(), 65_535)));
+    var host =
+        new Host(
+            "a",
+            query ->
+                new Outcome.Answer(
+                    Arrays.copyOf(query.message(), 65_535), RateAccount.getDefaultInstance()));
     var relay = relayTo(QueryRelayTest::slowNanoTime, host.peer());
     var longest = new Reply();
     relay.relay(
@@ -332,12 +342,14 @@ class QueryRelayTest {
     var c = new Host("c", _ -> new Outcome.NotHere());
     var relay = relayTo(a.peer(), b.peer(), c.peer());
     assertTrue(relayQuery(relay, 1).hasFailed());
-    assertEquals(2, a.queries.sum() + b.queries.sum() + c.queries.sum());
+    assertEquals(3, a.queries.sum() + b.queries.sum() + c.queries.sum());
   }
 
   @Test
   void onlyNodesRelay() throws Exception {
-    var service = new RelayService(batch -> List.of(), new FakeCopies(), 1, timer);
+    var service =
+        new RelayService(
+            batch -> List.of(), new FakeCopies(), 1, new LoopUtilization(() -> new long[0]), timer);
     // The peer port accepts only node certificates. On any other port, the service must check the
     // certificate itself.
     var control =

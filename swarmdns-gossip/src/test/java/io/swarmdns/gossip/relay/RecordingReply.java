@@ -1,5 +1,6 @@
 package io.swarmdns.gossip.relay;
 
+import io.swarmdns.proto.RateAccount;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -8,7 +9,7 @@ final class RecordingReply implements RelayReply {
   private final List<String> all = new CopyOnWriteArrayList<>();
 
   @Override
-  public void answered(byte[] message) {
+  public void answered(byte[] message, RateAccount account) {
     all.add("answered");
   }
 

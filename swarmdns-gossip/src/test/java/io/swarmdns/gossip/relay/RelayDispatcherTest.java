@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -93,40 +94,46 @@ class RelayDispatcherTest {
   }
 
   @Test
-  void anEjectedPeerGetsNoScoutsWhileItIsSilent() {
+  void aSilentPeerGetsNoScoutsUntilItReplies() {
     var silent = links.to("a");
-    links.to("b").reportDraining(true);
-    for (int i = 0; i < 3; i++) {
-      fixture.relay();
-    }
+    fixture.peers(List.of("a"));
+    fixture.relay();
     fixture.advance(100);
-    assertTrue(fixture.dispatcher.pheromones().getFirst().ejected());
     silent.scouts.clear();
-    fixture.advance(1_600);
+    fixture.advance(1_000);
     assertEquals(0, silent.scouts.size());
-
-    // The answer has expired, so only a new scout can end the ejection.
     silent.answer(Outcome.ANSWERED);
     fixture.advance(200);
     assertEquals(1, silent.scouts.size());
   }
 
   @Test
-  void aSlowPeerGetsFewScoutsWithoutQueries() {
-    var slow = links.to("a");
-    links.to("b").reportDraining(true);
-    for (int i = 0; i < 20; i++) {
-      fixture.relay();
-    }
-    fixture.advance(1_600);
-    slow.scouts.clear();
+  void concurrentProbesShareOneScout() {
+    var replies = new AtomicInteger();
+    fixture.dispatcher.peerTable().probe("a", replies::incrementAndGet);
+    fixture.dispatcher.peerTable().probe("a", replies::incrementAndGet);
+    assertEquals(1, links.to("a").scouts.size());
+    assertEquals(0, replies.get());
+    links.to("a").answerScout();
+    assertEquals(2, replies.get());
+  }
 
-    // The peer is not silent, but its replies are too late to end the ejection.
-    for (int i = 0; i < 20; i++) {
-      slow.answer(Outcome.ANSWERED);
-      fixture.advance(50);
+  @Test
+  void holdersAreUsedInTheOrderCurrentDrainingUnconfirmed() {
+    var address = DispatcherFixture.peer("c").address();
+    fixture.dispatcher.peers(
+        List.of(
+            DispatcherFixture.peer("a"),
+            DispatcherFixture.peer("b"),
+            new RelayPeer("c", address, 4, Set.of(), Set.of(DispatcherFixture.GROUP))));
+    links.to("c").join();
+    links.to("b").reportDraining(true);
+    for (var name : List.of("a", "b", "c")) {
+      var outcomes = fixture.relay();
+      links.to(name).answer(Outcome.ANSWERED);
+      assertEquals(List.of("answered"), outcomes.all());
+      links.to(name).disconnect();
     }
-    assertEquals(4, slow.scouts.size(), 1);
   }
 
   @Test
@@ -154,7 +161,7 @@ class RelayDispatcherTest {
   }
 
   @Test
-  void aQueryIsRetriedOnceIfThePeerLacksTheZone() {
+  void eachPeerThatLacksTheZoneIsQueriedOnce() {
     fixture.peers(List.of("a", "b", "c"));
     links.to("c").join();
     var outcomes = fixture.relay();
@@ -167,7 +174,7 @@ class RelayDispatcherTest {
         }
       }
     }
-    assertEquals(2, asked);
+    assertEquals(3, asked);
     assertEquals(List.of("failed"), outcomes.all());
   }
 
@@ -387,7 +394,6 @@ class RelayDispatcherTest {
       links.to("b").answer(Outcome.ANSWERED);
     }
     links.to("b").reportDraining(true);
-    assertEquals(List.of("failed"), fixture.relay().all());
     links.to("a").reportDraining(false);
     fixture.relay();
     assertEquals(links.to("a"), chosenPeer());

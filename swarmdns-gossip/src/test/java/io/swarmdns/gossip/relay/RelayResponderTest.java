@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.gossip.relay.RelayedQueryHandler.Outcome;
+import io.swarmdns.gossip.route.LoopUtilization;
+import io.swarmdns.proto.RateAccount;
 import io.swarmdns.proto.RelayedAnswer;
 import io.swarmdns.proto.RelayedQueries;
 import io.swarmdns.proto.RelayedQuery;
@@ -28,7 +30,11 @@ class RelayResponderTest {
   private Outcome outcome = new Outcome.NoResponse();
   private final RelayResponder responder =
       new RelayResponder(
-          this::answer, local, new RelayLoadLimiter(SHARE, now), counters, () -> now);
+          this::answer,
+          local,
+          new RelayLoadLimiter(SHARE, new LoopUtilization(() -> new long[0]), now),
+          counters,
+          () -> now);
 
   private List<Outcome> answer(List<ClientQuery> queries) {
     now += workNanos * queries.size();
@@ -57,7 +63,7 @@ class RelayResponderTest {
 
   @Test
   void eachOutcomeHasAWireValue() {
-    outcome = new Outcome.Answer(new byte[] {1, 2, 3});
+    outcome = new Outcome.Answer(new byte[] {1, 2, 3}, RateAccount.getDefaultInstance());
     var answer = responder.answer(message(1)).getAnswers(0);
     assertEquals(RelayedAnswer.Outcome.ANSWERED, answer.getOutcome());
     assertEquals(ByteString.copyFrom(new byte[] {1, 2, 3}), answer.getMessage());
@@ -165,7 +171,7 @@ class RelayResponderTest {
               return List.of();
             },
             local,
-            new RelayLoadLimiter(SHARE, now),
+            new RelayLoadLimiter(SHARE, new LoopUtilization(() -> new long[0]), now),
             counters,
             () -> now);
     for (int queries : List.of(2, 3)) {
@@ -206,7 +212,8 @@ class RelayResponderTest {
             "fra",
             -4,
             5,
-            Optional.of("office"));
+            Optional.of("office"),
+            Optional.empty());
     var message = RelayedQueries.newBuilder().addQueries(RelayMessages.of(query)).build();
     var arrived = RelayMessages.queries(message).getFirst();
     assertEquals("fra", arrived.region());

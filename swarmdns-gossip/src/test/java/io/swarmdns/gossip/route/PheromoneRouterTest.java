@@ -10,6 +10,7 @@ import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.NoSuchElementException;
 import java.util.SplittableRandom;
+import java.util.function.IntConsumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -186,12 +187,12 @@ class PheromoneRouterTest {
   }
 
   @Test
-  void aPeerThatDrainsGetsNothingFromThatMoment() {
+  void aDrainingPeerIsTheLastResort() {
     router.drain(0);
     assertFalse(isEverChosen(0));
     router.drain(1);
     router.drain(2);
-    assertEquals(PheromoneRouter.NO_PEER, router.choose(ALL, PheromoneRouter.NO_PEER, now));
+    assertNotEquals(PheromoneRouter.NO_PEER, router.choose(ALL, PheromoneRouter.NO_PEER, now));
     router.undrain(1);
     assertEquals(1, router.choose(ALL, PheromoneRouter.NO_PEER, now));
   }
@@ -213,14 +214,46 @@ class PheromoneRouterTest {
     assertEquals(100, retries, 12);
   }
 
-  @Test
-  void withoutQueriesScoutsGoOutTwiceASecond() {
+  private int scoutsInTenSeconds(IntConsumer reply) {
     int scouts = 0;
     for (int i = 0; i < 1_000; i++) {
       now += 10 * MS;
-      scouts += router.nextScout(now) == PheromoneRouter.NO_PEER ? 0 : 1;
+      int slot = router.nextScout(now);
+      if (slot != PheromoneRouter.NO_PEER) {
+        scouts++;
+        reply.accept(slot);
+      }
     }
-    assertEquals(20, scouts, 1);
+    return scouts;
+  }
+
+  @Test
+  void withoutQueriesScoutsGoOutTwiceASecond() {
+    assertEquals(20, scoutsInTenSeconds(slot -> router.scouted(slot, now, MS, MS, 0)), 1);
+  }
+
+  @Test
+  void withoutQueriesFailingPeersGetAtMostFourScoutsPerSecond() {
+    for (int i = 0; i < 3; i++) {
+      router.scoutFailed(0, now, RelayFailure.TIMEOUT);
+    }
+    assertEquals(
+        40, scoutsInTenSeconds(slot -> router.scoutFailed(slot, now, RelayFailure.ERROR)), 1);
+  }
+
+  @Test
+  void aPeerThatIsSaturatedByDirectQueriesIsAvoided() {
+    long[] cpuNanos = {0};
+    var direct = new LoopUtilization(cpuNanos::clone);
+    assertEquals(0, direct.queue(now));
+    now += 100 * MS;
+    cpuNanos[0] += 99 * MS;
+    assertEquals(99, direct.queue(now));
+    for (int slot : ALL) {
+      router.scouted(slot, now, MS, MS, slot == 0 ? direct.queue(now) : 0);
+    }
+    assertFalse(isEverChosen(0));
+    assertEquals(0, direct.queue(now + 100 * MS));
   }
 
   @Test

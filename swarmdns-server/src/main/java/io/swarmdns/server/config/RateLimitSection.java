@@ -36,8 +36,7 @@ public record RateLimitSection(
           "answers-per-second",
           ValueTypes.wholeNumber(0, 1_000_000),
           "200",
-          "Maximum positive answers per second for one name. Also limits the queries per"
-              + " second that are relayed to other nodes for one zone. 0: no limit.");
+          "Maximum positive answers per second for one name. 0: no limit.");
   private static final ConfigKey<Integer> REFERRALS_PER_SECOND =
       SECTION.key(
           "referrals-per-second",
@@ -91,7 +90,7 @@ public record RateLimitSection(
           One in this many rate-limited responses is sent truncated or with a cookie instead of
           being dropped, so that a legitimate client can retry, for example over TCP. 0: all are
           dropped. 1: none is dropped. \
-          Unless the value is 0, all-per-second and the limit on relayed queries drop nothing.\
+          Unless the value is 0, all-per-second drops nothing.\
           """);
   private static final ConfigKey<Integer> IPV4_PREFIX_LENGTH =
       SECTION.key(

@@ -1,9 +1,12 @@
 package io.swarmdns.server.config;
 
+import io.swarmdns.cluster.relay.RouteMonitor;
+
 /// The `relay` section: the relaying of queries between the nodes of a cluster.
 ///
 /// @param comparedPeers the number of candidate nodes that are compared for each query
-public record RelaySection(int unprovenPerSecond, int corePercent, int comparedPeers) {
+public record RelaySection(
+    int unprovenPerSecond, int corePercent, int comparedPeers, boolean withdrawsInMinority) {
   static final ConfigSection SECTION =
       new ConfigSection(
           "relay",
@@ -40,8 +43,27 @@ public record RelaySection(int unprovenPerSecond, int corePercent, int comparedP
           query. 1 selects a node at random.\
           """);
 
+  private static final ConfigKey<Boolean> WITHDRAW_IN_MINORITY =
+      SECTION.key(
+          "withdraw-in-minority",
+          ValueTypes.flag(),
+          "false",
+          "Whether /serving and /ready fail while this node reaches neither a holder of some zones nor a majority of the voters. This also withdraws the last survivor of an outage. If false, they fail only while the node can answer for no zone.");
+
   static RelaySection of(ConfigValues values) {
     return new RelaySection(
-        values.get(UNPROVEN_PER_SECOND), values.get(CORE_PERCENT), values.get(COMPARED_PEERS));
+        values.get(UNPROVEN_PER_SECOND),
+        values.get(CORE_PERCENT),
+        values.get(COMPARED_PEERS),
+        values.get(WITHDRAW_IN_MINORITY));
+  }
+
+  /// Returns whether a node with this coverage should receive no queries.
+  public boolean withdraws(RouteMonitor.Coverage coverage) {
+    return switch (coverage) {
+      case ALL_ZONES, SOME_ZONES -> false;
+      case SOME_ZONES_IN_MINORITY -> withdrawsInMinority;
+      case NO_ZONE -> true;
+    };
   }
 }

@@ -84,6 +84,7 @@ record AdminServiceFactory(
             context.groups(),
             context.leaders(),
             context.peers()::controlChannels,
+            context.holders()::controlPorts,
             node ->
                 context
                     .peers()

@@ -146,11 +146,11 @@ final class AuthorityServices {
     signing = Optional.of(signer);
     var aliasJob =
         new AliasJob(
-            new AliasLookups(jobs, served, context.peers()::holderChannels, resolver),
+            new AliasLookups(jobs, served, context.holders()::peerPorts, resolver),
             context.clock());
     aliasJob.start();
     aliases = Optional.of(aliasJob);
-    new PtrJob(jobs, context.peers()::holderChannels).start();
+    new PtrJob(jobs, context.holders()::peerPorts).start();
     var steeredNames = new SteeringJob(jobs, health);
     steeredNames.start();
     new DrainExpiryJob(jobs, context.clock()).start();
@@ -214,8 +214,7 @@ final class AuthorityServices {
             queries.requestCounts(),
             context.clock());
     handler = created;
-    queries.setHandlers(
-        new Handlers(created, new RequestForwarder(served, context.peers()::holderChannels)));
+    queries.setHandlers(new Handlers(created, new RequestForwarder(served, context.holders())));
   }
 
   /// Returns the source of IXFR differences, which reads the zone's history. The history is

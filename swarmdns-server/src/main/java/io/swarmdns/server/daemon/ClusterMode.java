@@ -5,6 +5,7 @@ import io.swarmdns.authority.settings.Settings;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.status.NodeState;
+import io.swarmdns.gossip.route.LoopUtilization;
 import io.swarmdns.zone.cookie.CookieSecrets;
 import java.io.IOException;
 import java.util.Optional;
@@ -79,6 +80,7 @@ final class ClusterMode implements NodeMode {
               node.trust(),
               context.options().relaying(),
               context.queries().newResponder(),
+              new LoopUtilization(context.queries()::loopCpuNanos),
               node.localCopies(),
               node.timer());
       relaying = relay;

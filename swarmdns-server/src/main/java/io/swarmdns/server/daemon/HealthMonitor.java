@@ -97,6 +97,7 @@ final class HealthMonitor implements AutoCloseable {
       NodeWarnings.ofLog(group.number(), group.log().status().health()).ifPresent(all::add);
       all.addAll(ClusterHealth.delays(group));
     }
+    mode.cluster().ifPresent(node -> all.addAll(node.routes().warnings()));
     mode.cluster().flatMap(ClusterNode::hsmWarning).ifPresent(all::add);
 
     view()

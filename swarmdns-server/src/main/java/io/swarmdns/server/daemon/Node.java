@@ -29,6 +29,7 @@ import io.swarmdns.server.observe.HealthMetrics;
 import io.swarmdns.server.observe.JobMetrics;
 import io.swarmdns.server.observe.Metrics;
 import io.swarmdns.server.observe.NodeMetrics;
+import io.swarmdns.server.observe.NodeStatus;
 import io.swarmdns.server.observe.PlaceholderMonitor;
 import io.swarmdns.server.observe.ProblemMetrics;
 import io.swarmdns.server.observe.SignatureMonitor;
@@ -282,6 +283,18 @@ public final class Node implements AutoCloseable {
             member.summary().map(summary -> new ClusterReadiness(summary, member.warnings())));
   }
 
+  private NodeStatus status() {
+    var cluster = mode.cluster();
+    var status =
+        loadStatus.status(
+            state, readiness(), cluster.filter(ClusterNode::lagsWithoutLeader).isPresent());
+    boolean isWithdrawn =
+        cluster
+            .filter(node -> startupConfig.relay().withdraws(node.routes().coverage()))
+            .isPresent();
+    return isWithdrawn ? status.withdrawn() : status;
+  }
+
   /// Loads the zones and starts answering queries.
   ///
   /// @throws IOException with a message for the operator
@@ -299,16 +312,7 @@ public final class Node implements AutoCloseable {
     if (metrics.isPresent()) {
       var address = startupConfig.metrics().address();
       var shown = metrics.get();
-      statusServer =
-          StatusServer.start(
-              address,
-              shown,
-              queries.topQueries(),
-              () ->
-                  loadStatus.status(
-                      state,
-                      readiness(),
-                      mode.cluster().filter(ClusterNode::lagsWithoutLeader).isPresent()));
+      statusServer = StatusServer.start(address, shown, queries.topQueries(), this::status);
       LOG.info(
           "serving metrics and health checks at http://{}",
           SocketAddressText.of(statusServer.address()));

@@ -14,6 +14,7 @@ import io.swarmdns.server.observe.TopQueries;
 import io.swarmdns.server.warning.TrafficWarnings;
 import io.swarmdns.system.TaskFailure;
 import io.swarmdns.transport.Frontends;
+import io.swarmdns.transport.core.DnsEventLoop;
 import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.transport.core.MessageTap.Protocol;
 import io.swarmdns.transport.core.Relay;
@@ -128,6 +129,14 @@ final class QueryServer implements AutoCloseable {
   private List<FrontendCounters> frontendCounters() {
     var running = frontends;
     return running == null ? List.of() : running.counters();
+  }
+
+  /// Returns the CPU time of each event loop.
+  long[] loopCpuNanos() {
+    return Stream.ofNullable(frontends)
+        .flatMap(running -> running.loops().stream())
+        .mapToLong(DnsEventLoop::cpuNanos)
+        .toArray();
   }
 
   /// Creates an additional query engine, for use by one thread.

@@ -48,6 +48,11 @@ public record NodeStatus(
     return canAnswer && (expired == 0 || expired < zonesServed);
   }
 
+  /// Returns the status of a node that should receive no queries, because it cannot relay them.
+  public NodeStatus withdrawn() {
+    return new NodeStatus(state, false, zonesServed, zonesFailed, failed, cluster);
+  }
+
   /// Returns the JSON object that is described in docs/reference/monitoring.md.
   String json() {
     var json = new StringBuilder(128);

@@ -1,8 +1,10 @@
 package io.swarmdns.transport.core;
 
+import io.swarmdns.proto.ResponseOptions;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.text.AddressBits;
 import java.net.InetAddress;
+import java.util.Optional;
 
 /// The source address, port and transport of a query.
 ///
@@ -13,6 +15,7 @@ import java.net.InetAddress;
 ///   node received the query
 /// @param localHigh the first eight bytes of the address that received the query, or of the
 ///   destination in a PROXY protocol header; the address is `::` if it is unknown
+/// @param options the settings of the node that received the query, if they are known
 public record ClientAddress(
     Batch.Transport transport,
     long high,
@@ -20,7 +23,8 @@ public record ClientAddress(
     int port,
     String region,
     long localHigh,
-    long localLow) {
+    long localLow,
+    Optional<ResponseOptions> options) {
   /// Creates the address of a client that sent its query to an unknown address of this node.
   public ClientAddress(Batch.Transport transport, long high, long low, int port) {
     this(transport, high, low, port, "");
@@ -28,7 +32,7 @@ public record ClientAddress(
 
   /// Creates the address of a client that sent its query to an unknown address.
   public ClientAddress(Batch.Transport transport, long high, long low, int port, String region) {
-    this(transport, high, low, port, region, 0, 0);
+    this(transport, high, low, port, region, 0, 0, Optional.empty());
   }
 
   /// Returns the client's address. An IPv4-mapped address is returned as an IPv4 address.
@@ -39,6 +43,11 @@ public record ClientAddress(
   /// Returns the address that received the query.
   public InetAddress localAddress() {
     return address(localHigh, localLow);
+  }
+
+  /// Returns the largest UDP response that the node that received the query may send.
+  public int udpBytesMax() {
+    return options.map(RelayedResponses::udpBytesMax).orElse(MessageLimits.MESSAGE_BYTES_MAX);
   }
 
   private static InetAddress address(long high, long low) {

@@ -1,6 +1,8 @@
 package io.swarmdns.transport.core;
 
+import io.netty.buffer.Unpooled;
 import io.swarmdns.gossip.relay.RelayReply;
+import io.swarmdns.proto.RateAccount;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.memory.Memory;
@@ -21,7 +23,9 @@ public final class DeferredQuery implements RelayReply {
   private final ReturnPath returnPath;
   private final byte[] query;
   private final ClientAddress client;
-  private final Optional<String> view;
+  private final String view;
+  private final boolean hasCurrentView;
+  private final long relayAccount;
   private final boolean hasLocalAnswer;
   private final Consumer<ResponseClass> counter;
 
@@ -56,8 +60,11 @@ public final class DeferredQuery implements RelayReply {
             batch.clientPort(slot),
             "",
             batch.localHigh(slot),
-            batch.localLow(slot));
-    view = batch.hasCurrentViews() ? Optional.of(batch.view(slot)) : Optional.empty();
+            batch.localLow(slot),
+            dispatcher.responseOptions());
+    relayAccount = batch.relayAccount(slot);
+    view = batch.view(slot);
+    hasCurrentView = batch.hasCurrentViews();
   }
 
   /// Returns the query in wire format. The caller must not modify the array.
@@ -71,7 +78,7 @@ public final class DeferredQuery implements RelayReply {
 
   /// Returns the view of an unsigned query, or empty if this node's views may be outdated.
   public Optional<String> view() {
-    return view;
+    return hasCurrentView ? Optional.of(view) : Optional.empty();
   }
 
   @Override
@@ -109,9 +116,14 @@ public final class DeferredQuery implements RelayReply {
   }
 
   /// Completes the query by sending this message unchanged as the only response.
-  @Override
   public void answered(byte[] message) {
     end(() -> dispatcher.answered(this, message));
+  }
+
+  /// Completes the query with a peer's response, subject to this node's rate limits.
+  @Override
+  public void answered(byte[] message, RateAccount account) {
+    end(() -> dispatcher.relayed(this, message, account));
   }
 
   /// Completes the query after all messages have been sent with [#send].
@@ -163,5 +175,15 @@ public final class DeferredQuery implements RelayReply {
 
   ReturnPath returnPath() {
     return returnPath;
+  }
+
+  /// Makes this query the only one in a batch, for a second pass through the engine.
+  Batch resumeIn(StagedBatch staged) {
+    staged.clear();
+    var address = new ClientPrefix(client.high(), client.low());
+    var local = new ClientPrefix(client.localHigh(), client.localLow());
+    staged.add(Unpooled.wrappedBuffer(query), 0, query.length, address, client.port(), local);
+    staged.batch().resume(0, view, relayAccount);
+    return staged.batch();
   }
 }

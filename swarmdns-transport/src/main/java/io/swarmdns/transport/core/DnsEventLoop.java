@@ -1,15 +1,23 @@
 package io.swarmdns.transport.core;
 
 import io.netty.channel.IoEventLoop;
+import io.netty.util.concurrent.SingleThreadEventExecutor;
+import io.swarmdns.proto.RateAccount;
+import io.swarmdns.proto.ResponseOptions;
 import io.swarmdns.system.RateLimitedLogger;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.answer.QueriesFailedException;
 import io.swarmdns.zone.answer.Responder;
+import io.swarmdns.zone.answer.ResponderSettings;
 import io.swarmdns.zone.usage.ResponseClass;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /// One event loop and its private state: the query engine, the counters, and the number of queries
@@ -37,6 +45,11 @@ public final class DnsEventLoop {
 
   private int relayed;
   private int connectionsServed;
+
+  /// The settings from which [#responseOptions] was derived.
+  private @Nullable ResponderSettings optionsSource;
+
+  private Optional<ResponseOptions> responseOptions = Optional.empty();
 
   public DnsEventLoop(IoEventLoop eventLoop, Responder responder, Relay relay, MessageTap tap) {
     this.tap = tap;
@@ -111,6 +124,32 @@ public final class DnsEventLoop {
   /// See [Responder#admitHandshake].
   public boolean admitHandshake(ClientPrefix client) {
     return responder.admitHandshake(client.high(), client.low());
+  }
+
+  boolean hasRateLimits() {
+    return responder.settings().limiting() != null;
+  }
+
+  /// See [Responder#admitRelayed].
+  boolean admitRelayed(Batch batch, RateAccount account) {
+    return responder.admitRelayed(
+        batch, RelayedResponses.kind(account), account.getSkippedLabels());
+  }
+
+  /// Returns the settings that another node must apply to its response for a client of this node.
+  Optional<ResponseOptions> responseOptions() {
+    var settings = responder.settings();
+    if (!Objects.equals(settings, optionsSource)) {
+      optionsSource = settings;
+      responseOptions = Optional.of(RelayedResponses.options(settings));
+    }
+    return responseOptions;
+  }
+
+  /// Returns the CPU time that the loop's thread has used, or -1 if it is unknown. Thread-safe.
+  public long cpuNanos() {
+    return ManagementFactory.getThreadMXBean()
+        .getThreadCpuTime(((SingleThreadEventExecutor) eventLoop).threadProperties().id());
   }
 
   /// See [Responder#relayCounter].

@@ -1,12 +1,14 @@
 package io.swarmdns.transport.core;
 
-import io.netty.buffer.Unpooled;
+import io.swarmdns.proto.RateAccount;
+import io.swarmdns.proto.ResponseOptions;
 import io.swarmdns.system.RateLimitedLogger;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.usage.ResponseClass;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -44,8 +46,7 @@ public final class QueryDispatcher {
   /// The return paths to flush at the end of the current run of tasks.
   private final Set<ReturnPath> unflushed = new HashSet<>();
 
-  /// The batch in which the local engine answers a query after relaying has failed. Allocated on
-  /// first use.
+  /// The batch in which the local engine completes a relayed query. Allocated on first use.
   private @Nullable StagedBatch fallbackBatch;
 
   /// @param returnPaths maps a slot of the current batch to the return path to its client
@@ -149,7 +150,7 @@ public final class QueryDispatcher {
   }
 
   /// Writes a message, which is flushed at the end of the current run of tasks. This method and the
-  /// following three must run on the event loop, through [#execute].
+  /// following four must run on the event loop, through [#execute].
   void write(DeferredQuery exchange, byte[] message) {
     loop.tap().answeredLater(protocol, exchange.client(), message);
     var to = exchange.returnPath();
@@ -164,6 +165,22 @@ public final class QueryDispatcher {
       exchange.count(ResponseClass.of(message));
       write(exchange, message);
       ended(exchange, Counter.RELAY_ANSWERED);
+    }
+  }
+
+  void relayed(DeferredQuery exchange, byte[] message, RateAccount account) {
+    byte[] response = message;
+    if (loop.hasRateLimits()) {
+      var batch = resume(exchange);
+      if (!loop.admitRelayed(batch, account)) {
+        response = responseIn(batch);
+      }
+    }
+    if (response.length > 0) {
+      answered(exchange, response);
+    } else {
+      exchange.count(ResponseClass.DROPPED);
+      ended(exchange, Counter.RELAY_UNANSWERED);
     }
   }
 
@@ -184,22 +201,27 @@ public final class QueryDispatcher {
 
   /// Returns the local engine's response to a query that no other node has answered.
   private byte[] answerLocally(DeferredQuery exchange) {
+    var batch = resume(exchange);
+    batch.giveBack();
+    loop.answer(batch);
+    return responseIn(batch);
+  }
+
+  private Batch resume(DeferredQuery exchange) {
     if (fallbackBatch == null) {
       int area = StagedBatch.stride(MessageLimits.MESSAGE_BYTES_MAX);
       fallbackBatch = new StagedBatch(transport, 1, area, answerBytesMax);
     }
-    fallbackBatch.clear();
-    byte[] query = exchange.query();
-    var client = exchange.client();
-    var address = new ClientPrefix(client.high(), client.low());
-    var local = new ClientPrefix(client.localHigh(), client.localLow());
-    fallbackBatch.add(
-        Unpooled.wrappedBuffer(query), 0, query.length, address, client.port(), local);
-    var batch = fallbackBatch.batch();
-    batch.giveBack();
-    loop.answer(batch);
+    return exchange.resumeIn(fallbackBatch);
+  }
+
+  private static byte[] responseIn(Batch batch) {
     byte[] answer = new byte[batch.answerLength(0)];
     Memory.copyToArray(batch.answerAddress(0), answer, 0, answer.length);
     return answer;
+  }
+
+  Optional<ResponseOptions> responseOptions() {
+    return loop.responseOptions();
   }
 }

@@ -29,6 +29,9 @@ public final class Batch {
   /// The value of [#relayedTo] for a message that needs the request handler. See [#offerRequests].
   public static final int REQUEST = -2;
 
+  /// The value of [#relayAccount] for a query that is not rate-limited.
+  @Internal public static final long NO_ACCOUNT = 0;
+
   private final long[] queryAddress;
   private final int[] queryLength;
   private final long[] answerAddress;
@@ -43,6 +46,9 @@ public final class Batch {
   private final Transport transport;
   private final int[] relayedTo;
   private final boolean[] hasLocalAnswer;
+  private final long[] relayAccount;
+  private final AnswerKind[] accountKind;
+  private final int[] skippedLabels;
   private final @Nullable ZoneCounters[] relayedZone;
   private boolean isCountedBySender;
   private int relayed;
@@ -75,6 +81,10 @@ public final class Batch {
     Arrays.fill(view, ZoneId.DEFAULT_VIEW);
     relayedTo = new int[capacity];
     hasLocalAnswer = new boolean[capacity];
+    relayAccount = new long[capacity];
+    accountKind = new AnswerKind[capacity];
+    Arrays.fill(accountKind, AnswerKind.ERROR);
+    skippedLabels = new int[capacity];
     relayedZone = new ZoneCounters[capacity];
   }
 
@@ -215,6 +225,40 @@ public final class Batch {
     return isCountedBySender;
   }
 
+  /// Returns the kind of a response's rate-limit account. Requires [#countedBySender].
+  @Internal
+  public AnswerKind accountKind(int slot) {
+    return accountKind[slot];
+  }
+
+  /// Returns the number of leading labels of the query name that the account's name lacks.
+  @Internal
+  public int skippedLabels(int slot) {
+    return skippedLabels[slot];
+  }
+
+  void account(int slot, AnswerKind kind, int labels) {
+    accountKind[slot] = kind;
+    skippedLabels[slot] = labels;
+  }
+
+  /// Returns the account that has paid for relaying a query, or [#NO_ACCOUNT].
+  @Internal
+  public long relayAccount(int slot) {
+    return relayAccount[slot];
+  }
+
+  void relayAccount(int slot, long account) {
+    relayAccount[slot] = account;
+  }
+
+  /// Restores the [#view] and the [#relayAccount] of a query that has been relayed.
+  @Internal
+  public void resume(int slot, String viewName, long account) {
+    view[slot] = viewName;
+    relayAccount[slot] = account;
+  }
+
   void relayedZone(int slot, @Nullable ZoneCounters counters) {
     relayedZone[slot] = counters;
   }
@@ -229,7 +273,8 @@ public final class Batch {
   }
 
   /// Declares that these queries were already relayed and that no other node answered. They are not
-  /// counted or rate-limited again, and they fail unless this node can now answer them.
+  /// counted again, and they fail unless this node can now answer them. Rate limits apply only
+  /// after [#resume].
   public void giveBack() {
     returned = true;
   }
@@ -301,6 +346,7 @@ public final class Batch {
     localAddress(slot, 0, 0);
     relayedTo[slot] = NOT_RELAYED;
     hasLocalAnswer[slot] = false;
+    relayAccount[slot] = NO_ACCOUNT;
     return slot;
   }
 

@@ -79,6 +79,9 @@ final class QueryState {
   /// The rate-limit account that the response is charged to.
   final RrlAccount account = new RrlAccount();
 
+  /// The number of leading labels of the query name that the account's name lacks.
+  int skippedLabels;
+
   /// The key of the account in the rate-limit table. See [io.swarmdns.zone.limit.RateTable#hash].
   long accountHash;
 
@@ -94,5 +97,11 @@ final class QueryState {
   /// address may be spoofed.
   boolean isLimited() {
     return length > 0 && !verified;
+  }
+
+  /// Returns whether the response is only a placeholder, which is discarded if the query can be
+  /// relayed.
+  boolean awaitsRelay() {
+    return truncated && relayGroup != LOCAL;
   }
 }

@@ -28,13 +28,17 @@ final class RateLimiter {
     for (int i = 0; i < count; i++) {
       var pending = window[i];
       if (pending.isLimited()) {
-        long network = limiting.network(batch.clientHigh(from + i), batch.clientLow(from + i));
-        // Clients of one network can be in different views, and then get different responses.
-        long account = pending.account.hash() ^ batch.view(from + i).hashCode();
-        pending.accountHash = limiting.table().hash(network, account);
-        pending.accountRead = limiting.table().touch(pending.accountHash);
+        findAccount(batch, from + i, pending, limiting);
       }
     }
+  }
+
+  static void findAccount(Batch batch, int slot, QueryState pending, RateLimiting limiting) {
+    long network = limiting.network(batch.clientHigh(slot), batch.clientLow(slot));
+    // Clients of one network can be in different views, and then get different responses.
+    long account = pending.account.hash() ^ batch.view(slot).hashCode();
+    pending.accountHash = limiting.table().hash(network, account);
+    pending.accountRead = limiting.table().touch(pending.accountHash);
   }
 
   /// Charges a response to its account, and then to the total of its network. In this order, a
@@ -51,11 +55,14 @@ final class RateLimiter {
         || isOnlyCounted(limiting)) {
       return Action.SEND;
     }
-    // The total and the account of a relayed zone cover flooded and other names alike, so every
-    // client must be able to retry.
-    boolean coversOtherNames = isWithinAccount || pending.account.kind() == AnswerKind.ELSEWHERE;
+    // The total covers flooded and other names alike, so every client must be able to retry.
     int slip = limiting.limits().slip();
-    if (slip == 0 || (!coversOtherNames && ++limitedCount % slip != 0)) {
+    return slipOrDrop(isWithinAccount ? Math.min(slip, 1) : slip);
+  }
+
+  /// Selects the treatment of a response above a limit.
+  Action slipOrDrop(int slip) {
+    if (slip == 0 || (slip > 1 && ++limitedCount % slip != 0)) {
       counters.happened(QueryEvent.DROPPED_RATE_LIMITED);
       return Action.DROP;
     }

@@ -2,6 +2,7 @@ package io.swarmdns.zone.answer;
 
 import io.swarmdns.system.Internal;
 import io.swarmdns.zone.answer.Batch.Transport;
+import io.swarmdns.zone.limit.RateLimiting;
 import io.swarmdns.zone.memory.Epochs;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.message.OptWriter;
@@ -59,6 +60,7 @@ public final class Responder implements AutoCloseable {
   private Views views = Views.NONE; // for the current batch
   private boolean knowsAllZones; // for the current batch
   private final RateLimiter limiter;
+  private final RelayLimiter relayLimiter;
   private volatile ResolvedSettings resolved;
   private final QueryTap tap;
 
@@ -102,6 +104,7 @@ public final class Responder implements AutoCloseable {
     this.finder = new ZoneFinder(served);
     this.zoneAnswer = new ZoneAnswer(served.hasher(), out, steered, finder, traffic);
     this.writer = new ResponseWriter(out, counters);
+    this.relayLimiter = new RelayLimiter(limiter, writer, served.hasher());
     for (int i = 0; i < WINDOW; i++) {
       window[i] = new QueryState(new Query(served.hasher()));
     }
@@ -111,6 +114,11 @@ public final class Responder implements AutoCloseable {
   /// Replaces the settings, starting with the next batch. May be called from any thread.
   public void settings(ResponderSettings settings) {
     resolved = new ResolvedSettings(settings, new ChaosRecords(settings));
+  }
+
+  @Internal
+  public ResponderSettings settings() {
+    return resolved.settings();
   }
 
   /// Returns this node's region, which steering rules match unless [Batch#receivedIn] is called.
@@ -130,11 +138,21 @@ public final class Responder implements AutoCloseable {
   ///
   /// @throws QueriesFailedException after the other queries have been answered
   public void answer(Batch batch) {
+    answer(batch, resolved);
+  }
+
+  /// Answers the queries that another node has received, with settings that suit that node.
+  @Internal
+  public void answer(Batch batch, ResponderSettings settings) {
+    answer(batch, new ResolvedSettings(settings, resolved.chaosRecords()));
+  }
+
+  private void answer(Batch batch, ResolvedSettings rules) {
     long start = System.nanoTime();
     nowMillis = start / 1_000_000;
     long timeMillis = System.currentTimeMillis();
     writer.setTime((int) (timeMillis / 1000));
-    var rules = resolved;
+
     out.rotation(rules.settings().rotatesAddresses() ? rotation : null);
     steered.beginBatch(batch);
     reader.enter();
@@ -225,6 +243,16 @@ public final class Responder implements AutoCloseable {
     return traffic.relayCounter(batch, slot);
   }
 
+  /// Applies the rate limits to another node's response. If the result is false, the response in
+  /// the batch replaces it.
+  ///
+  /// @param batch contains only the query, after [Batch#resume]
+  /// @param kind the other node's [Batch#accountKind], or [AnswerKind#ELSEWHERE] if it is unknown
+  @Internal
+  public boolean admitRelayed(Batch batch, AnswerKind kind, int skippedLabels) {
+    return relayLimiter.charge(batch, kind, skippedLabels, settings());
+  }
+
   /// Returns whether the rate limits allow a TLS or QUIC handshake with a verified address.
   @Internal
   public boolean admitHandshake(long addressHigh, long addressLow) {
@@ -246,7 +274,9 @@ public final class Responder implements AutoCloseable {
 
   /// Parses the queries and finds their views and zones.
   private void locate(Batch batch, int from, int count) {
-    boolean proven = batch.transport() != Transport.UDP || batch.isReturned();
+    boolean proven =
+        batch.transport() != Transport.UDP
+            || (batch.isReturned() && batch.relayAccount(from) == Batch.NO_ACCOUNT);
     for (int i = 0; i < count; i++) {
       var pending = window[i];
       var query = pending.query;
@@ -342,18 +372,30 @@ public final class Responder implements AutoCloseable {
     };
   }
 
-  /// Completes a response: applies the rate limit, marks the query for relaying if necessary, and
-  /// sets the final response length.
+  /// Completes a response: marks the query for relaying or applies the rate limit, and sets the
+  /// final response length.
   private void applyRateLimit(
       Batch batch, int slot, QueryState pending, ResponderSettings settings) {
-    var limiting = settings.limiting();
-    var action =
-        limiting != null && pending.isLimited()
-            ? limiter.charge(batch, slot, pending, limiting, nowMillis)
-            : RateLimiter.Action.SEND;
+    var limiting = pending.isLimited() ? settings.limiting() : null;
+    RateLimiter.Action action;
+    if (pending.awaitsRelay()
+        && limiting != null
+        && !RelayLimiter.admit(batch, slot, pending, limiting, nowMillis)) {
+      action = limiter.slipOrDrop(limiting.limits().slip());
+    } else if (pending.awaitsRelay()
+        && batch.relay(slot, pending.relayGroup, pending.verified || pending.mayRelay)) {
+      counters.happened(QueryEvent.RELAYED);
+      batch.answerLength(slot, 0);
+      return;
+    } else {
+      action =
+          limiting == null
+              ? RateLimiter.Action.SEND
+              : limiter.charge(batch, slot, pending, limiting, nowMillis);
+    }
     int length =
         switch (action) {
-          case SEND -> pending.truncated ? truncated(batch, slot, pending) : pending.length;
+          case SEND -> send(batch, slot, pending, limiting);
           case SLIP -> writer.slip(batch, slot, pending, settings);
           case DROP -> 0;
         };
@@ -363,17 +405,15 @@ public final class Responder implements AutoCloseable {
     batch.answerLength(slot, length);
   }
 
-  /// Handles a truncated response. The response is either sent, so that the client retries over
-  /// TCP, or discarded because the query is relayed instead. Returns the length of the response, or
-  /// 0 if the query is relayed.
-  private int truncated(Batch batch, int slot, QueryState pending) {
-    if (pending.relayGroup == QueryState.LOCAL) {
-      counters.happened(QueryEvent.TRUNCATED);
-    } else if (batch.relay(slot, pending.relayGroup, pending.verified || pending.mayRelay)) {
-      counters.happened(QueryEvent.RELAYED);
-      return 0;
-    } else {
-      counters.happened(QueryEvent.SENT_TO_TCP);
+  /// Records a response that is within the rate limits, and returns its length.
+  private int send(Batch batch, int slot, QueryState pending, @Nullable RateLimiting limiting) {
+    if (pending.truncated) {
+      counters.happened(pending.awaitsRelay() ? QueryEvent.SENT_TO_TCP : QueryEvent.TRUNCATED);
+    }
+    if (batch.isReturned()) {
+      RelayLimiter.refund(batch.relayAccount(slot), limiting);
+    } else if (batch.isCountedBySender()) {
+      batch.account(slot, pending.account.kind(), pending.skippedLabels);
     }
     return pending.length;
   }
@@ -396,6 +436,7 @@ public final class Responder implements AutoCloseable {
       batch.markLocalAnswer(slot);
     }
     if (pending.relayGroup != QueryState.LOCAL && !isTransfer(query.type())) {
+      RelayLimiter.selectAccount(batch, slot, pending, rules.settings().limiting());
       return finishRemote(batch, answer, pending, limit);
     }
     var zone = pending.zone;
@@ -413,7 +454,8 @@ public final class Responder implements AutoCloseable {
     boolean fits = zoneAnswer.write(zone, pending, all);
     int flags = zoneAnswer.isAuthoritative() ? ResponseWriter.FLAG_AUTHORITATIVE : 0;
     pending.rcode = zoneAnswer.rcode();
-    pending.account.of(zoneAnswer.kind(), query.name().hash(zoneAnswer.commonLabel()));
+    pending.skippedLabels = zoneAnswer.commonLabel();
+    pending.account.of(zoneAnswer.kind(), query.name().hash(pending.skippedLabels));
     if (!fits) {
       return writer.finishTruncated(answer, pending, flags, limit);
     }
@@ -454,9 +496,7 @@ public final class Responder implements AutoCloseable {
   /// starting node drops the query instead of sending SERVFAIL, because the zone might be loaded
   /// soon.
   private int finishRemote(Batch batch, long answer, QueryState pending, int limit) {
-    var query = pending.query;
     if (batch.isOffering()) {
-      pending.account.of(AnswerKind.ELSEWHERE, query.name().hash(pending.apexLabel));
       pending.rcode = Rcode.NOERROR;
       return writer.finishTruncated(answer, pending, 0, limit);
     }

@@ -5,9 +5,8 @@ import io.swarmdns.zone.limit.RateLimits;
 /// Identifies the account that a response is charged to in response rate limiting (RRL).
 ///
 /// A flood typically queries a single name, names below one delegation or wildcard, or random names
-/// in one zone, so the responses in each of these groups share an account. All queries for a zone
-/// held only by other nodes also share an account, because this node cannot classify their
-/// responses. Reusable and not thread-safe.
+/// in one zone, so the responses in each of these groups share an account. [RelayLimiter] selects
+/// the account of a query that is relayed. Reusable and not thread-safe.
 final class RrlAccount {
   private AnswerKind kind = AnswerKind.ERROR;
   private long nameHash;

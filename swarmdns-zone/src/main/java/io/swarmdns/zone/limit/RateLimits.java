@@ -5,7 +5,7 @@ import java.util.List;
 /// The maximum numbers of responses per second for one client network. Each rate is at most
 /// [#RATE_MAX], and 0 means unlimited. Immutable.
 ///
-/// @param positive the rate of positive answers per name, and of relayed queries per zone
+/// @param positive the rate of positive answers per name
 /// @param referral the rate of referrals per delegation
 /// @param nodata the rate of NODATA responses per zone
 /// @param nxdomain the rate of NXDOMAIN responses per zone

@@ -46,6 +46,7 @@ public final class RateTable {
   private final long lineMask;
   private final long key;
   private final RatePolicy policy;
+  private final KnownNames knownNames;
 
   /// @param bytes the table size, which is rounded down to a power of two and raised to at least
   ///   [#BYTES_MIN]
@@ -56,6 +57,7 @@ public final class RateTable {
     lineMask = size / LINE_BYTES - 1;
     key = new SecureRandom().nextLong() | 1;
     policy = RatePolicy.DEFAULT;
+    knownNames = new KnownNames();
   }
 
   private RateTable(RateTable shared, RatePolicy policy) {
@@ -64,6 +66,7 @@ public final class RateTable {
     lineMask = shared.lineMask;
     key = shared.key;
     this.policy = policy;
+    knownNames = shared.knownNames;
   }
 
   /// Returns a view of the same accounts under another policy. The table carries the policy because
@@ -76,6 +79,11 @@ public final class RateTable {
   @Internal
   public RatePolicy policy() {
     return policy;
+  }
+
+  @Internal
+  public KnownNames knownNames() {
+    return knownNames;
   }
 
   /// Returns the hash that identifies a token bucket.
@@ -121,6 +129,19 @@ public final class RateTable {
     }
     Memory.putLong(victim, word(tag, nowMillis, rate - 1));
     return true;
+  }
+
+  /// Returns a token that [#take] has consumed.
+  @Internal
+  public void refund(long hash, int rate) {
+    long line = line(hash);
+    for (long at = line; at < line + LINE_ACCOUNTS * 8; at += 8) {
+      long word = Memory.getLong(at);
+      if (word != 0 && word >>> TAG_SHIFT == hash >>> TAG_SHIFT && (word & TOKEN_MASK) < rate) {
+        Memory.putLong(at, word + 1);
+        return;
+      }
+    }
   }
 
   private static boolean takeFrom(long at, long word, int rate, long nowMillis) {

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.xbill.DNS.CookieOption;
 import org.xbill.DNS.EDNSOption;
 import org.xbill.DNS.ExtendedErrorCodeOption;
@@ -294,46 +296,77 @@ final class RemoteZoneTest {
         ResponderFixture.message("second.test.", Type.A), new OPTRecord(1232, 0, 0, 0, cookie));
   }
 
-  @Test
-  void aFloodOfRelayedNamesDropsNoQuery() {
-    var limits = new RateLimits(1, 0, 0, 0, 0, 2, 24, 56, List.of());
-    try (var limited = fixture(new RateLimiting(limits, new RateTable(RateTable.BYTES_MIN)))) {
-      for (int i = 0; i < 50; i++) {
-        var batch = new Batch(Transport.UDP, 1);
-        batch.offer(PLENTY);
-        var answer =
-            limited
-                .send(batch, List.of(ResponderFixture.query("x" + i + ".second.test.", Type.A)))
-                .getFirst();
-        assertTrue(
-            batch.relayedTo(0) == 4
-                || ResponderFixture.parse(answer.orElseThrow()).getHeader().getFlag(Flags.TC));
+  private ResponderFixture limited() {
+    var limits = new RateLimits(RATE, RATE, RATE, RATE, RATE, 2, 24, 56, List.of());
+    return fixture(new RateLimiting(limits, new RateTable(1 << 20)));
+  }
+
+  /// Relays a query to a holder that reports this account, and returns whether its response is
+  /// sent.
+  private static boolean relay(
+      ResponderFixture node, String label, AnswerKind kind, int skippedLabels) {
+    var batch = new Batch(Transport.UDP, 1);
+    batch.offer(PLENTY);
+    node.send(batch, List.of(ResponderFixture.query(label + ".second.test.", Type.A)));
+    return batch.relayed() == 1 && node.responder.admitRelayed(batch, kind, skippedLabels);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"POSITIVE", "REFERRAL"})
+  void distinctNamesOfARelayedZoneHaveTheirOwnLimits(AnswerKind kind) {
+    try (var node = limited()) {
+      for (int i = 0; i < 5 * RelayLimiter.WASTED_PER_SECOND; i++) {
+        assertTrue(relay(node, "h" + i, kind, 0));
       }
-      assertTrue(limited.counters.timesOf(QueryEvent.SLIPPED_RATE_LIMITED) > 25);
+    }
+  }
+
+  /// A positive answer for a random name comes from a wildcard.
+  @ParameterizedTest
+  @EnumSource(names = {"NXDOMAIN", "POSITIVE"})
+  void aFloodOfRandomNamesIsLimitedAsAtAHolderAndSparesKnownNames(AnswerKind kind) {
+    try (var node = limited()) {
+      assertTrue(relay(node, "www", AnswerKind.POSITIVE, 0));
+      int count = 20_000;
+      int sent = 0;
+      long startNanos = System.nanoTime();
+      for (int i = 0; i < count; i++) {
+        sent += relay(node, "x" + i, kind, 1) ? 1 : 0;
+      }
+      double seconds = 1.1 + (System.nanoTime() - startNanos) / 1e9;
+      for (int i = 1; i < RATE; i++) {
+        assertTrue(relay(node, "WWW", AnswerKind.POSITIVE, 0));
+      }
+      assertTrue(sent >= RATE && sent <= RATE * seconds, "full responses: " + sent);
+      assertTrue(
+          node.counters.timesOf(QueryEvent.RELAYED)
+              <= (RelayLimiter.WASTED_PER_SECOND + RATE) * seconds);
+      assertEquals((count - sent) / 2, node.counters.timesOf(QueryEvent.SLIPPED_RATE_LIMITED));
     }
   }
 
   @Test
-  void queriesForOneZoneAreLimitedTogetherBeforeTheyAreRelayed() {
-    var limits = new RateLimits(RATE, 0, 0, 0, 0, 0, 24, 56, List.of());
-    try (var limited = fixture(new RateLimiting(limits, new RateTable(RateTable.BYTES_MIN)))) {
-      int relayed = 0;
-      for (int i = 0; i < 5 * RATE; i++) {
+  void theResponsesAfterFailedRelaysAreLimited() {
+    try (var node = limited()) {
+      for (int i = 0; i < 500; i++) {
         var batch = new Batch(Transport.UDP, 1);
         batch.offer(PLENTY);
-        var query = ResponderFixture.query("x" + i + ".second.test.", Type.A);
-        assertTrue(limited.send(batch, List.of(query)).getFirst().isEmpty());
-        relayed += batch.relayedTo(0) == 4 ? 1 : 0;
+        node.send(batch, List.of(ResponderFixture.query("second.test.", Type.A)));
+        var returned = new Batch(Transport.UDP, 1);
+        returned.add(
+            batch.queryAddress(0),
+            batch.queryLength(0),
+            batch.answerAddress(0),
+            batch.answerCapacity(0),
+            0,
+            1,
+            53);
+        returned.resume(0, batch.view(0), batch.relayAccount(0));
+        returned.giveBack();
+        node.responder.answer(returned);
       }
-      assertEquals(RATE, relayed, 2);
-      assertEquals(relayed, limited.counters.timesOf(QueryEvent.RELAYED));
-      // A query that returns from the relay is not rate-limited or counted a second time.
-      var returned = new Batch(Transport.UDP, 1);
-      returned.giveBack();
-      var query = ResponderFixture.query("second.test.", Type.A);
-      var answer = limited.send(returned, List.of(query)).getFirst().orElseThrow();
-      assertEquals(Rcode.SERVFAIL, ResponderFixture.parse(answer).getRcode());
-      assertEquals(5 * RATE, limited.counters.queries(Transport.UDP));
+      assertTrue(node.counters.timesOf(QueryEvent.DROPPED_RATE_LIMITED) > 0);
+      assertEquals(500, node.counters.queries(Transport.UDP));
     }
   }
 }

@@ -1,0 +1,116 @@
+package io.swarmdns.cluster.replica;
+
+import io.grpc.Channel;
+import io.grpc.Status;
+import io.swarmdns.authority.placement.GossipGroups;
+import io.swarmdns.gossip.channel.GatedCall;
+import io.swarmdns.gossip.channel.PeerChannels;
+import io.swarmdns.gossip.identity.HostPort;
+import io.swarmdns.gossip.membership.Member;
+import io.swarmdns.gossip.relay.PeerRoute;
+import io.swarmdns.gossip.relay.PeerRoutes;
+import io.swarmdns.proto.Phase;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/// Provides channels to the holders of a placement group in the router's order, for callers that
+/// try them in turn.
+///
+/// A call waits until its holder has replied to a scout. If a later holder replies first, the call
+/// fails without having been sent. Sending it to both would be faster, but a holder that was only
+/// paused could then apply a change long after its client has seen the result. Thread-safe.
+public record HolderChannels(
+    Supplier<? extends Collection<Member>> members, PeerChannels channels, PeerRoutes routes) {
+  /// The time after which the later holders get scouts too.
+  private static final Executor AFTER_HEAD_START =
+      CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS, Runnable::run);
+
+  /// If no holder replies within this time, the call is sent anyway.
+  private static final long PROBE_MAX_MILLIS = 1_000;
+
+  /// Returns channels to the peer ports of the holders that have caught up.
+  public List<Channel> peerPorts(int group) {
+    return open(current(group));
+  }
+
+  /// Returns channels to the control ports of the holders that have caught up.
+  public List<Channel> controlPorts(int group) {
+    var holders = current(group);
+    holders.replaceAll((_, address) -> controlPort(address));
+    return open(holders);
+  }
+
+  /// Like [#peerPorts], but includes holders that no leader has confirmed, because they also answer
+  /// their own clients.
+  public List<Channel> forDnsRequest(int group) {
+    var holders = current(group);
+    for (var route : routes.ranking()) {
+      if (route.groups().contains(group)) {
+        holders.putIfAbsent(route.name(), route.address());
+      }
+    }
+    return open(holders);
+  }
+
+  /// A node's control port is one below its peer port.
+  static HostPort controlPort(HostPort peerPort) {
+    return new HostPort(peerPort.host(), peerPort.port() - 1);
+  }
+
+  /// Nodes without a relay link, such as witnesses, come last.
+  private Map<String, HostPort> current(int group) {
+    var linked = linked();
+    var order =
+        Comparator.comparing((Member member) -> !linked.contains(member.name()))
+            .thenComparingInt(member -> linked.indexOf(member.name()))
+            .thenComparing(member -> member.metadata().getPhase() != Phase.READY);
+    var holders = new LinkedHashMap<String, HostPort>();
+    members.get().stream()
+        .filter(member -> GossipGroups.serves(member.metadata(), group))
+        .sorted(order)
+        .forEach(member -> holders.put(member.name(), member.address()));
+    return holders;
+  }
+
+  private List<String> linked() {
+    return routes.ranking().stream().map(PeerRoute::name).toList();
+  }
+
+  private List<Channel> open(Map<String, HostPort> holders) {
+    var later = new ArrayList<>(holders.keySet());
+    later.retainAll(linked());
+    var opened = new ArrayList<Channel>();
+    holders.forEach((name, address) -> {
+      later.remove(name);
+      var alternatives = List.copyOf(later);
+      var channel = channels.toNode(name, address);
+      opened.add(
+          alternatives.isEmpty()
+              ? channel
+              : GatedCall.onChannel(channel, () -> gate(name, alternatives)));
+    });
+    return opened;
+  }
+
+  private CompletableFuture<Status> gate(String holder, List<String> alternatives) {
+    var gate = new CompletableFuture<Status>();
+    var _ = routes.probe(holder).thenRun(() -> gate.complete(Status.OK));
+    AFTER_HEAD_START.execute(() -> {
+      if (!gate.isDone()) {
+        var silent = Status.UNAVAILABLE.withDescription(holder + " does not respond");
+        for (var other : alternatives) {
+          var _ = routes.probe(other).thenRun(() -> gate.complete(silent));
+        }
+      }
+    });
+    return gate.completeOnTimeout(Status.OK, PROBE_MAX_MILLIS, TimeUnit.MILLISECONDS);
+  }
+}

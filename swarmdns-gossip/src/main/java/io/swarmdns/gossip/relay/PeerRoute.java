@@ -1,0 +1,15 @@
+package io.swarmdns.gossip.relay;
+
+import io.swarmdns.gossip.identity.HostPort;
+import java.util.Set;
+
+/// A peer with a working relay link.
+///
+/// @param address the address of the peer port
+/// @param groups the placement groups for which the peer has data, even if no leader has confirmed
+///   that data
+public record PeerRoute(String name, HostPort address, Set<Integer> groups) {
+  public PeerRoute {
+    groups = Set.copyOf(groups);
+  }
+}

@@ -1,0 +1,103 @@
+package io.swarmdns.zone.answer;
+
+import io.swarmdns.zone.limit.RateLimiting;
+import io.swarmdns.zone.limit.RatePolicy;
+import io.swarmdns.zone.memory.Memory;
+import io.swarmdns.zone.message.Query;
+import io.swarmdns.zone.message.Query.Verdict;
+import io.swarmdns.zone.name.NameHash;
+import org.jspecify.annotations.Nullable;
+
+/// Applies the rate limits to relayed queries. Does not allocate per query. Confined to one thread.
+///
+/// Only the holder can classify a response, so the response is charged when it returns, to the same
+/// account as a local one. To keep a flood away from the holder, each query also takes a token
+/// before it is relayed, and gets the token back if its response is within the limits. Names that
+/// are known to exist have their own tokens, so a flood of random names does not affect them. The
+/// other names of a zone share their tokens.
+final class RelayLimiter {
+  /// The relayed queries per second of one account whose responses may turn out to be above the
+  /// limits.
+  static final int WASTED_PER_SECOND = 1_000;
+
+  /// Separate the tokens for relaying from those for responses, and a zone from its apex.
+  private static final long RELAY_TOKENS = 1;
+
+  private static final long KNOWN_NAME = 1L << 32;
+
+  private final RateLimiter limiter;
+  private final ResponseWriter writer;
+  private final QueryState returned;
+
+  RelayLimiter(RateLimiter limiter, ResponseWriter writer, NameHash hasher) {
+    this.limiter = limiter;
+    this.writer = writer;
+    returned = new QueryState(new Query(hasher));
+  }
+
+  /// Selects the account of a query that is about to be relayed.
+  static void selectAccount(
+      Batch batch, int slot, QueryState pending, @Nullable RateLimiting limiting) {
+    var name = pending.query.name();
+    boolean isKnown =
+        limiting != null
+            && limiting.table().knownNames().contains(nameKey(batch.view(slot), pending, limiting));
+    pending.account.of(
+        AnswerKind.ELSEWHERE, isKnown ? name.hash(0) + KNOWN_NAME : name.hash(pending.apexLabel));
+  }
+
+  private static long nameKey(String view, QueryState pending, RateLimiting limiting) {
+    return limiting.table().hash(view.hashCode(), pending.query.name().hash(0));
+  }
+
+  /// Takes the token for relaying a query from an unverified address, and returns whether the query
+  /// may be relayed.
+  static boolean admit(
+      Batch batch, int slot, QueryState pending, RateLimiting limiting, long nowMillis) {
+    var table = limiting.table();
+    long account = table.hash(pending.accountHash, RELAY_TOKENS);
+    batch.relayAccount(slot, account);
+    return table.take(account, WASTED_PER_SECOND, nowMillis)
+        || limiting.limits().isExempt(batch.clientHigh(slot), batch.clientLow(slot))
+        || table.policy().mode() == RatePolicy.Mode.COUNT_ONLY;
+  }
+
+  /// Returns the token of a query that has not wasted the work of a holder.
+  static void refund(long account, @Nullable RateLimiting limiting) {
+    if (limiting != null && account != Batch.NO_ACCOUNT) {
+      limiting.table().refund(account, WASTED_PER_SECOND);
+    }
+  }
+
+  /// See [Responder#admitRelayed].
+  boolean charge(Batch batch, AnswerKind kind, int skippedLabels, ResponderSettings settings) {
+    var limiting = settings.limiting();
+    returned.verdict = returned.query.parse(batch.queryAddress(0), batch.queryLength(0));
+    if (limiting == null || returned.verdict != Verdict.WELL_FORMED) {
+      return true;
+    }
+    if (kind == AnswerKind.POSITIVE && skippedLabels == 0) {
+      limiting.table().knownNames().add(nameKey(batch.view(0), returned, limiting));
+    }
+    if (batch.relayAccount(0) == Batch.NO_ACCOUNT) {
+      return true;
+    }
+    var name = returned.query.name();
+    int label = Math.clamp(skippedLabels, 0, name.labelCount());
+    returned.account.of(kind, kind == AnswerKind.ERROR ? 0 : name.hash(label));
+    RateLimiter.findAccount(batch, 0, returned, limiting);
+    var action = limiter.charge(batch, 0, returned, limiting, System.nanoTime() / 1_000_000);
+    switch (action) {
+      case SEND -> refund(batch.relayAccount(0), limiting);
+      case SLIP -> batch.answerLength(0, slip(batch, settings));
+      case DROP -> batch.answerLength(0, 0);
+    }
+    return action == RateLimiter.Action.SEND;
+  }
+
+  private int slip(Batch batch, ResponderSettings settings) {
+    Memory.copyWords(
+        returned.query.address(), batch.answerAddress(0), returned.query.questionEnd());
+    return writer.slip(batch, 0, returned, settings);
+  }
+}
