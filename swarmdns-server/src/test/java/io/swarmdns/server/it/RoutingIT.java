@@ -75,13 +75,8 @@ class RoutingIT {
   }
 
   private static JsonObject group(Operator client) {
-    var json =
-        client
-            .run("group list -o json")
-            .lines()
-            .filter(line -> line.startsWith("{"))
-            .findFirst()
-            .orElseThrow();
+    var output = client.run("group list -o json");
+    var json = output.substring(output.indexOf('{'), output.lastIndexOf('}') + 1);
     return JsonParser.parseString(json)
         .getAsJsonObject()
         .getAsJsonArray("groups")
@@ -160,8 +155,7 @@ class RoutingIT {
     last.kill();
     client.awaitRaised("no-holder");
     assertFalse(relay.passes("/serving"));
-    Operator.assertHas(
-        relay.httpGet("/metrics"), "swarmdns_trail_open{node=\"" + last.name() + "\"} 0");
+    assertEquals(0, relay.metric("swarmdns_trail_open{node=\"" + last.name() + "\"}"));
 
     last.start();
     cluster.await("a holder without a leader is used", () -> relay.answers(WWW, "192.0.2.1"));
