@@ -127,7 +127,7 @@ public final class GroupCommand extends CommandGroup {
               .setCopies(copies)
               .setKeepCopies(wantedCopies == null)
               .build();
-      session.cluster().call(admin -> admin.spreadZones(request));
+      session.warn(session.cluster().call(admin -> admin.spreadZones(request)).getAdvice());
       if (!noWait) {
         awaitGroups(session);
       }

@@ -67,7 +67,7 @@ public record NodeRemovalCheck(
         .flatMap(group -> voteBlocker(node, group, counts).stream())
         .findFirst()
         .or(() ->
-            groupsLosingQuorum(node, now).stream()
+            groupsLosingQuorum(node, now, counts).stream()
                 .findFirst()
                 .map(quorum ->
                     "its vote is needed for a quorum in placement group " + quorum.group()))
@@ -82,8 +82,15 @@ public record NodeRemovalCheck(
 
   /// Returns the placement groups, other than group 0, that would have no quorum without the node.
   List<GroupQuorum> groupsLosingQuorum(String node, Settings now) {
+    return groupsLosingQuorum(node, now, nodes::isAlive);
+  }
+
+  private List<GroupQuorum> groupsLosingQuorum(
+      String node, Settings now, Predicate<String> counts) {
     return GroupQuorum.all(now, nodes::holder).stream()
-        .filter(quorum -> quorum.voters().contains(node) && !quorum.hasMajorityWithout(node))
+        .filter(quorum ->
+            quorum.voters().contains(node)
+                && !quorum.hasMajorityAmong(counts.and(other -> !other.equals(node))))
         .toList();
   }
 

@@ -29,16 +29,23 @@ public record PlacementHandler(AdminContext context) {
   public Done spread(Actor actor, SpreadZonesRequest request) throws InterruptedException {
     int groups = bounded(request.getGroups(), GroupPlacement.GROUPS_MAX, "groups");
     int copies = bounded(request.getCopies(), COPIES_MAX, "copies");
-    return context.changeIfNeeded(
-        actor,
-        now ->
-            SettingsChanges.policy(
-                now,
-                policy ->
-                    policy
-                        .setPlacedGroups(groups)
-                        .setCopies(request.getKeepCopies() ? policy.getCopies() : copies)
-                        .setBalanced(now.featureLevel() >= FeatureLevel.BALANCED_PLACEMENT)));
+    var done =
+        context.changeIfNeeded(
+            actor,
+            now ->
+                SettingsChanges.policy(
+                    now,
+                    policy ->
+                        policy
+                            .setPlacedGroups(groups)
+                            .setCopies(request.getKeepCopies() ? policy.getCopies() : copies)
+                            .setBalanced(now.featureLevel() >= FeatureLevel.BALANCED_PLACEMENT)));
+    return groups == 0 || context.clusterSettings().isBalanced()
+        ? done
+        : done.toBuilder()
+            .setAdvice(
+                "the groups are not balanced yet; repeat this command once all nodes are upgraded")
+            .build();
   }
 
   /// Sets the number of voters, and names the groups that have too few nodes.

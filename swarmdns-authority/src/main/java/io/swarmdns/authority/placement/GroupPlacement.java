@@ -181,7 +181,8 @@ public final class GroupPlacement {
       return Optional.empty();
     }
     var fullNodes =
-        selector.nodesWithRole(Role.PRIMARY, place -> !place.hasRoom()).stream()
+        places.values().stream()
+            .filter(place -> place.role() != Role.BACKUP && !place.hasRoom())
             .map(NodePlacement::node)
             .toList();
     var change = SettingsChange.newBuilder();

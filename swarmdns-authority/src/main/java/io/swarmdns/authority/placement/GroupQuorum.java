@@ -110,8 +110,13 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
   /// Whether the live voters other than the given node form a majority. Returns true if this cannot
   /// be determined.
   public boolean hasMajorityWithout(String node) {
+    return hasMajorityAmong(other -> !other.equals(node));
+  }
+
+  /// Returns whether the live nodes that match a condition have a majority of the votes.
+  public boolean hasMajorityAmong(Predicate<String> counts) {
     var others =
-        holders.stream().filter(holder -> holder.alive() && !holder.name().equals(node)).toList();
+        holders.stream().filter(holder -> holder.alive() && counts.test(holder.name())).toList();
     // A node that has sent no report is assumed to be a voter.
     long votes =
         others.stream()

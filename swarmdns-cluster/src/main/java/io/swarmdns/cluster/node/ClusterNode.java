@@ -338,7 +338,8 @@ public final class ClusterNode implements AutoCloseable {
           ticker.markActive();
         });
     membership.subscribe(MembershipListener.onAnyChange(this::onMembershipChanged));
-    var context = context(peers, new HolderChannels(membership::members, channels, relay), nodes);
+    var context =
+        context(peers, new HolderChannels(membership::members, channels::toNode, relay), nodes);
     var admin = services.create(context);
     var adminServices = admin.services().stream().map(BindableService::bindService).toList();
     if (ports.isPresent()) {

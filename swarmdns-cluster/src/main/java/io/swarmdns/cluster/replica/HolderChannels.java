@@ -4,21 +4,23 @@ import io.grpc.Channel;
 import io.grpc.Status;
 import io.swarmdns.authority.placement.GossipGroups;
 import io.swarmdns.gossip.channel.GatedCall;
-import io.swarmdns.gossip.channel.PeerChannels;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.membership.Member;
 import io.swarmdns.gossip.relay.PeerRoute;
 import io.swarmdns.gossip.relay.PeerRoutes;
 import io.swarmdns.proto.Phase;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /// Provides channels to the holders of a placement group in the router's order, for callers that
@@ -28,36 +30,43 @@ import java.util.function.Supplier;
 /// fails without having been sent. Sending it to both would be faster, but a holder that was only
 /// paused could then apply a change long after its client has seen the result. Thread-safe.
 public record HolderChannels(
-    Supplier<? extends Collection<Member>> members, PeerChannels channels, PeerRoutes routes) {
+    Supplier<? extends Collection<Member>> members,
+    BiFunction<String, HostPort, Channel> channels,
+    PeerRoutes routes) {
   /// The time after which the later holders get scouts too.
-  private static final Executor AFTER_HEAD_START =
-      CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS, Runnable::run);
+  private static final Duration HEAD_START = Duration.ofMillis(200);
+
+  /// An unconfirmed holder may have older data, so it must not replace a current one that pauses
+  /// briefly.
+  private static final Duration HEAD_START_OVER_UNCONFIRMED = Duration.ofMillis(1_500);
 
   /// If no holder replies within this time, the call is sent anyway.
-  private static final long PROBE_MAX_MILLIS = 1_000;
+  private static final long PROBE_MAX_MILLIS = 2_000;
 
   /// Returns channels to the peer ports of the holders that have caught up.
   public List<Channel> peerPorts(int group) {
-    return open(current(group));
+    return open(current(group), Set.of());
   }
 
   /// Returns channels to the control ports of the holders that have caught up.
   public List<Channel> controlPorts(int group) {
     var holders = current(group);
     holders.replaceAll((_, address) -> controlPort(address));
-    return open(holders);
+    return open(holders, Set.of());
   }
 
   /// Like [#peerPorts], but includes holders that no leader has confirmed, because they also answer
   /// their own clients.
   public List<Channel> forDnsRequest(int group) {
     var holders = current(group);
+    var unconfirmed = new HashSet<String>();
     for (var route : routes.ranking()) {
-      if (route.groups().contains(group)) {
-        holders.putIfAbsent(route.name(), route.address());
+      if (route.groups().contains(group) && !holders.containsKey(route.name())) {
+        holders.put(route.name(), route.address());
+        unconfirmed.add(route.name());
       }
     }
-    return open(holders);
+    return open(holders, unconfirmed);
   }
 
   /// A node's control port is one below its peer port.
@@ -84,33 +93,40 @@ public record HolderChannels(
     return routes.ranking().stream().map(PeerRoute::name).toList();
   }
 
-  private List<Channel> open(Map<String, HostPort> holders) {
+  private List<Channel> open(Map<String, HostPort> holders, Set<String> unconfirmed) {
     var later = new ArrayList<>(holders.keySet());
     later.retainAll(linked());
     var opened = new ArrayList<Channel>();
     holders.forEach((name, address) -> {
       later.remove(name);
       var alternatives = List.copyOf(later);
-      var channel = channels.toNode(name, address);
+      var channel = channels.apply(name, address);
       opened.add(
           alternatives.isEmpty()
               ? channel
-              : GatedCall.onChannel(channel, () -> gate(name, alternatives)));
+              : GatedCall.onChannel(channel, () -> gate(name, alternatives, unconfirmed)));
     });
     return opened;
   }
 
-  private CompletableFuture<Status> gate(String holder, List<String> alternatives) {
+  private CompletableFuture<Status> gate(
+      String holder, List<String> alternatives, Set<String> unconfirmed) {
     var gate = new CompletableFuture<Status>();
     var _ = routes.probe(holder).thenRun(() -> gate.complete(Status.OK));
-    AFTER_HEAD_START.execute(() -> {
-      if (!gate.isDone()) {
-        var silent = Status.UNAVAILABLE.withDescription(holder + " does not respond");
-        for (var other : alternatives) {
-          var _ = routes.probe(other).thenRun(() -> gate.complete(silent));
-        }
-      }
-    });
+    var silent = Status.UNAVAILABLE.withDescription(holder + " does not respond");
+    boolean isCurrentAndLinked = !unconfirmed.contains(holder) && linked().contains(holder);
+    for (var other : alternatives) {
+      var delay =
+          isCurrentAndLinked && unconfirmed.contains(other)
+              ? HEAD_START_OVER_UNCONFIRMED
+              : HEAD_START;
+      CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
+          .execute(() -> {
+            if (!gate.isDone()) {
+              var _ = routes.probe(other).thenRun(() -> gate.complete(silent));
+            }
+          });
+    }
     return gate.completeOnTimeout(Status.OK, PROBE_MAX_MILLIS, TimeUnit.MILLISECONDS);
   }
 }

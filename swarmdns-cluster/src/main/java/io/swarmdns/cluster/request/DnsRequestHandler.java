@@ -345,7 +345,9 @@ public record DnsRequestHandler(
     }
     try (var held = zone.exists() ? zones.lease(zone.id()).orElse(null) : null) {
       if (held == null || hasExpired(held.get())) {
-        sink.send(request.response(held == null ? Rcode.NOTAUTH : Rcode.SERVFAIL));
+        sink.send(
+            request.response(
+                held == null && !isHeldElsewhere(zone) ? Rcode.NOTAUTH : Rcode.SERVFAIL));
       } else if (Placeholders.isSuspended(held.get())) {
         REFUSAL_LOG.warn(
             TRANSFER_DENIED, zone.id(), requester, "the zone has no enabled SOA record");
@@ -373,6 +375,11 @@ public record DnsRequestHandler(
   private boolean hasExpired(ZoneVersion version) {
     var zone = zones.current().get(version.id());
     return zone != null && zones.isSilent() && version.hasExpired(zone.silentSeconds());
+  }
+
+  private boolean isHeldElsewhere(RequestedZone zone) {
+    int group = settings.get().placedZone(zone.id()).getGroup();
+    return zone.exists() && group != 0 && updates.groups().apply(group).isEmpty();
   }
 
   private void handleTransfer(

@@ -100,7 +100,10 @@ public record UpdateHandler(
     int group = settings.get().placedZone(zone).getGroup();
     return group != 0
         ? new Result(
-            Rcode.SERVFAIL, "no node that holds placement group " + group + " is reachable")
+            Rcode.SERVFAIL,
+            "no node that holds placement group "
+                + group
+                + " is reachable; a holder that has already received the request may still apply it")
         : noSuchZone(zone);
   }
 

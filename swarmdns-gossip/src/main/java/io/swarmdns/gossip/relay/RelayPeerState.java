@@ -42,6 +42,10 @@ final class RelayPeerState {
   private int linksLost;
   private long openedNanos;
   private long reconnectNanos;
+
+  /// The last time at which a link worked, or gossip reported a change of the peer.
+  private long lastSignNanos;
+
   private OptionalLong awaitedUntilNanos = OptionalLong.empty();
   private Map<Integer, Long> edits = Map.of();
   private long answers;
@@ -51,14 +55,24 @@ final class RelayPeerState {
   RelayPeerState(RelayPeer peer, long nowNanos) {
     this.peer = peer;
     reconnectNanos = nowNanos;
+    lastSignNanos = nowNanos;
   }
 
   RelayPeer peer() {
     return peer;
   }
 
-  void update(RelayPeer changed) {
+  void update(RelayPeer changed, long nowNanos) {
+    if (!changed.equals(peer)) {
+      lastSignNanos = nowNanos;
+    }
     peer = changed;
+  }
+
+  /// Returns whether a missing link is worth waiting for. In a longer outage, clients should try
+  /// another server at once.
+  boolean isLinking(long nowNanos) {
+    return slot == PheromoneRouter.NO_PEER && nowNanos - lastSignNanos < JOIN_TIMEOUT_NANOS;
   }
 
   /// Records the last edit of each group that the peer holds.
@@ -159,6 +173,9 @@ final class RelayPeerState {
   void lost(long nowNanos, RandomGenerator random) {
     awaitedUntilNanos =
         OptionalLong.of(slot == PheromoneRouter.NO_PEER ? nowNanos : nowNanos + LINK_AWAITED_NANOS);
+    if (slot != PheromoneRouter.NO_PEER) {
+      lastSignNanos = nowNanos;
+    }
     connection = null;
     slot = PheromoneRouter.NO_PEER;
     linksLost = nowNanos - openedNanos >= STABLE_LINK_NANOS ? 0 : linksLost + 1;

@@ -71,7 +71,7 @@ final class RelayPeerTable {
   boolean isLinking(int group) {
     return byName.values().stream()
         .anyMatch(
-            each -> each.slot() == PheromoneRouter.NO_PEER && each.peer().groups().contains(group));
+            each -> each.isLinking(clock.getAsLong()) && each.peer().groups().contains(group));
   }
 
   /// Returns the slots of the peers that may have a copy of a placement group, even an outdated
@@ -132,7 +132,7 @@ final class RelayPeerTable {
       if (peer == null || !peer.address().equals(known.peer().address())) {
         gone.add(known);
       } else {
-        known.update(peer);
+        known.update(peer, clock.getAsLong());
         if (known.slot() != PheromoneRouter.NO_PEER) {
           router.resize(known.slot(), peer.cores());
         }

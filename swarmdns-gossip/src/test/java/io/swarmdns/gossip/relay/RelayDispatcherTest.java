@@ -502,4 +502,13 @@ class RelayDispatcherTest {
     }
     assertTrue(scouts >= 15, scouts + " scouts in 10 seconds");
   }
+
+  @Test
+  void inALongOutageQueriesFailAtOnce() {
+    links.to("a").disconnect();
+    links.to("b").disconnect();
+    assertEquals(List.of(), fixture.relay().all());
+    fixture.advance(11_000);
+    assertEquals(List.of("failed"), fixture.relay().all());
+  }
 }

@@ -26,7 +26,7 @@ class ChurnIT {
 
   /// The heap and the disk hold a varying number of log segments. The audit log has no retention
   /// period, and grows up to its size limit. The serials of 10,000 deleted zones are kept, so
-  /// smaller rounds add objects.
+  /// smaller rounds add objects. The other files alternate between 2 KiB and 1.1 MiB.
   private static final Map<String, Long> GROWTH_MAX_KIB =
       Map.of(
           "own objects",
@@ -42,7 +42,7 @@ class ChurnIT {
           "backups",
           4L << 10,
           "other files",
-          1L << 10);
+          2L << 10);
 
   /// With a heap of a fixed size, any growth of the resident memory is native.
   private static final String FIXED_HEAP =

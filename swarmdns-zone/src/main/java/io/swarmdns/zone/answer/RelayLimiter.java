@@ -20,10 +20,8 @@ final class RelayLimiter {
   /// limits.
   static final int WASTED_PER_SECOND = 1_000;
 
-  /// Separate the tokens for relaying from those for responses, and a zone from its apex.
+  /// Separates the tokens for relaying from those for responses.
   private static final long RELAY_TOKENS = 1;
-
-  private static final long KNOWN_NAME = 1L << 32;
 
   private final RateLimiter limiter;
   private final ResponseWriter writer;
@@ -43,11 +41,16 @@ final class RelayLimiter {
         limiting != null
             && limiting.table().knownNames().contains(nameKey(batch.view(slot), pending, limiting));
     pending.account.of(
-        AnswerKind.ELSEWHERE, isKnown ? name.hash(0) + KNOWN_NAME : name.hash(pending.apexLabel));
+        AnswerKind.ELSEWHERE, isKnown ? questionHash(pending.query) : name.hash(pending.apexLabel));
   }
 
   private static long nameKey(String view, QueryState pending, RateLimiting limiting) {
-    return limiting.table().hash(view.hashCode(), pending.query.name().hash(0));
+    return limiting.table().hash(view.hashCode(), questionHash(pending.query));
+  }
+
+  /// Includes the type, because a holder does not charge NODATA responses to the name either.
+  private static long questionHash(Query query) {
+    return query.name().hash(0) + ((long) query.type() << Integer.SIZE);
   }
 
   /// Takes the token for relaying a query from an unverified address, and returns whether the query

@@ -369,4 +369,31 @@ final class RemoteZoneTest {
       assertEquals(500, node.counters.queries(Transport.UDP));
     }
   }
+
+  @Test
+  void aFloodOfAnotherTypeSparesAKnownName() {
+    try (var node = limited()) {
+      assertTrue(relay(node, "www", AnswerKind.POSITIVE, 0));
+      for (int i = 0; i < 20_000; i++) {
+        var batch = new Batch(Transport.UDP, 1);
+        batch.offer(PLENTY);
+        node.send(batch, List.of(ResponderFixture.query("www.second.test.", Type.AAAA)));
+      }
+      for (int i = 1; i < RATE; i++) {
+        assertTrue(relay(node, "www", AnswerKind.POSITIVE, 0));
+      }
+    }
+  }
+
+  @Test
+  void withoutRelayCapacityEveryClientIsSentToTcp() {
+    try (var node = limited()) {
+      for (int i = 0; i < 500; i++) {
+        var batch = new Batch(Transport.UDP, 1);
+        batch.offer(0);
+        node.send(batch, List.of(ResponderFixture.query("h" + i + ".second.test.", Type.A)));
+      }
+      assertEquals(500, node.counters.timesOf(QueryEvent.SENT_TO_TCP));
+    }
+  }
 }
