@@ -133,7 +133,7 @@ final class QueryServer implements AutoCloseable {
 
   /// Returns the CPU time of each event loop.
   long[] loopCpuNanos() {
-    return Stream.ofNullable(frontends)
+    return Optional.ofNullable(frontends).stream()
         .flatMap(running -> running.loops().stream())
         .mapToLong(DnsEventLoop::cpuNanos)
         .toArray();
