@@ -131,8 +131,11 @@ public final class FaultRun {
           Duration.ofMillis(random.nextInt(2_000)).plusSeconds(isQuiet && steps.isEmpty() ? 5 : 0);
       steps.add(new FaultPlan.Step(victim, delay, () -> kind.inject(cluster, victim, random)));
     }
+    // The round itself waits until all groups have moved.
     var duration =
-        random.nextInt(3) == 0 ? Duration.ofMillis(random.nextInt(8_000)) : FaultRound.RESUME_MAX;
+        random.nextInt(3) == 0 || kinds.getFirst().changesPlacement()
+            ? Duration.ofMillis(random.nextInt(8_000))
+            : FaultRound.RESUME_MAX;
     return new FaultPlan(steps, duration, isQuiet);
   }
 
