@@ -27,6 +27,10 @@
       <artifactId>swarmdns-gossip</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.swarmdns</groupId>
+      <artifactId>swarmdns-proto</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>

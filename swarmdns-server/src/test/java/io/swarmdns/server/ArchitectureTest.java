@@ -54,7 +54,7 @@ class ArchitectureTest {
           "authority",
           List.of("gossip", "zone", "proto", "system"),
           "transport",
-          List.of("gossip", "zone", "system"),
+          List.of("gossip", "zone", "proto", "system"),
           "cluster",
           List.of("transport", "authority", "backup", "gossip", "zone", "proto", "system"),
           "admin",

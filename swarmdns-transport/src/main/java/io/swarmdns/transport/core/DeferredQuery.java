@@ -26,6 +26,7 @@ public final class DeferredQuery implements RelayReply {
   private final String view;
   private final boolean hasCurrentView;
   private final long relayAccount;
+  private final long nameKey;
   private final boolean hasLocalAnswer;
   private final Consumer<ResponseClass> counter;
 
@@ -63,6 +64,7 @@ public final class DeferredQuery implements RelayReply {
             batch.localLow(slot),
             dispatcher.responseOptions());
     relayAccount = batch.relayAccount(slot);
+    nameKey = batch.nameKey(slot);
     view = batch.view(slot);
     hasCurrentView = batch.hasCurrentViews();
   }
@@ -183,7 +185,7 @@ public final class DeferredQuery implements RelayReply {
     var address = new ClientPrefix(client.high(), client.low());
     var local = new ClientPrefix(client.localHigh(), client.localLow());
     staged.add(Unpooled.wrappedBuffer(query), 0, query.length, address, client.port(), local);
-    staged.batch().resume(0, view, relayAccount);
+    staged.batch().resume(0, view, relayAccount, nameKey);
     return staged.batch();
   }
 }

@@ -47,6 +47,7 @@ public final class Batch {
   private final int[] relayedTo;
   private final boolean[] hasLocalAnswer;
   private final long[] relayAccount;
+  private final long[] nameKey;
   private final AnswerKind[] accountKind;
   private final int[] skippedLabels;
   private final @Nullable ZoneCounters[] relayedZone;
@@ -82,6 +83,7 @@ public final class Batch {
     relayedTo = new int[capacity];
     hasLocalAnswer = new boolean[capacity];
     relayAccount = new long[capacity];
+    nameKey = new long[capacity];
     accountKind = new AnswerKind[capacity];
     Arrays.fill(accountKind, AnswerKind.ERROR);
     skippedLabels = new int[capacity];
@@ -252,11 +254,23 @@ public final class Batch {
     relayAccount[slot] = account;
   }
 
-  /// Restores the [#view] and the [#relayAccount] of a query that has been relayed.
+  /// Returns the key under which the rate limits remember a relayed query's name, if that name
+  /// exists.
   @Internal
-  public void resume(int slot, String viewName, long account) {
+  public long nameKey(int slot) {
+    return nameKey[slot];
+  }
+
+  void nameKey(int slot, long key) {
+    nameKey[slot] = key;
+  }
+
+  /// Restores the [#view], [#relayAccount] and [#nameKey] of a query that has been relayed.
+  @Internal
+  public void resume(int slot, String viewName, long account, long key) {
     view[slot] = viewName;
     relayAccount[slot] = account;
+    nameKey[slot] = key;
   }
 
   void relayedZone(int slot, @Nullable ZoneCounters counters) {

@@ -37,15 +37,23 @@ final class RelayLimiter {
   static void selectAccount(
       Batch batch, int slot, QueryState pending, @Nullable RateLimiting limiting) {
     var name = pending.query.name();
-    boolean isKnown =
-        limiting != null
-            && limiting.table().knownNames().contains(nameKey(batch.view(slot), pending, limiting));
+    boolean isKnown = false;
+    if (limiting != null) {
+      long key = nameKey(batch.view(slot), pending, limiting);
+      batch.nameKey(slot, key);
+      isKnown = limiting.table().knownNames().contains(key);
+    }
     pending.account.of(
         AnswerKind.ELSEWHERE, isKnown ? questionHash(pending.query) : name.hash(pending.apexLabel));
   }
 
+  /// Includes the zone, or the limits would reveal the names of a private zone to the clients of
+  /// its public parent.
   private static long nameKey(String view, QueryState pending, RateLimiting limiting) {
-    return limiting.table().hash(view.hashCode(), questionHash(pending.query));
+    long zone = pending.found == null ? 0 : pending.found.id().hashCode();
+    return limiting
+        .table()
+        .hash((zone << Integer.SIZE) + view.hashCode(), questionHash(pending.query));
   }
 
   /// Includes the type, because a holder does not charge NODATA responses to the name either.
@@ -80,7 +88,7 @@ final class RelayLimiter {
       return true;
     }
     if (kind == AnswerKind.POSITIVE && skippedLabels == 0) {
-      limiting.table().knownNames().add(nameKey(batch.view(0), returned, limiting));
+      limiting.table().knownNames().add(batch.nameKey(0));
     }
     if (batch.relayAccount(0) == Batch.NO_ACCOUNT) {
       return true;

@@ -361,7 +361,7 @@ final class RemoteZoneTest {
             0,
             1,
             53);
-        returned.resume(0, batch.view(0), batch.relayAccount(0));
+        returned.resume(0, batch.view(0), batch.relayAccount(0), batch.nameKey(0));
         returned.giveBack();
         node.responder.answer(returned);
       }
