@@ -1,7 +1,9 @@
 package io.swarmdns.transport;
 
+import io.swarmdns.proto.ResponseOptions;
 import io.swarmdns.transport.core.DeferredQuery;
 import io.swarmdns.transport.core.Relay;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -9,6 +11,10 @@ import java.util.concurrent.TimeUnit;
 /// A [Relay] that queues each query until the test supplies its outcome.
 public final class FakeRelay implements Relay {
   private static final int TIMEOUT_SECONDS = 10;
+
+  /// The options that accompany the queries of a node with the default settings.
+  static final Optional<ResponseOptions> DEFAULT_OPTIONS =
+      Optional.of(ResponseOptions.newBuilder().setUdpSizeMax(1232).setKeepaliveTenths(100).build());
 
   /// A relayed query that is waiting for its outcome.
   public record PendingQuery(int group, DeferredQuery exchange) {

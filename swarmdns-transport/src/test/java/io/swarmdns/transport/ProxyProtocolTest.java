@@ -42,7 +42,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,7 +119,14 @@ final class ProxyProtocolTest {
     var from = ClientPrefix.of(InetAddress.ofLiteral(address));
     var to = ClientPrefix.of(local);
     return new ClientAddress(
-        transport, from.high(), from.low(), port, "", to.high(), to.low(), Optional.empty());
+        transport,
+        from.high(),
+        from.low(),
+        port,
+        "",
+        to.high(),
+        to.low(),
+        FakeRelay.DEFAULT_OPTIONS);
   }
 
   /// Answers the next relayed query, which must be the query with ID 1, and returns its client.

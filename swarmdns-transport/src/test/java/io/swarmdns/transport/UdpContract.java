@@ -34,7 +34,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -292,7 +291,7 @@ public abstract class UdpContract {
                 "",
                 address.high(),
                 address.low(),
-                Optional.empty()),
+                FakeRelay.DEFAULT_OPTIONS),
             asked.exchange().client());
         asked.answer();
         assertArrayEquals(Queries.answer(Queries.query(5)), receive(client));

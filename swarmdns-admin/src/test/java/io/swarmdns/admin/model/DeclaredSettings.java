@@ -35,7 +35,7 @@ final class DeclaredSettings {
   /// The fields that describe the nodes of one cluster.
   private static final String OF_NODES =
       """
-      SwarmPolicy wanted_voters placed_groups copies guarded
+      SwarmPolicy wanted_voters placed_groups copies balanced guarded
       PrimarySource group
       """;
 

@@ -38,8 +38,8 @@ class GroupRecoveryIT {
   // Placement depends only on the names. With two copies, the first node of a group is its voter.
   private static final String SURVIVOR = "n3";
   private static final int KEEPS_QUORUM = 1;
-  private static final int LISTENS = 2;
-  private static final int ABSENT = 3;
+  private static final int LISTENS = 3;
+  private static final int ABSENT = 2;
   private static final String VOTER_OF_1 = "n3";
   private static final String LISTENER_OF_1 = "n2";
 
@@ -86,7 +86,7 @@ class GroupRecoveryIT {
           survivor.httpGet("/metrics").lines().filter(line -> line.contains("leader")).toList();
       assertTrue(
           metrics.contains(
-              "swarmdns_swarm_group_leaderless{group=\"3\",port=\"7535\",voters=\"n1,n2\"} 1.0"),
+              "swarmdns_swarm_group_leaderless{group=\"2\",port=\"7534\",voters=\"n1,n2\"} 1.0"),
           metrics.toString());
       survivor
           .ctl("group", "recover", "" + ABSENT, "--from-backup", "--key", key + ".key", "--yes")
@@ -139,6 +139,8 @@ class GroupRecoveryIT {
       change(listener, 1, "after");
 
       voter.start();
+      run(n1, "group spread 1 --copies 3"); // The second copy has gone to n1.
+
       cluster.await(
           "the former voter has the new log",
           () ->
