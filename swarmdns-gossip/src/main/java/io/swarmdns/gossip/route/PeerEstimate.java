@@ -11,8 +11,9 @@ final class PeerEstimate {
   /// A peer counts as silent once a message has had no reply for this long.
   private static final long SILENT_AFTER_NANOS = 50_000_000;
 
-  /// The time after which an unanswered message counts as lost.
-  private static final long LOST_AFTER_NANOS = 2_000_000_000;
+  /// The interval between scouts to a silent peer. With 2 s, a simulated peer that returned stayed
+  /// unused for too long.
+  private static final long SILENT_SCOUT_NANOS = 250_000_000;
 
   private final RouterConstants constants;
   private int workers;
@@ -214,17 +215,18 @@ final class PeerEstimate {
   }
 
   private void awaitReply(long nowNanos) {
-    if (!awaitsReply || nowNanos - silentSinceNanos >= LOST_AFTER_NANOS) {
+    if (!awaitsReply) {
       awaitsReply = true;
       silentSinceNanos = nowNanos;
     }
   }
 
-  /// A silent peer gets no scouts, because they would only queue behind the unanswered message. If
-  /// the peer is overloaded, the scouts of all other nodes would keep it overloaded.
+  /// A silent peer gets few scouts, because they only queue behind the unanswered message. If the
+  /// peer is overloaded, the scouts of all other nodes would keep it overloaded.
   boolean acceptsScout(long nowNanos) {
-    long silentNanos = nowNanos - silentSinceNanos;
-    return !awaitsReply || silentNanos < SILENT_AFTER_NANOS || silentNanos >= LOST_AFTER_NANOS;
+    return !awaitsReply
+        || nowNanos - silentSinceNanos < SILENT_AFTER_NANOS
+        || nowNanos - scoutedNanos >= SILENT_SCOUT_NANOS;
   }
 
   /// Returns the time of the peer's last load report or of the last scout sent to it, whichever is

@@ -94,17 +94,17 @@ class RelayDispatcherTest {
   }
 
   @Test
-  void aSilentPeerGetsNoScoutsUntilItReplies() {
+  void aSilentPeerGetsFourScoutsPerSecondWhateverTheQueryRate() {
     var silent = links.to("a");
     fixture.peers(List.of("a"));
     fixture.relay();
     fixture.advance(100);
     silent.scouts.clear();
-    fixture.advance(1_000);
-    assertEquals(0, silent.scouts.size());
-    silent.answer(Outcome.ANSWERED);
-    fixture.advance(200);
-    assertEquals(1, silent.scouts.size());
+    for (int i = 0; i < 1_000; i++) {
+      fixture.relay();
+      fixture.advance(i % 10 == 0 ? 10 : 0);
+    }
+    assertEquals(4, silent.scouts.size(), 1);
   }
 
   @Test
