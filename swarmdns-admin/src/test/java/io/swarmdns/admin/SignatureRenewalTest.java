@@ -28,7 +28,6 @@ import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.proto.SigningPolicySetting;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.system.SharedTimer;
-// never
 import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.name.ZoneId;

@@ -157,7 +157,7 @@ public final class TestNode implements AutoCloseable {
   public volatile Caller caller = OWNER;
   volatile boolean hasIssuerKey = true;
   public volatile Sleeper sleeper = _ -> {};
-  final AtomicLong clockAheadMillis;
+  public final AtomicLong clockAheadMillis;
 
   volatile ClockSkew clocks = new ClockSkew(Map.of());
 

@@ -90,7 +90,7 @@ public final class ApplyCommand extends PreviewCommand {
   @Option(
       names = "--prune",
       description =
-          "Delete the undeclared objects in the scope of 'manages', or without that key, those of the kinds that the settings files list. Zones, DNSSEC keys and backup recipients are never deleted.")
+          "Delete the undeclared objects in the scope of 'manages'. Without that key, only the kinds in the settings files are pruned. Zones, DNSSEC keys and backup recipients are never deleted.")
   private boolean prune;
 
   @Option(

@@ -41,7 +41,7 @@ record PlanIds(Draft draft) {
             .flatMap(part -> part));
   }
 
-  /// Identifies the changes that remain for the call after the imports, other than those of
+  /// Identifies the changes that remain for the call after the imports, except for changes of
   /// declared zones.
   String ofRemainder() {
     return ofSharedChanges(changes().filter(PlanIds::followsImports));

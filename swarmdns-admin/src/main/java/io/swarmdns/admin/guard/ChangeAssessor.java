@@ -10,7 +10,6 @@ import io.swarmdns.authority.state.GuardServices;
 import io.swarmdns.authority.state.GuardServices.Assessment;
 import io.swarmdns.authority.state.GuardServices.Inquiry;
 import io.swarmdns.authority.state.GuardServices.Usage;
-// guards. Blocks.
 import io.swarmdns.proto.NameReference;
 import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.zone.name.DomainName;
@@ -24,6 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Examines the statistics and the other zones for one change, on behalf of a preview or the
+/// guards. Blocks.
 record ChangeAssessor(AdminContext context, NameLookups lookups) {
   Assessment assess(Inquiry inquiry, AnswerUsage statistics) throws InterruptedException {
     var zone = inquiry.protection().zone();
@@ -44,21 +44,29 @@ record ChangeAssessor(AdminContext context, NameLookups lookups) {
             references.to(zone, inquiry.reverted()),
             all -> all.stream().allMatch(inquiry.isRemoved())));
     var rrsets = new HashSet<>(inquiry.rrsets());
-    broken.forEach(effect -> rrsets.add(ChangeImpact.usageKey(effect)));
-    if (rrsets.isEmpty()) {
-      return new Assessment(Assessment.NONE.usage(), broken, exempt, names.unavailable());
-    }
-    var direct = statistics.read(rrsets);
-    long sinceMillis = context.clock().millis() - inquiry.protection().inUsePeriod().toMillis();
-    var needed =
-        new NeededRecords(
-            context, references, sinceMillis, inquiry.isReadable(), inquiry.isRemoved().negate());
-    var usage = new Usage(needed.complete(zone, direct.byRRset()), direct.missingNodes());
+    broken.stream()
+        .filter(effect -> !effect.getExempt())
+        .map(ChangeImpact::usageKey)
+        .forEach(rrsets::add);
+    var usage =
+        rrsets.isEmpty()
+            ? Assessment.NONE.usage()
+            : withNeeds(inquiry, references, statistics.read(rrsets));
     return new Assessment(
         usage,
         broken,
         exempt,
-        Stream.concat(names.unavailable().stream(), needed.limits().stream()).toList());
+        Stream.concat(names.unavailable().stream(), references.limits().stream()).toList());
+  }
+
+  private Usage withNeeds(Inquiry inquiry, RRsetReferences references, Usage direct)
+      throws InterruptedException {
+    var protection = inquiry.protection();
+    long sinceMillis = context.clock().millis() - protection.inUsePeriod().toMillis();
+    var needed =
+        new NeededRecords(
+            context, references, sinceMillis, inquiry.isReadable(), inquiry.isRemoved().negate());
+    return new Usage(needed.complete(protection.zone(), direct.byRRset()), direct.missingNodes());
   }
 
   private boolean isPublic(ZoneId zone) {
@@ -80,18 +88,20 @@ record ChangeAssessor(AdminContext context, NameLookups lookups) {
         .collect(Collectors.toCollection(HashSet::new));
   }
 
-  private static List<DomainName> spfReferrers(
+  private static List<NameReference> spfReferrers(
       Inquiry inquiry, RRsetReferences references, List<DomainName> policies) {
     var zone = inquiry.protection().zone();
     var rrsets =
         policies.stream()
+            .filter(name -> name.isAtOrBelow(zone.origin()))
             .map(name -> RRsetKey.newBuilder().setOwner(name.toString()).setType("TXT").build())
             .toList();
     return references.to(zone, rrsets).values().stream()
         .flatMap(List::stream)
-        .filter(each -> each.getZone().equals(zone.toString()) && !inquiry.isRemoved().test(each))
-        .map(each -> DomainName.parse(each.getOwner()))
-        .distinct()
+        .filter(each ->
+            each.getZone().equals(zone.toString())
+                || inquiry.isReadable().test(ZoneId.parse(each.getZone())))
+        .filter(inquiry.isRemoved().negate())
         .toList();
   }
 }

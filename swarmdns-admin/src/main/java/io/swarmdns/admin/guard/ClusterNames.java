@@ -5,7 +5,6 @@ import io.swarmdns.authority.guard.ZoneNeighbours;
 import io.swarmdns.proto.NameLookup;
 import io.swarmdns.proto.NameLookupReply;
 import io.swarmdns.proto.NameLookupReply.TargetState;
-// thread-safe.
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.HashMap;
@@ -18,6 +17,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// Looks up single names in any placement group, as the clients of one zone would. Blocks; not
+/// thread-safe.
 public final class ClusterNames implements Function<DomainName, TargetState> {
   private static final int CACHED_MAX = 10_000;
 

@@ -9,6 +9,7 @@ import io.swarmdns.authority.guard.EffectText;
 import io.swarmdns.authority.guard.GuardCheck;
 import io.swarmdns.authority.guard.GuardedAuthor;
 import io.swarmdns.authority.guard.ImpactAnalysis;
+import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.GuardServices;
 import io.swarmdns.authority.state.ZoneMessages;
@@ -28,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
@@ -71,15 +73,40 @@ public record EffectPreview(
     if (before != null) {
       return analyze(before, after, ImpactAnalysis::ofWholeZone);
     }
-    try (var parent =
-        ImpactAnalysis.parent(state, Objects.requireNonNull(after))
-            .filter(actor.scope()::allows)
-            .filter(ZoneVisibility.ofCaller(context))
-            .flatMap(state::leaseInAnyGroup)
-            .orElse(null)) {
+    var id = visibleParent(Objects.requireNonNull(after)).orElse(null);
+    if (id == null) {
+      return Pending.NONE;
+    }
+    try (var parent = state.leaseInAnyGroup(id).orElse(null)) {
       return parent == null
-          ? Pending.NONE
+          ? () -> ChangeEffects.newBuilder().addAllNotes(ChangeImpact.unknown(id).limits()).build()
           : analyze(parent.get(), after, ImpactAnalysis::ofWholeZone);
+    }
+  }
+
+  /// Like [#ofWholeZone], but copies a guarded parent zone from another node if necessary. The
+  /// commit lock must not be held.
+  public Pending ofNewZone(ZoneVersion zone) {
+    var copy =
+        visibleParent(zone)
+            .filter(id -> !isLocal(id) && Protection.of(context.clusterSettings(), id).hasGuards())
+            .flatMap(new RemoteZoneReader(context)::read);
+    try {
+      return ofWholeZone(copy.orElse(null), zone);
+    } finally {
+      copy.ifPresent(ZoneVersion::release);
+    }
+  }
+
+  private Optional<ZoneId> visibleParent(ZoneVersion child) {
+    return ImpactAnalysis.parent(state, child)
+        .filter(actor.scope()::allows)
+        .filter(ZoneVisibility.ofCaller(context));
+  }
+
+  private boolean isLocal(ZoneId id) {
+    try (var zone = state.leaseInAnyGroup(id).orElse(null)) {
+      return zone != null;
     }
   }
 
@@ -117,7 +144,7 @@ public record EffectPreview(
             .addAllRefusals(check.refusals(impact, usage))
             .setMore(all.size() > LISTED_MAX)
             .setLostAnswers(impact.losses().size())
-            .addAllNotes(assessment.limits());
+            .addAllNotes(impact.limits());
     all.stream()
         .map(effect -> ChangeImpact.withUsage(effect, visible))
         .sorted(ORDER)

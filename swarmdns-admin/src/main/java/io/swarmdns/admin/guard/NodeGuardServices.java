@@ -17,6 +17,7 @@ import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Map;
@@ -66,6 +67,11 @@ public final class NodeGuardServices implements GuardServices {
       limits.addAll(statistics.gaps(inquiry.protection().inUsePeriod()));
     }
     return new Assessment(found.usage(), found.broken(), found.exempt(), limits);
+  }
+
+  @Override
+  public Optional<ZoneVersion> copyOf(ZoneId zone) {
+    return new RemoteZoneReader(context).read(zone);
   }
 
   @Override

@@ -48,11 +48,6 @@ public final class NeededRecords {
     this.stays = stays;
   }
 
-  /// Returns the reasons why a need may have been missed so far.
-  public List<String> limits() {
-    return List.copyOf(references.limits);
-  }
-
   /// Adds `needed_by` to the usage of the RRsets that have not answered in the period.
   public Map<RRsetKey, RRsetUsage> complete(ZoneId zone, Map<RRsetKey, RRsetUsage> usage)
       throws InterruptedException {

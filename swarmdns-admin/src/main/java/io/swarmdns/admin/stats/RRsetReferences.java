@@ -31,8 +31,7 @@ public final class RRsetReferences {
   private final Set<String> truncated = new HashSet<>();
   private final Set<Integer> unavailableGroups = new HashSet<>();
 
-  /// The reasons why references may be missing.
-  final Set<String> limits = new LinkedHashSet<>();
+  private final Set<String> limits = new LinkedHashSet<>();
 
   /// @param lookups searches one placement group, including the zones that are hidden from the
   ///   caller
@@ -58,6 +57,11 @@ public final class RRsetReferences {
   /// Whether further records have the same target, which were not returned.
   boolean isOneOfMany(NameReference reference) {
     return truncated.contains(reference.getTarget());
+  }
+
+  /// Returns the reasons why references may have been missed so far.
+  public List<String> limits() {
+    return List.copyOf(limits);
   }
 
   private List<NameReference> search(ZoneId zone, Collection<RRsetKey> rrsets) {

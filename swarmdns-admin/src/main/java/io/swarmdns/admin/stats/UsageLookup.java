@@ -42,6 +42,7 @@ public final class UsageLookup {
   private final boolean selectsUnused;
   private final UsageReader reader;
   private final CoverageReport coverage;
+  private final RRsetReferences references;
   private final NeededRecords needed;
 
   private final Map<RRsetName, Long> addedMillis = new HashMap<>();
@@ -57,6 +58,7 @@ public final class UsageLookup {
       RRsetReferences references)
       throws InterruptedException {
     this.zone = zone;
+    this.references = references;
 
     selectsUnused = !unused.isEmpty();
     scope =
@@ -96,7 +98,7 @@ public final class UsageLookup {
           "some of the listed records were added during the period, so their observation is shorter");
     }
     if (selectsUnused) {
-      needed
+      references
           .limits()
           .forEach(limit ->
               usage.addWarnings(

@@ -314,7 +314,7 @@ public record PlanHandler(
     if (base.isNew()) {
       summary
           .setZoneIsNew(true)
-          .setEffects(effects.ofWholeZone(null, version).complete())
+          .setEffects(effects.ofNewZone(version).complete())
           .setToSerial(loaded.serial());
       PlanBuilder.ofNewZone(loaded.version()).send(summary, responses);
     } else if (isUnchanged(base, loaded)) {

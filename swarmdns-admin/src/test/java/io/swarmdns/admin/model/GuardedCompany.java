@@ -5,7 +5,6 @@ import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
-// related zones in other placement groups. Clients have queried the usual names.
 import io.swarmdns.proto.RRsetPatch;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +23,7 @@ import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
 /// A cluster with the protected zone `a.test`, which is set up as the guide recommends, and with
+/// related zones in other placement groups. Clients have queried the usual names.
 final class GuardedCompany implements AutoCloseable {
   static final String ZONE = "a.test.";
   private static final String SECRET = "A".repeat(44);
@@ -96,7 +96,8 @@ version: swarmdns/1
 keys: [{name: external-dns, secret-file: secret}, {name: kea, secret-file: secret}, {name: certbot, secret-file: secret}]
 views: [{name: office, from: 10.0.0.0/8}]
 grants: [{allow: update, zones: a.test, from: 198.51.100.1}]
-pools: [{name: main, targets: [{address: main.a.test.}]}, {name: spare, targets: [{address: spare.a.test.}]}]
+pools: [{name: main, targets: [{address: main.a.test.}]}, {name: spare, targets: [{address: spare.a.test.}]},
+              {name: typo, targets: [{address: typo.a.test.}]}]
 """);
     command.expect(0, "apply", settings, "--secrets", home, "--yes");
     ctl(0, "steering create web --default main,spare");
@@ -127,7 +128,7 @@ pools: [{name: main, targets: [{address: main.a.test.}]}, {name: spare, targets:
     return expand(RECORDS.lines()).toList();
   }
 
-  private Path file(String text) throws IOException {
+  Path file(String text) throws IOException {
     return Files.writeString(home.resolve("zone"), "$TTL 60\n" + text + "\n");
   }
 

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -43,6 +45,7 @@ class HarmfulChangesTest {
           delete sender A                               | needed by a.test. TXT
           delete mx2 A                                  | needed by b.test. MX
           delete *.relay A                              | needed by b.test. MX
+          add eu.relay TXT token                        | needed by b.test. MX
           delete _spf A                                 | needed by _spf.a.test. TXT
           set _spf TXT "v=spf1 a a a a a a a a -all"    | more than 10 DNS lookups
           set @ TXT verification                        | loses its SPF record
@@ -91,6 +94,18 @@ class HarmfulChangesTest {
   void theBatchAfterARefusedWipeCannotDeleteOwnershipRecords() throws Exception {
     assertEquals("REFUSED", company.update("external-dns", "delete app# A & delete child# NS"));
     assertEquals("REFUSED", company.update("external-dns", "delete a-app39 TXT"));
+    Poll.until(
+        "the refusal is stored",
+        () ->
+            company
+                .cluster
+                .settings()
+                .get(Kind.GUARD_REFUSAL, "a.test. mass-deletion")
+                .filter(alert -> alert.getGuardEvent().getAuthor().contains("external-dns"))
+                .isPresent());
+    company.cluster.log(0).elect("n2");
+    assertEquals("REFUSED", company.update("external-dns", "delete a-app39 TXT"));
+    company.cluster.log(0).elect("n1");
   }
 
   @Test
@@ -122,6 +137,48 @@ class HarmfulChangesTest {
           "the refusal is stored", () -> fresh.ctl(0, "zone show a.test").contains("payroll"));
       fresh.command.caller = new Caller.KeyHolder("lego");
       assertFalse(fresh.ctl(0, "zone show a.test").contains("payroll"));
+    }
+  }
+
+  @Test
+  void aNewChildZoneIsJudgedByALeaderThatLacksTheParent() throws Exception {
+    company.ctl(0, "zone set b.test --protect");
+    company.query("mx.b.test.", "A");
+    assertMentions(
+        company.ctl(3, "zone create mx.b.test --group 0 --ns ns.example."),
+        "mx.b.test. A becomes NODATA");
+    assertMentions(
+        company.ctl(
+            3, "zone import mx.b.test --group 0 --dry-run " + company.file(ZoneOperations.apex(1))),
+        "guard in-use");
+    company.ctl(0, "zone create new.b.test --group 0 --ns ns.example.");
+  }
+
+  @Test
+  void aPoolWithAMissingHostCannotReplaceAnAnswer() throws Exception {
+    company.ctl(0, "steering create faulty --default main,typo");
+    assertMentions(
+        company.ctl(3, "record set a.test site STEER faulty"), "typo.a.test. does not exist");
+    assertMentions(
+        company.ctl(3, "zone import a.test --yes " + company.changedFile("set site STEER faulty")),
+        "typo.a.test. does not exist");
+  }
+
+  @Test
+  void theEndOfAChainOfIncludesIsFoundAmongManyIncluders(@TempDir Path home) throws Exception {
+    try (var fresh = new GuardedCompany(home)) {
+      var includer = "add %s TXT \"v=spf1 include:_base.a.test -all\"";
+      for (var change :
+          List.of(
+              "add _base TXT \"v=spf1 -all\"",
+              includer.formatted("x#"),
+              includer.formatted("y#"),
+              includer.formatted("z#"),
+              "add news TXT \"v=spf1 a a a a a a a a include:z39.a.test -all\"")) {
+        assertEquals("NOERROR", fresh.update("", change));
+      }
+      fresh.query("news", "TXT");
+      assertEquals("REFUSED", fresh.update("", "set _base TXT \"v=spf1 a:www.a.test -all\""));
     }
   }
 }

@@ -8,6 +8,7 @@ import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.proto.ReadZoneRequest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -134,6 +135,42 @@ class RoutineChangesTest {
       fresh.cluster.settle("");
       assertMentions(fresh.query("site", "A"), "spare.a.test.");
       assertMentions(fresh.query("spare", "A"), "192.0.2.1");
+    }
+  }
+
+  @Test
+  void aNewErrorInAnotherZoneIsOnlyAWarning() throws Exception {
+    company.command.expect(0, "record", "add", "a.test", "_out", "TXT", "\"v=spf1 -all\"");
+    company.command.expect(
+        0,
+        "record",
+        "add",
+        "b.test",
+        "mx",
+        "TXT",
+        "\"v=spf1 a a a a a a a a a include:_out.a.test -all\"");
+    company.query("mx.b.test.", "TXT");
+    assertMentions(
+        company.command.expect(
+            0, "record", "set", "a.test", "_out", "TXT", "\"v=spf1 a:www.a.test -all\""),
+        "mx.b.test. TXT breaks");
+  }
+
+  /// A restored node has no statistics, so its observation starts anew, as in a new cluster.
+  @Test
+  void theGuardWarnsAboutAShortObservationAKillAndAClockStep(@TempDir Path home) throws Exception {
+    try (var fresh = new GuardedCompany(home)) {
+      assertMentions(
+          fresh.ctl(0, "record delete a.test a-app1 TXT"), "queries have been observed only since");
+      // A restart of the model keeps the statistics, but not the mark of a clean stop.
+      fresh.cluster.restart("n2");
+      assertMentions(
+          fresh.ctl(0, "record delete a.test a-app2 TXT"), "the observation at node n2 has a gap");
+      var leader = fresh.cluster.node("n1").node;
+      leader.clockAheadMillis.addAndGet(Duration.ofDays(8).toMillis());
+      leader.context.nodeInfo().statistics().collectSamples();
+      assertMentions(
+          fresh.ctl(0, "record delete a.test laptop A"), "the observation at node n1 has a gap");
     }
   }
 }

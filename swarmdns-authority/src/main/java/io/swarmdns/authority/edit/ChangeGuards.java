@@ -187,10 +187,19 @@ final class ChangeGuards {
     }
 
     private ChangeImpact analyzeWhole(GuardCheck check, @Nullable ZoneVersion after) {
-      try (var current = state.leaseInAnyGroup(check.protection().zone()).orElse(null)) {
-        return current == null
-            ? ChangeImpact.NONE
-            : new ImpactAnalysis(state, check, current.get(), after, 0).ofWholeZone();
+      var zone = check.protection().zone();
+      try (var current = state.leaseInAnyGroup(zone).orElse(null)) {
+        if (current != null) {
+          return new ImpactAnalysis(state, check, current.get(), after, 0).ofWholeZone();
+        }
+      }
+      var copy = services().copyOf(zone);
+      try {
+        return copy.isEmpty()
+            ? ChangeImpact.unknown(zone)
+            : new ImpactAnalysis(state, check, copy.get(), after, 0).ofWholeZone();
+      } finally {
+        copy.ifPresent(ZoneVersion::release);
       }
     }
 
@@ -245,7 +254,11 @@ final class ChangeGuards {
         var finding = Objects.requireNonNull(findings.get(zone));
         var impact = finding.impact().with(finding.assessment());
         for (var refusal :
-            pauses.apply(check, impact, check.refusals(impact, finding.assessment().usage()))) {
+            pauses.apply(
+                request.author(),
+                check,
+                impact,
+                check.refusals(impact, finding.assessment().usage()))) {
           // The remedy is part of the message, because logs and alerts omit the advice.
           var text = "%s (%s)".formatted(refusal.getReason(), refusal.getRemedy());
           refused
@@ -285,7 +298,9 @@ final class ChangeGuards {
             result.addAllRecentDeletions(
                 count(check, new RecentDeletions(List.of()), 0).intervals());
           }
-          result.setWarning(check.warning(finding.impact(), finding.assessment()));
+          result.setWarning(
+              check.warning(
+                  finding.impact().with(finding.assessment()), finding.assessment().usage()));
           if (!result.getWarning().isEmpty()) {
             LOG.warn("zone {}, change by {}: {}", zone, request.author(), result.getWarning());
           }

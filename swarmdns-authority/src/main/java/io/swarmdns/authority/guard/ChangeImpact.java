@@ -4,7 +4,6 @@ import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.state.GuardServices;
 import io.swarmdns.proto.AnswerEffect;
 import io.swarmdns.proto.RRsetKey;
-import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +19,7 @@ import java.util.stream.Stream;
 /// @param reverted the lost RRsets whose recent addition is being undone
 /// @param youngTexts the lost TXT RRsets that are recent enough to be ACME challenges
 /// @param cachedSeconds the longest TTL of the old data
+/// @param limits the reasons why consequences may be missing
 public record ChangeImpact(
     List<AnswerEffect> losses,
     List<AnswerEffect> others,
@@ -29,18 +29,25 @@ public record ChangeImpact(
     Set<RRsetKey> youngTexts,
     Set<RRsetKey> reverted,
     RemovedReferences removedReferences,
-    int cachedSeconds) {
-  public static final ChangeImpact NONE =
-      new ChangeImpact(
-          List.of(),
-          List.of(),
-          List.of(),
-          Deletions.NONE,
-          new NewErrors(DomainName.ROOT),
-          Set.of(),
-          Set.of(),
-          new RemovedReferences(),
-          0);
+    int cachedSeconds,
+    List<String> limits) {
+  /// Returns the impact on a zone that cannot be read.
+  public static ChangeImpact unknown(ZoneId zone) {
+    return new ChangeImpact(
+        List.of(),
+        List.of(),
+        List.of(),
+        Deletions.NONE,
+        new NewErrors(zone.origin()),
+        Set.of(),
+        Set.of(),
+        new RemovedReferences(),
+        0,
+        List.of(
+            "the answers of zone "
+                + zone
+                + " were not examined, because this node has no copy of that zone"));
+  }
 
   /// The figures for the guard mass-deletion, which concern only the RRsets from the start of its
   /// window.
@@ -65,6 +72,13 @@ public record ChangeImpact(
               ? loss.toBuilder().setExempt(true).build()
               : loss);
     }
+    // A name that leaves a wildcard is exempt only while no record needs it.
+    for (var loss : assessment.broken()) {
+      if (!withUsage(loss, assessment.usage()).getUsage().getNeededBy().isEmpty()) {
+        all.computeIfPresent(
+            question(loss), (_, known) -> known.getWildcard().isEmpty() ? known : loss);
+      }
+    }
     var rest = others.stream().filter(effect -> !all.containsKey(question(effect))).toList();
     return new ChangeImpact(
         List.copyOf(all.values()),
@@ -75,7 +89,8 @@ public record ChangeImpact(
         youngTexts,
         reverted,
         removedReferences,
-        cachedSeconds);
+        cachedSeconds,
+        Stream.concat(limits.stream(), assessment.limits().stream()).toList());
   }
 
   private static String question(AnswerEffect effect) {

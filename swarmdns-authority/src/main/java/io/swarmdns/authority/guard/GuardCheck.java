@@ -26,6 +26,9 @@ public record GuardCheck(
   /// The number of RRsets that a refusal names.
   static final int NAMED_MAX = 5;
 
+  public static final String PAUSE_REASON =
+      "the key can delete nothing for one minute after a refused mass deletion";
+
   private static final int DELETIONS_ALLOWED = 10;
   private static final int PERCENT_ALLOWED = 30;
 
@@ -65,10 +68,7 @@ public record GuardCheck(
   /// Returns the refusal of a change by a key whose mass deletion has just been refused.
   public Optional<GuardRefusal> refusalDuringPause(ChangeImpact impact) {
     return impact.deletions().any() && applies(Guard.MASS_DELETION)
-        ? Optional.of(
-            refusal(
-                Guard.MASS_DELETION,
-                "the key can delete nothing for one minute after a refused mass deletion"))
+        ? Optional.of(refusal(Guard.MASS_DELETION, PAUSE_REASON))
         : Optional.empty();
   }
 
@@ -156,9 +156,9 @@ public record GuardCheck(
   }
 
   /// Returns the risks of a change that the guard in-use has allowed; empty if there are none.
-  public String warning(ChangeImpact impact, GuardServices.Assessment assessment) {
+  public String warning(ChangeImpact impact, GuardServices.Usage usage) {
     var unobserved =
-        Stream.of(assessment.usage().missingNodes())
+        Stream.of(usage.missingNodes())
             .filter(nodes -> !nodes.isEmpty())
             .map(nodes ->
                 "the guard in-use had no statistics from %s, so the removed answers may still be queried there"
@@ -174,10 +174,17 @@ public record GuardCheck(
             .limit(NAMED_MAX)
             .map(loss ->
                 EffectText.of(loss, nowMillis) + " (give the name its own records if it is used)");
+    var inOtherZones =
+        impact.losses().stream()
+            .filter(loss ->
+                loss.getExempt()
+                    && loss.getOutcome() == AnswerEffect.Outcome.BROKEN
+                    && loss.getType().equals("TXT"))
+            .limit(NAMED_MAX)
+            .map(loss -> EffectText.of(loss, nowMillis));
     var limits =
-        assessment.limits().stream()
-            .map(limit -> "the guard in-use may have missed a use: " + limit);
-    return Stream.of(unobserved, limits, hidden)
+        impact.limits().stream().map(limit -> "the guard in-use may have missed a use: " + limit);
+    return Stream.of(unobserved, limits, hidden, inOtherZones)
         .flatMap(Function.identity())
         .collect(Collectors.joining("; "));
   }

@@ -216,10 +216,27 @@ public final class ImpactAnalysis {
     var owner = change.owner();
     removedReferences.add(change, before.zone, next.zone);
     errors.add(state, change, before, next);
+    if (!AnswerDiff.isAcmeChallenge(owner)) {
+      owner.upwards().takeWhile(name -> !before.names.exists(name)).forEach(this::addHiddenHost);
+    }
     // The answers of this cluster stay the same, because they come from the child zone.
     if (change.type() == RrType.NS && change.after() == null && isInOtherZone(owner)) {
       var loss = AnswerDiff.broken(change, "the child zone is no longer delegated");
       answers.losses.put(ChangeImpact.usageKey(loss), loss);
+    }
+  }
+
+  private void addHiddenHost(DomainName newName) {
+    for (var type : List.of("A", "AAAA", "CNAME")) {
+      var loss =
+          answers.losses.get(
+              RRsetKey.newBuilder().setOwner(newName.toString()).setType(type).build());
+      if (loss != null
+          && !loss.getWildcard().isEmpty()
+          && before.isHost(newName)
+          && !after.orElseThrow().isHost(newName)) {
+        errors.addHiddenHost(loss);
+      }
     }
   }
 
@@ -289,6 +306,7 @@ public final class ImpactAnalysis {
         youngTexts,
         reverted,
         removedReferences,
-        cachedSeconds);
+        cachedSeconds,
+        errors.limits());
   }
 }

@@ -5,12 +5,16 @@ import io.swarmdns.authority.state.GuardServices.OtherRecords;
 import io.swarmdns.proto.AnswerEffect;
 import io.swarmdns.proto.NameLookupReply.Kind;
 import io.swarmdns.proto.NameLookupReply.TargetState;
+import io.swarmdns.proto.NameReference;
 import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.zone.check.StoredZoneChecks;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.SourceRecord;
+import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -23,16 +27,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the errors that a change gives to existing answers. The first pass remembers what it reads
-/// from the two versions of the zone, so that a worker can finish the checks with other zones after
-/// the proposal is gone.
+/// Finds the errors that a change gives to existing answers. The first pass keeps the states of the
+/// names in both versions of the zone, so that a worker can finish the checks with other zones
+/// after the proposal is gone.
 public final class NewErrors {
-  private static final int INCLUDERS_MAX = 100;
 
   private final DomainName origin;
   private final List<RRsetChange> suspects = new ArrayList<>();
   private final Map<DomainName, TargetState> namesBefore = new HashMap<>();
   private final Map<DomainName, TargetState> namesAfter = new HashMap<>();
+  private final Map<RRsetChange, List<RecordTarget>> newPoolHosts = new HashMap<>();
+  private final Set<AnswerEffect> hiddenHosts = new LinkedHashSet<>();
   private int foreignLookups;
 
   NewErrors(DomainName origin) {
@@ -46,16 +51,17 @@ public final class NewErrors {
     return change.after() != null
         && (type == RrType.DS
             || type == RrType.CNAME
-            || type == RrType.ALIAS
+            || RrType.isPseudo(type)
             || (change.before() != null && RecordTarget.hasTargets(type)));
   }
 
   /// Keeps a change for [#find], unless the zone alone shows that it causes no error.
   void add(GroupContents state, RRsetChange change, ZoneAnswers before, ZoneAnswers after) {
-    if (!arePossible(change)
-        || !before.names.exists(change.owner())
-        || suspects.size() > AnswerDiff.LOSSES_MAX) {
+    if (!arePossible(change) || !before.names.exists(change.owner()) || isFull()) {
       return;
+    }
+    if (RrType.isPseudo(change.type())) {
+      addPoolHosts(change, before.zone, after.zone);
     }
     int earlier = foreignLookups;
     var old = new RRsetErrors(name -> read(state, before, name, namesBefore));
@@ -64,6 +70,43 @@ public final class NewErrors {
     if (newError(change, old, next).isPresent() || changesSpf || foreignLookups > earlier) {
       suspects.add(change);
     }
+  }
+
+  private void addPoolHosts(RRsetChange change, ZoneVersion before, ZoneVersion after) {
+    var old = poolHosts(before, change.owner()).map(RecordTarget::target).toList();
+    newPoolHosts.put(
+        change,
+        poolHosts(after, change.owner()).filter(host -> !old.contains(host.target())).toList());
+  }
+
+  private static Stream<RecordTarget> poolHosts(ZoneVersion zone, DomainName owner) {
+    return SourceRecord.at(zone, owner).stream()
+        .flatMap(source -> RecordTarget.inPools(zone, source).stream());
+  }
+
+  /// Keeps a name that loses the addresses of a wildcard. The wildcard's usage does not show
+  /// whether the name is queried, but another record may need the name.
+  void addHiddenHost(AnswerEffect loss) {
+    hiddenHosts.add(
+        loss.toBuilder()
+            .clearExempt()
+            .clearWildcard()
+            .setError("it no longer matches " + loss.getWildcard())
+            .build());
+  }
+
+  private boolean isFull() {
+    return suspects.size() >= AnswerDiff.LOSSES_MAX;
+  }
+
+  /// Returns the reasons why errors may be missed.
+  List<String> limits() {
+    return isFull()
+        ? List.of(
+            "only the first "
+                + AnswerDiff.LOSSES_MAX
+                + " changed RRsets with targets were checked for new errors")
+        : List.of();
   }
 
   private TargetState read(
@@ -81,14 +124,16 @@ public final class NewErrors {
 
   /// Returns the RRsets for which [#find] may report an error.
   Stream<RRsetKey> candidates() {
-    return suspects.stream().map(change -> ChangeImpact.usageKey(AnswerDiff.broken(change, "")));
+    return Stream.concat(
+            suspects.stream().map(change -> AnswerDiff.broken(change, "")), hiddenHosts.stream())
+        .map(ChangeImpact::usageKey);
   }
 
   /// Returns the broken answers. Blocks.
   List<AnswerEffect> find(OtherRecords others) {
     var before = withFallback(namesBefore, others);
     var after = withFallback(namesAfter, others);
-    var broken = new ArrayList<AnswerEffect>();
+    var broken = new ArrayList<>(hiddenHosts);
     suspects.forEach(change ->
         newError(change, before, after)
             .ifPresent(error -> broken.add(AnswerDiff.broken(change, error))));
@@ -98,23 +143,30 @@ public final class NewErrors {
             .map(RRsetChange::owner)
             .toList();
     for (var includer : includers(policies, others)) {
-      if (before.ofSpf(includer, spf(before, includer)).isEmpty()) {
-        after
-            .ofSpf(includer, spf(after, includer))
-            .ifPresent(error ->
-                broken.add(
-                    AnswerDiff.broken(new RRsetChange(includer, RrType.TXT, null, null), error)));
+      var name = DomainName.parse(includer.getOwner());
+      var error = after.ofSpf(name, spf(after, name));
+      if (error.isPresent() && before.ofSpf(name, spf(before, name)).isEmpty()) {
+        // The owner of another zone must not be able to block a change.
+        boolean isForeign = !ZoneId.parse(includer.getZone()).origin().equals(origin);
+        broken.add(
+            AnswerDiff.broken(new RRsetChange(name, RrType.TXT, null, null), error.get())
+                .toBuilder()
+                .setExempt(isForeign)
+                .build());
       }
     }
     return broken;
   }
 
-  private static Set<DomainName> includers(List<DomainName> policies, OtherRecords others) {
-    var all = new LinkedHashSet<DomainName>();
-    for (var open = policies; !open.isEmpty() && all.size() < INCLUDERS_MAX; ) {
-      open =
-          others.spfReferrers().apply(open).stream().filter(name -> !all.contains(name)).toList();
-      all.addAll(open);
+  /// A longer chain of includes has already exceeded the limit on lookups.
+  private static Set<NameReference> includers(List<DomainName> policies, OtherRecords others) {
+    var all = new LinkedHashSet<NameReference>();
+    var open = policies;
+    for (int depth = 0; depth < RRsetErrors.HOPS_MAX && !open.isEmpty(); depth++) {
+      var found =
+          others.spfReferrers().apply(open).stream().filter(each -> !all.contains(each)).toList();
+      all.addAll(found);
+      open = found.stream().map(each -> DomainName.parse(each.getOwner())).distinct().toList();
     }
     return all;
   }
@@ -137,6 +189,9 @@ public final class NewErrors {
     var owner = change.owner();
     var errors = errors(change, change.after(), after);
     errors.keySet().removeAll(errors(change, change.before(), before).keySet());
+    for (var host : newPoolHosts.getOrDefault(change, List.of())) {
+      after.ofTarget(host).ifPresent(error -> errors.putIfAbsent("", error));
+    }
     if (changesSpf(change, before, after) && spf(after, owner).isEmpty()) {
       errors.putIfAbsent("", "the name loses its SPF record");
     }

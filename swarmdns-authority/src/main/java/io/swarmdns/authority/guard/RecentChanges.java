@@ -6,8 +6,6 @@ import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.RRsetChange;
-// After the creation or replacement of the whole zone, and beyond the end of the history, every
-// RRset counts as old.
 import io.swarmdns.proto.RecentDeletion;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
@@ -23,6 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /// The RRsets that a zone has gained or regained since a given time, according to its history.
+/// After the creation or replacement of the whole zone, and beyond the end of the history, every
+/// RRset counts as old.
 final class RecentChanges {
   private final DomainName origin;
 

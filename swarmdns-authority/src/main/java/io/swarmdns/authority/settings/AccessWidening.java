@@ -1,7 +1,6 @@
 package io.swarmdns.authority.settings;
 
 import com.google.protobuf.Message;
-// counts as widening. An absent setting is the default instance.
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.zone.text.Prefix;
@@ -10,6 +9,7 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 
 /// The rules by which [SettingKinds] decides whether a change may widen access. An uncertain case
+/// counts as widening. An absent setting is the default instance.
 public final class AccessWidening {
   static final BiPredicate<Setting, Setting> NEVER = (_, _) -> false;
   static final BiPredicate<Setting, Setting> ALWAYS = (_, _) -> true;

@@ -10,13 +10,14 @@ import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.proto.RRsetUsage;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
+import io.swarmdns.zone.store.ZoneVersion;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 
 /// The services that the change guards need from the rest of the node.
 public interface GuardServices {
@@ -46,10 +47,11 @@ public interface GuardServices {
 
   /// The committed records of the cluster.
   ///
-  /// @param spfReferrers returns the names in the changed zone whose SPF records include one of the
-  ///   given names
+  /// @param spfReferrers returns the readable records that include the SPF record at one of the
+  ///   given names in the changed zone
   record OtherRecords(
-      Function<DomainName, TargetState> names, UnaryOperator<List<DomainName>> spfReferrers) {}
+      Function<DomainName, TargetState> names,
+      Function<List<DomainName>, List<NameReference>> spfReferrers) {}
 
   /// @param limits the reasons why queries, references or errors may have been missed
   record Assessment(
@@ -60,6 +62,11 @@ public interface GuardServices {
 
   /// Uses the nodes that reply quickly. Blocks.
   Assessment assess(Inquiry inquiry) throws InterruptedException;
+
+  /// Copies a zone from another node. The caller must release the copy. Blocks.
+  ///
+  /// @return empty if the zone is unavailable or too large
+  Optional<ZoneVersion> copyOf(ZoneId zone);
 
   /// Raises the alert for a refusal. Does not block.
   void refused(ZoneId zone, GuardEvent refusal);

@@ -15,7 +15,6 @@ import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.Ownership;
 import io.swarmdns.zone.store.RRsetChange;
-// match an ignore pattern. Serves one attempt of an import.
 import io.swarmdns.zone.store.SavedZone;
 import io.swarmdns.zone.store.TextBesideUpdates;
 import io.swarmdns.zone.store.UpdatedRRsets;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// The RRsets of other writers, which an import leaves unchanged: the dynamic ones, and those that
+/// match an ignore pattern. Serves one attempt of an import.
 final class ForeignRRsets {
   private final ImportHeader header;
   private final NameHash hasher;

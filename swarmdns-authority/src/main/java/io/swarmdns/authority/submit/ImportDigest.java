@@ -5,7 +5,6 @@ import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
-// the result only if the import would revert them.
 import io.swarmdns.zone.store.Soa;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.security.MessageDigest;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.TreeSet;
 
 /// Identifies the changes that an import makes to an existing zone. Changes by other writers affect
+/// the result only if the import would revert them.
 public final class ImportDigest {
   private static final int BYTES = 16;
 

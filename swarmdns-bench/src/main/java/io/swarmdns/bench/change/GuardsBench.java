@@ -8,7 +8,6 @@ import io.swarmdns.bench.cluster.BenchNodeConfig;
 import io.swarmdns.bench.cluster.NodeLauncher;
 import io.swarmdns.bench.cluster.RecordEdits;
 import io.swarmdns.proto.EditRequest;
-// turns, so that they see the same disturbances.
 import io.swarmdns.proto.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// Measures changes with and without guards. Each case has a node of its own, and the nodes take
+/// Measures changes with and without guards. Each case has its own node. The cases alternate, so
+/// that disturbances affect them equally.
 @Command(
     name = "guards",
     description =

@@ -9,7 +9,6 @@ import io.swarmdns.bench.cluster.BenchNodeConfig;
 import io.swarmdns.bench.cluster.CpuTime;
 import io.swarmdns.bench.cluster.ExternalCommand;
 import io.swarmdns.bench.cluster.HostedZones;
-// signatures
 import io.swarmdns.bench.cluster.RecordEdits;
 import io.swarmdns.bench.servers.BenchServer;
 import io.swarmdns.bench.servers.PeerProcess;
