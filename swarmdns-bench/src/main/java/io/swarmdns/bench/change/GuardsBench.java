@@ -4,7 +4,6 @@ import io.swarmdns.bench.ClusterBenchCommand;
 import io.swarmdns.bench.IdleMachineCheck;
 import io.swarmdns.bench.Measurements;
 import io.swarmdns.bench.cluster.BenchCluster;
-import io.swarmdns.bench.cluster.BenchNodeConfig;
 import io.swarmdns.bench.cluster.NodeLauncher;
 import io.swarmdns.bench.cluster.RecordEdits;
 import io.swarmdns.proto.EditRequest;
@@ -12,6 +11,7 @@ import io.swarmdns.proto.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,14 +29,14 @@ import picocli.CommandLine.Option;
         "Measures changes in protected and unprotected zones, beside 1,000 and 10,000 other zones.",
     footer = "%nExample:%n  scripts/bench guards --baseline /opt/swarmdns-0.2.0")
 public final class GuardsBench extends ClusterBenchCommand {
-  private static final String UNPROTECTED = "unprotected.test.";
-  private static final String PROTECTED = "protected.test.";
+
+  private static final String ZONE = "hoster.test.";
   private static final int ZONES_PER_EDIT = 250;
 
-  /// Every other zone refers to the protected one, like the customers of a hoster.
+  /// Every other zone refers to the changed one, like the customers of a hoster.
   private static final String CUSTOMER =
       "@ 60 SOA ns1.%1$s hostmaster 1 14400 3600 1209600 300\n@ 60 NS ns1.%1$s\nwww 60 CNAME ns1.%1$s\n"
-          .formatted(PROTECTED);
+          .formatted(ZONE);
 
   @Option(
       names = "--rounds",
@@ -50,57 +50,45 @@ public final class GuardsBench extends ClusterBenchCommand {
       description = "another installation, with which the unprotected zone is compared")
   @Nullable Path baseline;
 
-  private final List<Case> cases = new ArrayList<>();
-
-  private record Case(
-      String name, BenchCluster cluster, List<String> zones, Map<String, Measurements> millis) {}
+  private record Case(String name, NodeLauncher program, int zones) {}
 
   @Override
   public Integer call() throws Exception {
     IdleMachineCheck.warnIfBusy();
-    var homes = homes(bench.freshDirectory("guards"), 3);
-    try {
-      fill(start("1000", program(), homes.get(0), List.of(UNPROTECTED, PROTECTED)), 1_000);
-      fill(start("10000", program(), homes.get(1), List.of(UNPROTECTED, PROTECTED)), 10_000);
-      if (baseline != null) {
-        // The second zone gives its JIT compiler as much work as the others have.
-        fill(
-            start(
-                "baseline",
-                NodeLauncher.installed(baseline),
-                homes.get(2),
-                List.of(UNPROTECTED, "second.test.")),
-            1_000);
-      }
-      run(0);
-      cases.forEach(each -> each.millis().clear());
-      run(rounds);
-      for (var each : cases) {
-        each.millis()
-            .forEach((change, times) ->
-                System.out.printf(
-                    "RESULT guards case=%s-%s p50_ms=%.2f%n", each.name(), change, times.median()));
-      }
-    } finally {
-      for (var each : cases) {
-        each.cluster().close();
-      }
+    var unprotected = new ArrayList<>(List.of(new Case("unprotected", program(), 1_000)));
+    if (baseline != null) {
+      unprotected.add(new Case("baseline", NodeLauncher.installed(baseline), 1_000));
     }
+    compare(unprotected, "--no-protect");
+    compare(
+        List.of(
+            new Case("protected-1000", program(), 1_000),
+            new Case("protected-10000", program(), 10_000)),
+        "--protect");
     return 0;
   }
 
-  private BenchCluster start(
-      String name, NodeLauncher program, BenchNodeConfig home, List<String> zones)
+  private void compare(List<Case> cases, String protection)
       throws IOException, InterruptedException {
-    var cluster = BenchCluster.create(program, List.of(home));
-    cases.add(new Case(name, cluster, zones, new TreeMap<>()));
-    for (var zone : zones) {
-      cluster.edit(RecordEdits.create(zone));
+    var homes = homes(bench.freshDirectory("guards"), cases.size());
+    var clusters = new LinkedHashMap<String, BenchCluster>();
+    try {
+      for (var each : cases) {
+        var cluster = BenchCluster.create(each.program(), List.of(homes.get(clusters.size())));
+        clusters.put(each.name(), cluster);
+        cluster.edit(RecordEdits.create(ZONE));
+        swarmctl(cluster.node(0), "zone", "set", ZONE, protection);
+        fill(cluster, each.zones());
+      }
+      run(clusters, 0);
+      run(clusters, rounds)
+          .forEach((name, millis) ->
+              System.out.printf("RESULT guards case=%s p50_ms=%.2f%n", name, millis.median()));
+    } finally {
+      for (var cluster : clusters.values()) {
+        cluster.close();
+      }
     }
-    if (zones.contains(PROTECTED)) {
-      swarmctl(cluster.node(0), "zone", "set", PROTECTED, "--protect");
-    }
-    return cluster;
   }
 
   private static void fill(BenchCluster cluster, int count)
@@ -116,27 +104,29 @@ public final class GuardsBench extends ClusterBenchCommand {
 
   /// Every round uses a new name. The guard mass-deletion counts an RRset as old if its first
   /// addition has left the zone's history.
-  private void run(int first) throws IOException, InterruptedException {
+  private Map<String, Measurements> run(Map<String, BenchCluster> clusters, int first)
+      throws IOException, InterruptedException {
+    var millis = new TreeMap<String, Measurements>();
     for (int round = first; round < first + rounds; round++) {
-      for (var each : cases) {
-        for (var zone : each.zones()) {
-          var label = zone.substring(0, zone.indexOf('.'));
-          time(
-              each,
-              label + "-add",
-              RecordEdits.address(zone, "host" + round, round, Wait.COMMITTED));
-          time(each, label + "-delete", RecordEdits.removeName(zone, "host" + round));
-        }
+      for (var each : clusters.entrySet()) {
+        millis
+            .computeIfAbsent(each.getKey() + "-add", _ -> new Measurements())
+            .add(
+                time(
+                    each.getValue(),
+                    RecordEdits.address(ZONE, "host" + round, round, Wait.COMMITTED)));
+        millis
+            .computeIfAbsent(each.getKey() + "-delete", _ -> new Measurements())
+            .add(time(each.getValue(), RecordEdits.removeName(ZONE, "host" + round)));
       }
     }
+    return millis;
   }
 
-  private static void time(Case at, String change, EditRequest request)
+  private static double time(BenchCluster cluster, EditRequest request)
       throws IOException, InterruptedException {
     long startNanos = System.nanoTime();
-    at.cluster().edit(request);
-    at.millis()
-        .computeIfAbsent(change, _ -> new Measurements())
-        .add((System.nanoTime() - startNanos) / 1e6);
+    cluster.edit(request);
+    return (System.nanoTime() - startNanos) / 1e6;
   }
 }
