@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -49,6 +50,10 @@ class CompareZoneTest {
       child NS ns.child
       ns.child A 192.0.2.3
       extra A 192.0.2.4
+      @ A 192.0.2.5
+      @ CAA 0 issue "ca.example"
+      _dmarc TXT "v=DMARC1; p=reject"
+      * A 192.0.2.6
       long TXT "%1$s" "%1$s" "%1$s"
       """
           .formatted("x".repeat(250));
@@ -160,6 +165,21 @@ class CompareZoneTest {
     assertTrue(summary.getWarning().contains("REFUSED"), summary::toString);
     assertFails(
         Status.Code.FAILED_PRECONDITION, "REFUSED", () -> compare(request().setAxfrOnly(true)));
+  }
+
+  @Test
+  void queriesFindALostApexAddressAndTheCommonNames() throws Exception {
+    load(TEXT.replaceAll("(?m)^(@ A|@ CAA|_dmarc|\\* A|www|alias) .*\n", ""));
+    assertEquals(
+        Set.of(
+            "-z.example. 300 IN A 192.0.2.5",
+            "-z.example. 300 IN CAA 0 issue \"ca.example\"",
+            "-*.z.example. 300 IN A 192.0.2.6",
+            "-_dmarc.z.example. 300 IN TXT \"v=DMARC1; p=reject\"",
+            "-www.z.example. 300 IN A 192.0.2.2",
+            "-www.z.example. 300 IN AAAA 2001:db8::2"),
+        Set.copyOf(compare(request())));
+    assertTrue(summary.getWarning().contains("REFUSED"), summary::toString);
   }
 
   @Test

@@ -18,7 +18,9 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -27,6 +29,9 @@ import java.util.regex.Pattern;
 public final class ImportSource {
   /// The number of bytes from which the format and the provider are detected.
   private static final int HEAD_BYTES = 16 << 10;
+
+  /// The owner, the TTL, the class and the type.
+  private static final int FIELDS_BEFORE_DATA = 4;
 
   private static final int SCAN_BYTES = 64 << 10;
   private static final long BYTES_MAX = 2L << 30;
@@ -38,7 +43,7 @@ public final class ImportSource {
       Pattern.compile(
           "SOA\\s[\\s(]*\\S*(\\.awsdns-|\\.azure-dns\\."
               + "|\\.ns\\.cloudflare\\.com|\\.domaincontrol\\.com|\\.googledomains\\.com"
-              + "|\\.digitalocean\\.com|\\.registrar-servers\\.com)");
+              + "|\\.digitalocean\\.com|\\.registrar-servers\\.com|\\.dnsimple(?:-edge)?\\.)");
 
   private static final Pattern WORD_END = Pattern.compile("[\\s;]+");
   private static final Pattern WINDOWS_HEADER = Pattern.compile(";\\s+Database file \\S+ for ");
@@ -126,6 +131,16 @@ public final class ImportSource {
         || tableHeader.filter(header -> header.has(TableHeader.Column.PROXY)).isPresent()) {
       return ExportDialect.CLOUDFLARE;
     }
+    if (text.contains("; Exported (y-m-d hh:mm:ss)")) {
+      return ExportDialect.GODADDY;
+    }
+    // The SOA record of a zone with vanity name servers names DNSimple only in its mailbox.
+    if (providerInSoa().contains("dnsimple") || text.contains("admin.dnsimple.com.")) {
+      return ExportDialect.DNSIMPLE;
+    }
+    if (providerInSoa().contains("digitalocean")) {
+      return ExportDialect.DIGITALOCEAN;
+    }
     return text.contains("Database file") && WINDOWS_HEADER.matcher(text).find()
         ? ExportDialect.WINDOWS
         : ExportDialect.STANDARD;
@@ -133,7 +148,7 @@ public final class ImportSource {
 
   boolean isFromProvider() {
     return switch (dialect()) {
-      case AZURE, CLOUDFLARE -> true;
+      case AZURE, CLOUDFLARE, DIGITALOCEAN, DNSIMPLE, GODADDY -> true;
       case STANDARD, WINDOWS -> format == TextFormat.ROUTE_53 || !providerInSoa().isEmpty();
     };
   }
@@ -158,6 +173,7 @@ public final class ImportSource {
         && dialect() == ExportDialect.STANDARD
         && providerInSoa().isEmpty()
         && !startsWithUndottedName(origin)
+        && !mayLackNameServers(origin)
         && !hasMarker();
   }
 
@@ -179,6 +195,35 @@ public final class ImportSource {
       }
     }
     return false;
+  }
+
+  /// Returns whether the start of the file has an SOA record, but no NS record with the same owner.
+  private boolean mayLackNameServers(DomainName origin) {
+    var owner = "";
+    boolean hasSoa = false;
+    var apexNames = new HashSet<>(List.of("@", origin.toString().toUpperCase(Locale.ROOT)));
+    for (var lines = withoutMark(head).lines().iterator(); lines.hasNext(); ) {
+      var line = lines.next().split(";", 2)[0].toUpperCase(Locale.ROOT);
+      var words = List.of(WORD_END.split(line, FIELDS_BEFORE_DATA + 1));
+      owner = words.getFirst().isEmpty() || line.startsWith("$") ? owner : words.getFirst();
+      if (words.contains("SOA")) {
+        hasSoa = true;
+        apexNames.add(owner);
+      } else if (apexNames.contains(owner) && isOfTypeNs(words)) {
+        return false;
+      }
+    }
+    return hasSoa;
+  }
+
+  /// The first word is the owner, which is empty if the line inherits it.
+  private static boolean isOfTypeNs(List<String> words) {
+    return words.stream()
+        .skip(1)
+        .dropWhile(
+            word -> word.equals("IN") || (!word.isEmpty() && Character.isDigit(word.charAt(0))))
+        .findFirst()
+        .equals(Optional.of("NS"));
   }
 
   /// Searches the whole file for the start of `$INCLUDE` and for GoDaddy's `.@`. A false match only

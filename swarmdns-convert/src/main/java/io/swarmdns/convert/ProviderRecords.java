@@ -4,8 +4,6 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.text.ExportDialect;
 import io.swarmdns.zone.text.Problems;
-import java.util.ArrayList;
-import java.util.List;
 
 /// Handles the records of an export that have a meaning only at the DNS provider.
 final class ProviderRecords {
@@ -14,30 +12,20 @@ final class ProviderRecords {
 
   private static final int AUTOMATIC_TTL_SECONDS = 300;
 
-  private static final int NAME_SERVERS_MAX = 20;
-
-  private final List<ImportedRecord> nameServers = new ArrayList<>();
-  private final boolean isFromAzure;
-  private final boolean isFromProvider;
   private final boolean isFromCloudflare;
   private final DomainName origin;
   private final Problems problems;
   private boolean warnedOfTtl;
 
   ProviderRecords(ImportSource source, DomainName origin, Problems problems) {
-    isFromProvider = source.isFromProvider();
     isFromCloudflare = source.dialect() == ExportDialect.CLOUDFLARE;
-    isFromAzure = source.dialect() == ExportDialect.AZURE;
     this.origin = origin;
     this.problems = problems;
   }
 
-  /// Returns the record as the provider served it, and notes the provider's name servers.
+  /// Returns the record as the provider served it.
   ImportedRecord asServed(ImportedRecord exported) {
     var record = withServedTtl(exported);
-    if (nameServers.size() < NAME_SERVERS_MAX && isProviderNameServer(record)) {
-      nameServers.add(record);
-    }
     if (isFromCloudflare && record.type() == RrType.SOA && record.owner().equals(DomainName.ROOT)) {
       // Older exports write the owner as @ after "$ORIGIN .".
       return new ImportedRecord(
@@ -69,30 +57,5 @@ final class ProviderRecords {
           "");
     }
     return record.withTtl(AUTOMATIC_TTL_SECONDS);
-  }
-
-  /// Returns whether the record is an apex NS record for one of the provider's name servers.
-  boolean isProviderNameServer(ImportedRecord record) {
-    return isFromProvider
-        && record.type() == RrType.NS
-        && record.owner().equals(origin)
-        && !DomainName.parse(record.data()).isAtOrBelow(origin);
-  }
-
-  /// Warns if the file still has the provider's NS records, as an unedited export does.
-  void warnOfNameServers(String message, String advice) {
-    if (nameServers.isEmpty()) {
-      return;
-    }
-    var names = String.join(", ", nameServers.stream().map(ImportedRecord::data).toList());
-    var first = nameServers.getFirst();
-    problems.warning(first.file(), first.line(), message + names, advice);
-    if (isFromAzure) {
-      problems.warning(
-          first.file(),
-          0,
-          "an export of Azure DNS can lack the alias record sets",
-          "recreate them as ALIAS or CNAME records");
-    }
   }
 }

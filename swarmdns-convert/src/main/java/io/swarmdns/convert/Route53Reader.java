@@ -148,6 +148,9 @@ record Route53Reader(
     } else if (set.has("AliasTarget")) {
       readAlias(owner, type, withDecimalEscapes(text(set.get("AliasTarget"), "DNSName")), line);
     } else if (set.get("ResourceRecords") instanceof JsonArray values && !values.isEmpty()) {
+      if (type.equals("A") || type.equals("AAAA")) {
+        routing.addUnrouted(owner);
+      }
       for (var value : values) {
         var data = withDecimalEscapes(text(value, "Value"));
         records.accept(ImportedRecord.parse(file, line, owner, type, text(set, "TTL"), data));
@@ -157,7 +160,7 @@ record Route53Reader(
     }
   }
 
-  private static Route53Routing.RecordSet routed(JsonObject set, String type, int line) {
+  private static Route53RecordSet routed(JsonObject set, String type, int line) {
     if (!Set.of("A", "AAAA", "CNAME").contains(type)) {
       throw new IllegalArgumentException(
           "only A, AAAA and CNAME records can be steered, not "
@@ -187,8 +190,9 @@ record Route53Reader(
           case "Failover" -> text(set, policy).toLowerCase(Locale.ROOT);
           default -> weight > 0 ? "primary" : "secondary";
         };
-    return new Route53Routing.RecordSet(
+    return new Route53RecordSet(
         line,
+        type,
         policy,
         role,
         Math.max(1, weight),

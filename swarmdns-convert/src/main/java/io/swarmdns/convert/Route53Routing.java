@@ -4,13 +4,13 @@ import io.swarmdns.proto.PoolSpec;
 import io.swarmdns.proto.SteeringDefinitions;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
-import io.swarmdns.zone.steer.CountryCodes;
 import io.swarmdns.zone.steer.Target;
 import io.swarmdns.zone.text.Problems;
 import io.swarmdns.zone.text.RecordTypes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +22,6 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Converts Route 53's weighted, failover, geolocation and multivalue record sets into pools and
 /// policies that the zone owns.
@@ -30,26 +29,17 @@ final class Route53Routing {
   /// Leaves room for a hash and a role within the 63 characters of a pool's name.
   private static final int NAME_LENGTH_MAX = 32;
 
-  /// @param policy the field that defines the routing policy
-  /// @param role `primary`, `secondary`, `default` or the condition of a rule; each role becomes a
-  ///   pool
-  /// @param check describes the health check; empty if there is none
-  record RecordSet(
-      int line,
-      String policy,
-      String role,
-      int weight,
-      int ttlSeconds,
-      List<Target> targets,
-      boolean isAlias,
-      String check) {}
-
   private final String file;
   private final ZoneId zone;
   private final Consumer<ImportedRecord> records;
   private final SteeringDefinitions.Builder steering;
   private final Problems problems;
-  private final Map<DomainName, List<RecordSet>> byOwner = new LinkedHashMap<>();
+  private final Map<DomainName, List<Route53RecordSet>> byOwner = new LinkedHashMap<>();
+  private final Set<DomainName> ownersOfAddresses = new HashSet<>();
+  private final Set<String> checks = new TreeSet<>();
+  private final Set<String> policyNames = new HashSet<>();
+  private final Set<String> poolNames = new HashSet<>();
+  private final Set<String> hostNames = new HashSet<>();
 
   Route53Routing(
       String file,
@@ -64,16 +54,20 @@ final class Route53Routing {
     this.problems = problems;
   }
 
-  void add(DomainName owner, RecordSet set) {
+  void add(DomainName owner, Route53RecordSet set) {
     byOwner.computeIfAbsent(owner, _ -> new ArrayList<>()).add(set);
   }
 
+  /// Notes a name that has A or AAAA records without a routing policy.
+  void addUnrouted(DomainName owner) {
+    ownersOfAddresses.add(owner);
+  }
+
   void convert() {
-    var checks = new TreeSet<String>();
     byOwner.forEach((owner, sets) -> {
       try {
         validate(sets);
-        convert(owner, sets, checks);
+        convert(owner, sets);
       } catch (IllegalArgumentException e) {
         problems.error(file, sets.getFirst().line(), owner + ": " + e.getMessage(), "");
       }
@@ -88,14 +82,13 @@ final class Route53Routing {
     }
   }
 
-  private void validate(List<RecordSet> sets) {
-    if (sets.stream().map(RecordSet::policy).distinct().count() > 1) {
+  private void validate(List<Route53RecordSet> sets) {
+    if (sets.stream().map(Route53RecordSet::policy).distinct().count() > 1) {
       throw new IllegalArgumentException(
           "the A and AAAA record sets have different routing policies; use the same for both");
     }
-    if (sets.stream().allMatch(set -> set.role().contains("="))) {
-      throw new IllegalArgumentException(
-          "a steering policy must answer every client; add a record set with the CountryCode \"*\"");
+    if (sets.stream().map(set -> set.type().equals("CNAME")).distinct().count() > 1) {
+      throw new IllegalArgumentException("a CNAME record cannot stand beside addresses");
     }
     if (sets.stream()
         .anyMatch(set ->
@@ -106,31 +99,90 @@ final class Route53Routing {
     }
   }
 
-  private void convert(DomainName owner, List<RecordSet> sets, Set<String> checks) {
-    var name = name(owner);
-    boolean hasAlias = sets.stream().anyMatch(RecordSet::isAlias);
-    var byRole =
-        sets.stream()
-            .collect(Collectors.groupingBy(RecordSet::role, TreeMap::new, Collectors.toList()));
+  private void convert(DomainName owner, List<Route53RecordSet> sets) {
+    var name = unique(name(owner), policyNames);
+    var roles = Route53Role.of(sets);
+    boolean hasHosts = roles.values().stream().anyMatch(Route53Role::needsHosts);
+    boolean isPaired = roles.values().stream().allMatch(role -> role.paired().isPresent());
     var pools = new TreeMap<String, String>();
-    byRole.forEach((role, members) -> {
-      var pool =
-          byRole.size() == 1 ? name : name + "-" + role.replace('=', '-').toLowerCase(Locale.ROOT);
+    roles.forEach((role, members) -> {
+      var suffix = roles.size() == 1 ? "" : "-" + role.replace('=', '-').toLowerCase(Locale.ROOT);
+      var pool = unique(name + suffix, poolNames);
       pools.put(role, pool);
-      addPool(pool, hasAlias ? members.stream().map(set -> asHost(pool, set)).toList() : members);
-      members.stream()
+      if (hasHosts) {
+        var choices = isPaired ? members.paired().orElseThrow() : members.first();
+        addPool(pool, choices.stream().map(set -> asHost(pool, set)).toList());
+      } else {
+        addPool(pool, members.all());
+      }
+      members.all().stream()
           .filter(set -> !set.check().isEmpty())
           .forEach(set -> checks.add(pool + " (" + set.check() + ")"));
     });
+    var shortest = Collections.min(sets, Comparator.comparingInt(Route53RecordSet::ttlSeconds));
+    // Only an ALIAS record can stand beside the addresses of the other family.
+    boolean needsAlias = hasHosts || ownersOfAddresses.contains(owner);
+    var steered = needsAlias ? auxiliary(name) : owner;
     if (pools.size() > 1) {
       addPolicy(name, pools);
+      write(steered, "STEER", name, shortest);
+    } else {
+      write(steered, "POOL", pools.firstEntry().getValue(), shortest);
     }
-    var shortest = Collections.min(sets, Comparator.comparingInt(RecordSet::ttlSeconds));
-    var steered = hasAlias ? auxiliary(name) : owner;
-    write(steered, pools.size() > 1 ? "STEER" : "POOL", name, shortest);
-    if (hasAlias) {
+    if (needsAlias) {
       write(owner, "ALIAS", steered.toString(), shortest);
     }
+    if (hasHosts && !isPaired) {
+      convertUnpairedIpv6(owner, sets);
+    }
+    warnOfDifferences(owner, sets, shortest);
+  }
+
+  private void convertUnpairedIpv6(DomainName owner, List<Route53RecordSet> sets) {
+    var ipv6 = sets.stream().filter(set -> set.type().equals("AAAA")).toList();
+    var first = ipv6.getFirst();
+    if (ipv6.size() == 1 && !first.isAlias()) {
+      first.targets().forEach(target -> write(owner, "AAAA", target.host(), first));
+      return;
+    }
+    problems.warning(
+        file,
+        first.line(),
+        "%s: the AAAA record sets (%s) are skipped, because they are routed differently from the A record sets; the name has IPv6 addresses only if all targets of the A record sets have some"
+            .formatted(
+                owner,
+                ipv6.stream().map(Route53RecordSet::values).collect(Collectors.joining(", "))),
+        "give both types the same record sets, or add AAAA records to the name");
+  }
+
+  private void warnOfDifferences(
+      DomainName owner, List<Route53RecordSet> sets, Route53RecordSet shortest) {
+    if (sets.stream().anyMatch(set -> !set.isAlias() && set.ttlSeconds() > shortest.ttlSeconds())) {
+      problems.warning(
+          file,
+          shortest.line(),
+          "%s: the record sets have different TTLs, so all get the lowest, %d"
+              .formatted(owner, shortest.ttlSeconds()),
+          "");
+    }
+    if (sets.stream().allMatch(set -> set.isAlias() && set.type().equals(shortest.type()))
+        && !ownersOfAddresses.contains(owner)) {
+      problems.warning(
+          file,
+          shortest.line(),
+          "%s has only %s aliases, but its ALIAS record yields both A and AAAA records if all targets have them"
+              .formatted(owner, shortest.type()),
+          "");
+    }
+  }
+
+  /// The names `www` with the role primary, and `www-primary`, must not share a pool.
+  private static String unique(String wanted, Set<String> used) {
+    var name = wanted;
+    for (int number = 2; !used.add(name); number++) {
+      name = wanted + "-" + number;
+    }
+    return name;
   }
 
   private String name(DomainName owner) {
@@ -156,51 +208,31 @@ final class Route53Routing {
   }
 
   /// A policy cannot mix addresses with host names, so addresses beside an alias get a host name.
-  private RecordSet asHost(String pool, RecordSet set) {
+  private Route53RecordSet asHost(String pool, Route53RecordSet set) {
     if (set.isAlias()) {
       return set;
     }
-    var host =
-        auxiliary(
-            (set.policy().equals("Weight")
-                    ? "set-" + Integer.toHexString(set.targets().getFirst().host().hashCode())
-                    : "set")
-                + "."
-                + pool);
+    var label = set.isWeighted() ? "set-" + Integer.toHexString(set.values().hashCode()) : "set";
+    var host = auxiliary(unique(label + "." + pool, hostNames));
     set.targets()
         .forEach(target -> write(host, RecordTypes.name(target.type()), target.host(), set));
-    return new RecordSet(
-        set.line(),
-        set.policy(),
-        set.role(),
-        set.weight(),
-        set.ttlSeconds(),
-        List.of(new Target(host.toString())),
-        true,
-        set.check());
+    return set.withTargets(List.of(new Target(host.toString())));
   }
 
-  private void write(DomainName owner, String type, String data, RecordSet from) {
+  private void write(DomainName owner, String type, String data, Route53RecordSet from) {
     records.accept(
         ImportedRecord.parse(
             file, from.line(), owner, type, String.valueOf(from.ttlSeconds()), data));
   }
 
-  /// The addresses of one record set share its weight. The A and AAAA aliases of a host become one
-  /// target.
-  private void addPool(String name, List<RecordSet> sets) {
+  /// A weighted set with several addresses is the only one of its type, so all are served.
+  private void addPool(String name, List<Route53RecordSet> sets) {
     var pool = steering.addPoolsBuilder().setName(name).setZone(zone.toString());
-    int scale = sets.stream().allMatch(set -> set.targets().size() == 1) ? 1 : 120;
     var weights = new LinkedHashMap<String, Integer>();
     for (var set : sets) {
-      set.targets()
-          .forEach(target ->
-              weights.merge(
-                  target.host(),
-                  Math.ceilDiv(set.weight() * scale, set.targets().size()),
-                  set.isAlias() ? Math::max : Integer::sum));
+      set.targets().forEach(target -> weights.merge(target.host(), set.weight(), Integer::sum));
     }
-    if (sets.getFirst().policy().equals("Weight")) {
+    if (sets.stream().allMatch(set -> set.isWeighted() && set.targets().size() == 1)) {
       pool.setMode(PoolSpec.Mode.WEIGHTED);
       weights.forEach(
           (host, weight) -> pool.addTargetsBuilder().setAddress(host).setWeight(weight));
@@ -209,8 +241,7 @@ final class Route53Routing {
     }
   }
 
-  /// Route 53 prefers the smallest matching area, and fails over to the larger ones. The reverse
-  /// alphabetical order is subdivision, country, continent.
+  /// The reverse alphabetical order of the rules is subdivision, country, continent.
   private void addPolicy(String name, NavigableMap<String, String> pools) {
     var policy = steering.addPoliciesBuilder().setName(name).setZone(zone.toString());
     pools.forEach((role, pool) -> {
@@ -219,20 +250,8 @@ final class Route53Routing {
       }
     });
     for (var role : pools.descendingKeySet().stream().filter(each -> each.contains("=")).toList()) {
-      var country = role.startsWith("continent") ? "" : role.split("[=-]", -1)[1];
-      policy
-          .addRulesBuilder()
-          .setMatch(role)
-          .addAllPools(
-              Stream.of(
-                      role,
-                      "country=" + country,
-                      "continent=" + CountryCodes.continent(country),
-                      "default")
-                  .distinct()
-                  .filter(pools::containsKey)
-                  .map(pools::get)
-                  .toList());
+      var fallbacks = Route53RecordSet.fallbacks(role).filter(pools::containsKey).map(pools::get);
+      policy.addRulesBuilder().setMatch(role).addAllPools(fallbacks.toList());
     }
   }
 }

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Converts one file into a zone file or into operations that nodes of all versions accept. Use
@@ -32,17 +33,24 @@ public final class ZoneConverter {
   private final Problems problems = new Problems();
   private final SteeringDefinitions.Builder steering = SteeringDefinitions.newBuilder();
   private final ProviderRecords provider;
+  private final ApexNameServers nameServers;
   private List<SourceFile> includedFiles = List.of();
   private boolean changesView;
-  private boolean hasSoa;
+  private @Nullable ImportedRecord soa;
   private @Nullable ImportedRecord firstWithoutTtl;
 
   /// @param directories the directories from which `$INCLUDE` may read; must be empty on a node
-  public ZoneConverter(ImportSource source, ZoneId zone, List<Path> directories) {
+  /// @param defaultNameServers returns the cluster's default name servers, if the file needs them
+  public ZoneConverter(
+      ImportSource source,
+      ZoneId zone,
+      List<Path> directories,
+      Supplier<List<String>> defaultNameServers) {
     this.source = source;
     this.zone = zone;
     this.directories = List.copyOf(directories);
     provider = new ProviderRecords(source, zone.origin(), problems);
+    nameServers = new ApexNameServers(source, zone.origin(), defaultNameServers, problems);
   }
 
   /// Allows a file that was exported from another view.
@@ -59,12 +67,19 @@ public final class ZoneConverter {
   public Conversion<SourceLines> writeZoneFile(Writer out) throws IOException {
     var lines = new SourceLines(source.name());
     var writer = new ZoneTextWriter(out);
-    read(record -> write(record, writer, lines));
+    read(record -> {
+      var _ = nameServers.add(record);
+      write(record, writer, lines);
+    });
+    if (soa != null
+        && soa.owner().equals(zone.origin())
+        && problems.comments().form() == ExportComments.Form.ZONE
+        && !problems.refuse()) {
+      nameServers.missing(soa).forEach(record -> write(record, writer, lines));
+    }
     writeDirectives(writer);
     writer.flush();
-    provider.warnOfNameServers(
-        "these NS records probably name the provider's servers: ",
-        "replace them, and the server in the SOA record, before you change the delegation");
+    nameServers.warnOfProvider();
     checkComplete(lines);
     var conversion = result(lines);
     lines.omit(conversion.warnings());
@@ -72,7 +87,6 @@ public final class ZoneConverter {
   }
 
   private void write(ImportedRecord record, ZoneTextWriter writer, SourceLines lines) {
-    hasSoa |= record.type() == RrType.SOA;
     if (record.ttlSeconds() == ZoneExportReader.NO_TTL) {
       firstWithoutTtl = Objects.requireNonNullElse(firstWithoutTtl, record);
       return;
@@ -101,7 +115,7 @@ public final class ZoneConverter {
   }
 
   private void checkComplete(SourceLines lines) {
-    if (source.isRecordList() && !hasSoa && !problems.refuse()) {
+    if (source.isRecordList() && soa == null && !problems.refuse()) {
       problems.error(
           source.name(),
           0,
@@ -126,25 +140,29 @@ public final class ZoneConverter {
   public Conversion<Operations> merge() throws IOException {
     var rrsets = new MergedRRsets(zone.origin(), problems);
     var missingDots = new MissingDots(zone.origin());
+    Consumer<ImportedRecord> merged =
+        record -> {
+          missingDots.check(
+              record.owner(),
+              record.type(),
+              record.rdata().toByteArray(),
+              record.file(),
+              record.line(),
+              problems);
+          rrsets.add(
+              record.file(),
+              record.line(),
+              record.owner(),
+              record.type(),
+              record.ttlSeconds(),
+              record.data());
+        };
     read(record -> {
-      if (!provider.isProviderNameServer(record)) {
-        missingDots.check(
-            record.owner(),
-            record.type(),
-            record.rdata().toByteArray(),
-            record.file(),
-            record.line(),
-            problems);
-        rrsets.add(
-            record.file(),
-            record.line(),
-            record.owner(),
-            record.type(),
-            record.ttlSeconds(),
-            record.data());
+      if (!nameServers.add(record)) {
+        merged.accept(record);
       }
     });
-    provider.warnOfNameServers("the NS records for the provider's servers are skipped: ", "");
+    nameServers.toMerge(soa != null).forEach(merged);
     ExportComments.checkMerge(zone, source.name(), problems);
     var operations = Operations.newBuilder();
     for (var rrset : rrsets.rrsets()) {
@@ -173,7 +191,11 @@ public final class ZoneConverter {
           source.read(
               zone,
               directories,
-              record -> records.accept(provider.asServed(record)),
+              exported -> {
+                var record = provider.asServed(exported);
+                soa = record.type() == RrType.SOA ? record : soa;
+                records.accept(record);
+              },
               steering,
               problems);
     } catch (UncheckedIOException e) {

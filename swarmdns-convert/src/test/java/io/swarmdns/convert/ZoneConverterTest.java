@@ -1,6 +1,7 @@
 package io.swarmdns.convert;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.proto.Operations;
@@ -19,7 +20,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ZoneConverterTest {
+  private static final String SOA = "@ 60 SOA ns1.hoster.test. h.hoster.test. 1 2 3 4 5\n";
+
   @TempDir Path directory;
+  private List<String> defaultNameServers = List.of();
 
   @ParameterizedTest
   @ValueSource(strings = {",", ";", "\t"})
@@ -163,6 +167,98 @@ class ZoneConverterTest {
     assertProblems(merge("$PUBLIC-ONLY x\nx ALIAS b.test.\n").errors(), "0 $PUBLIC-ONLY");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"\n", "\r\n"})
+  void theRecordsInTheCommentsOfDnsimpleAreImportedOrNamed(String newline) throws IOException {
+    var merged =
+        merge(
+            """
+            a.test. 60 IN SOA ns1.a.test. admin.dnsimple.com. 1 2 3 4 5
+            mail.a.test. 60 IN A 192.0.2.1
+            ; a.test. 60 IN ALIAS lb.b.test.
+              60 IN A 192.0.2.2
+            ; w.a.test. 60 IN URL https://b.test/
+            ; p.a.test. 60 IN POOL b.test.
+            ; old.a.test. 60 IN A 192.0.2.3
+            """
+                .replace("\n", newline));
+    assertRecords(
+        merged,
+        "mail.a.test. 60 A 192.0.2.1",
+        "mail.a.test. 60 A 192.0.2.2",
+        "a.test. 60 ALIAS lb.b.test.");
+    assertProblems(merged.warnings(), "1 SOA", "3 ALIAS", "5 https://b.test/", "6 POOL");
+    assertRecords(
+        merge("; a.test. 60 IN ALIAS b.test.\nx 1 A 192.0.2.1\n"), "x.a.test. 1 A 192.0.2.1");
+  }
+
+  @Test
+  void unquotedTextIsReadWholeForDigitalOceanAndOtherwiseNamed() throws IOException {
+    var texts = "k 60 IN TXT k=rsa; p=QUJD \r\ns 60 TXT v=spf1 a -all\nq 60 TXT \"a\" ; b=c\n";
+    assertRecords(
+        merge(SOA.replace("hoster.test", "digitalocean.com") + texts),
+        "k.a.test. 60 TXT \"k=rsa; p=QUJD\"",
+        "s.a.test. 60 TXT \"v=spf1 a -all\"",
+        "q.a.test. 60 TXT \"a\"");
+    assertProblems(
+        merge(texts + "n 60 TXT a=b ; a note\n").warnings(), "1 ends after 'k=rsa'", "2 split");
+  }
+
+  @Test
+  void recordsThatOnlyTheirProviderCanServeAreNamed() throws IOException {
+    var azure =
+        merge(
+            "; Exported zone file from Azure DNS\nw 60 AZURE ALIAS A /subscriptions/1/p\n  60 IN TXT \"%s\"\n"
+                .formatted("a".repeat(256)));
+    assertRecords(azure, "w.a.test. 60 TXT \"" + "a".repeat(255) + "\" \"a\"");
+    assertProblems(azure.warnings(), "2 A alias of w.a.test. is skipped");
+    assertProblems(
+        merge("@ 0 WINS L2 C900 (\n 192.0.2.9 )\nwins 1 A 192.0.2.9\n").warnings(), "1 WINS");
+    assertProblems(
+        merge("g 1 A 192.0.2.1 ; AWS routing=\"WEIGHTED\"\nh 1 AWS ALIAS A g $self false\n")
+            .errors(),
+        "1 cli53",
+        "2 cli53");
+  }
+
+  @Test
+  void theTargetsOfAnOlderGoDaddyExportAreAbsolute() throws IOException {
+    assertRecords(
+        merge("; Exported (y-m-d hh:mm:ss): 2016\n@ 60 MX 1 mx.b.test\nw 60 CNAME @\n"),
+        "a.test. 60 MX 1 mx.b.test.",
+        "w.a.test. 60 CNAME a.test.");
+  }
+
+  @Test
+  void theDefaultNameServersRevealTheNsRecordsOfAnyProvider() throws IOException {
+    defaultNameServers = List.of("ns1.own.test.");
+    var records = "@ 60 A 192.0.2.1\n@ 60 NS ns1.hoster.test.\n";
+    var export = merge(SOA + records);
+    assertRecords(export, "a.test. 60 A 192.0.2.1");
+    assertProblems(export.warnings(), "1 SOA", "3 skipped: ns1.hoster.test.");
+    assertProblems(merge(records).warnings(), "2 replaced with servers other than");
+    assertRecords(
+        merge(SOA + records + "@ 60 NS NS1.own.test.\n"),
+        "a.test. 60 A 192.0.2.1",
+        "a.test. 60 NS ns1.hoster.test.",
+        "a.test. 60 NS NS1.own.test.");
+  }
+
+  @Test
+  void anExportWithoutNsRecordsGetsTheDefaultNameServers() throws IOException {
+    var export = SOA + "  60 MX 1 ns\nchild 60 NS ns.b.test.\n";
+    assertFalse(converter(export).isPlain());
+    assertTrue(converter(SOA + "\t60 in ns ns.b.test.\n").isPlain());
+    assertProblems(converter(export).writeZoneFile(new StringWriter()).errors(), "0 no NS");
+    defaultNameServers = List.of("ns1.own.test.");
+    var text = new StringWriter();
+    assertProblems(converter(export).writeZoneFile(text).warnings(), "1 ns1.own.test.");
+    assertTrue(
+        text.toString().matches("(?s).*\\na\\.test\\.\\s+60\\s+IN\\s+NS\\s+ns1.own.test.\\n"));
+    assertProblems(
+        converter("$ALLOW-ERRORS @\n" + export).writeZoneFile(new StringWriter()).warnings());
+  }
+
   private Conversion<Operations> merge(String text) throws IOException {
     return converter(text).merge();
   }
@@ -173,7 +269,7 @@ class ZoneConverterTest {
 
   private ZoneConverter converter(String zone, byte[] text) throws IOException {
     var source = new ImportSource(Files.write(directory.resolve("file"), text), "file");
-    return new ZoneConverter(source, ZoneId.parse(zone), List.of());
+    return new ZoneConverter(source, ZoneId.parse(zone), List.of(), () -> defaultNameServers);
   }
 
   private static void assertRecords(Conversion<Operations> merged, String... expected) {

@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -48,13 +49,17 @@ public final class ZoneFileConverter implements AutoCloseable {
   private static final Pattern VIEW_IN_NAME = Pattern.compile("[^.]\\.\\.([^.]+)\\.");
 
   private final List<Path> includeDirectories;
+  private final Supplier<List<String>> defaultNameServers;
   private final List<Path> temporaryFiles = new ArrayList<>();
   private final Set<Path> includedFiles = new HashSet<>();
   private final SteeringDefinitions.Builder steering = SteeringDefinitions.newBuilder();
   private boolean changesViews;
 
   /// @param includeDirectories further directories from which all files may include other files
-  public ZoneFileConverter(List<Path> includeDirectories) {
+  /// @param defaultNameServers returns the cluster's default name servers, if a file needs them
+  public ZoneFileConverter(
+      List<Path> includeDirectories, Supplier<List<String>> defaultNameServers) {
+    this.defaultNameServers = defaultNameServers;
     this.includeDirectories = List.copyOf(includeDirectories);
   }
 
@@ -134,7 +139,9 @@ public final class ZoneFileConverter implements AutoCloseable {
   private ZoneConverter converter(ZoneFile file, Path path) throws IOException {
     var directories =
         Stream.concat(file.directories().stream(), includeDirectories.stream()).toList();
-    var converter = new ZoneConverter(new ImportSource(path, file.name()), id(file), directories);
+    var converter =
+        new ZoneConverter(
+            new ImportSource(path, file.name()), id(file), directories, defaultNameServers);
     if (changesViews) {
       converter.allowViewChange();
     }

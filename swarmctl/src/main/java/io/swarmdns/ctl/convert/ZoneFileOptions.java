@@ -3,6 +3,7 @@ package io.swarmdns.ctl.convert;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
 /// The options of the commands that read zone files.
@@ -22,8 +23,8 @@ public final class ZoneFileOptions {
   private boolean changeView;
 
   /// Returns a converter that may read from these directories. The caller must close it.
-  public ZoneFileConverter converter() {
-    var converter = new ZoneFileConverter(directories);
+  public ZoneFileConverter converter(Supplier<List<String>> defaultNameServers) {
+    var converter = new ZoneFileConverter(directories, defaultNameServers);
     if (changeView) {
       converter.allowViewChanges();
     }

@@ -97,7 +97,7 @@ abstract class PreviewCommand extends SwarmCommand {
     checkSelection(session, selection);
     // In a large cluster, parsing the YAML files takes as long as examining the zone files.
     var parsing = CompletableFuture.supplyAsync(() -> readSettings(session, selection));
-    try (var converter = fileOptions.converter()) {
+    try (var converter = fileOptions.converter(new ClusterZoneDefaults(session)::nameServers)) {
       var texts = convert(session, selection, converter);
       try {
         settings = parsing.join();

@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "A node requests an AXFR, with the zone's TSIG key if the server is a primary server of the"
-          + " zone. If the AXFR fails, the node queries every name instead, which cannot find names"
-          + " that only the other server has. Serials and the contents of signatures may differ. If"
+          + " zone. If the AXFR fails, the node queries the common types at every name of the"
+          + " zone, and at www, _dmarc and a wildcard, but finds no other missing name. Serials and the contents of signatures may differ. If"
           + " the cluster signs the zone, DNSSEC records are not compared.",
       "",
       "The exit code is 1 if a zone differs, and 3 if a zone cannot be compared.",

@@ -13,7 +13,6 @@ import io.swarmdns.ctl.edit.ZoneReader;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.ZoneOrigins;
-import io.swarmdns.proto.GetZoneDefaultsRequest;
 import io.swarmdns.proto.ProtectionChange;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.SignZoneRequest;
@@ -210,7 +209,7 @@ final class ZoneCreateCommand extends SwarmCommand {
     var names = new NamePrompt(session).names(zone.id());
     var defaults =
         nameServers.isEmpty() || contact == null
-            ? defaults(session)
+            ? new ClusterZoneDefaults(session).get()
             : ZoneDefaults.getDefaultInstance();
     if (nameServers.isEmpty() && defaults.getNameServersCount() == 0) {
       throw CommandFailure.usage(
@@ -257,15 +256,6 @@ final class ZoneCreateCommand extends SwarmCommand {
           .forEach(session::warn);
     }
     return code;
-  }
-
-  private static ZoneDefaults defaults(CommandSession session) throws InterruptedException {
-    var request = GetZoneDefaultsRequest.getDefaultInstance();
-    try {
-      return session.cluster().call(admin -> admin.getZoneDefaults(request));
-    } catch (CommandFailure _) {
-      return ZoneDefaults.getDefaultInstance(); // older nodes do not support zone defaults
-    }
   }
 
   private static ZoneSkeleton.NameServer nameServer(String typed, NameInput names) {

@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
           + " committed, use --dry-run or swarmctl apply.",
       "",
       "FILE may also be a CSV or TSV table with a header, a hosts file, Route 53 JSON, tinydns"
-          + " data, or an export of Azure DNS, Cloudflare, GoDaddy or Windows DNS.",
+          + " data, or the export of a DNS provider or of Windows DNS.",
       "",
       "Examples:",
       "  swarmctl zone import example.org.zone",
@@ -128,7 +128,7 @@ final class ZoneImportCommand extends SwarmCommand {
 
   ExitCode importFile(CommandSession session, ZoneFile file)
       throws InterruptedException, IOException {
-    try (var converter = fileOptions.converter()) {
+    try (var converter = fileOptions.converter(new ClusterZoneDefaults(session)::nameServers)) {
       if (merge) {
         var rrsets = converter.merge(file);
         var zone = ZoneEdit.newBuilder().setOrigin(file.zone()).setOperations(rrsets.content());

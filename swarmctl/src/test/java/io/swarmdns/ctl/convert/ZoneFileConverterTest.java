@@ -35,7 +35,7 @@ class ZoneFileConverterTest {
       """;
 
   @TempDir Path directory;
-  private final ZoneFileConverter converter = new ZoneFileConverter(List.of());
+  private final ZoneFileConverter converter = new ZoneFileConverter(List.of(), List::of);
 
   @AfterEach
   void close() throws IOException {
@@ -165,10 +165,11 @@ class ZoneFileConverterTest {
 
   @Test
   void tinydnsHostLinesFillTheReverseZone() throws IOException {
-    var text = "Z2.0.192.in-addr.arpa:ns.a.test:h.a.test:7::5\n=h.a.test:192.0.2.3\n";
+    var text = "Z2.0.192.in-addr.arpa:ns.a.test:h.a.test:7::5\n&2.0.192.in-addr.arpa::ns.a.test\n=h.a.test:192.0.2.3\n";
     assertEquals(
         """
         2.0.192.in-addr.arpa. 2560 IN SOA ns.a.test. h.a.test. 7 16384 5 1048576 2560
+        2.0.192.in-addr.arpa. 259200 IN NS ns.a.test.
         3.2.0.192.in-addr.arpa. 86400 IN PTR h.a.test.
         """,
         records(convert("2.0.192.in-addr.arpa.", text.getBytes(StandardCharsets.UTF_8))));

@@ -26,7 +26,7 @@ final class Checklist {
     DRILL("A restore has been tested"),
     CERTIFICATE("Encrypted services have a trusted certificate"),
     ZONES("The zones pass their checks"),
-    NAME_SERVERS("NS records do not depend on one machine"),
+    NAME_SERVERS("NS records lead to several of the cluster's servers"),
     SECONDARIES("Secondary servers know all nodes"),
     GRANTS("No grant lets everybody change records");
 

@@ -22,6 +22,7 @@ import io.swarmdns.proto.ExamineNodeRequest;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.ListGrantsReply;
 import io.swarmdns.proto.ListGrantsRequest;
+import io.swarmdns.proto.ListSecondariesReply;
 import io.swarmdns.proto.ListSecondariesRequest;
 import io.swarmdns.proto.ListZonesReply;
 import io.swarmdns.proto.ListZonesRequest;
@@ -56,7 +57,14 @@ public record DoctorHandler(AdminContext context, BindableService service) {
       var zones = admin.listZones(ListZonesRequest.newBuilder().setPageSize(ZONES_MAX).build());
       status.getProblemsList().forEach(problem -> addProblem(problem, list));
       checkBackups(admin.getBackups(BackupsRequest.getDefaultInstance()), list);
-      var nameServers = new NameServerCheck(new ClusterRecords(context, admin), status);
+      var secondaries = admin.listSecondaries(ListSecondariesRequest.getDefaultInstance());
+      var nameServers =
+          new NameServerCheck(
+              new ClusterRecords(context, admin),
+              status,
+              secondaries.getSecondariesList().stream()
+                  .map(server -> server.getSetting().getAddress())
+                  .toList());
       checkZones(admin, request, zones, nameServers, list);
       var nodes =
           examineAll(
@@ -67,7 +75,7 @@ public record DoctorHandler(AdminContext context, BindableService service) {
               Item.CERTIFICATE);
       nodes.forEach(node -> checkRootKey(node, list));
       new CertificateCheck(context.clusterSettings(), nameServers).run(nodes, list);
-      checkSecondaries(admin, zones.getZonesList(), list);
+      checkSecondaries(admin, secondaries, zones.getZonesList(), list);
       checkGrants(admin.listGrants(ListGrantsRequest.getDefaultInstance()), list);
     }
     return list.toMessage();
@@ -177,10 +185,13 @@ public record DoctorHandler(AdminContext context, BindableService service) {
     }
   }
 
-  private void checkSecondaries(AdminBlockingStub admin, List<ZoneInfo> zones, Checklist list) {
+  private void checkSecondaries(
+      AdminBlockingStub admin,
+      ListSecondariesReply secondaries,
+      List<ZoneInfo> zones,
+      Checklist list) {
     var samples = new TreeSet<String>();
-    for (var server :
-        admin.listSecondaries(ListSecondariesRequest.getDefaultInstance()).getSecondariesList()) {
+    for (var server : secondaries.getSecondariesList()) {
       var setting = server.getSetting();
       sampleZone(setting.getZonesList(), zones)
           .filter(zone -> samples.size() < NodeExaminer.ZONES_MAX || samples.contains(zone))
@@ -289,14 +300,7 @@ public record DoctorHandler(AdminContext context, BindableService service) {
                     (each.getOwner() + " " + each.getType()).strip() + ": " + each.getMessage(),
                     command));
         if (isPublic(zone) && !zone.getAwaited() && !isCatalog(name)) {
-          nameServers
-              .problem(ZoneId.parse(name))
-              .ifPresent(text ->
-                  list.add(
-                      Item.NAME_SERVERS,
-                      State.WARNING,
-                      text + "; add another node to the zone and at the registrar",
-                      "swarmctl record add " + name + " @ NS NAME"));
+          nameServers.check(zone, list);
         }
       } catch (StatusRuntimeException e) {
         for (var item : List.of(Item.ZONES, Item.NAME_SERVERS)) {

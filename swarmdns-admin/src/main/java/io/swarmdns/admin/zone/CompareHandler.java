@@ -126,7 +126,7 @@ public record CompareHandler(
         .axfrFailure()
         .map(reason ->
             "compared by queries, which do not cover glue, delegations to the server's own zones or"
-                + " names that only the server has, because the AXFR failed: "
+                + " names that only the server has (except www, _dmarc and *), because the AXFR failed: "
                 + reason)
         .ifPresent(summary::setWarning);
     return summary;

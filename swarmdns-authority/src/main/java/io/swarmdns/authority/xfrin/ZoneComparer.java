@@ -13,8 +13,10 @@ import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.Soa;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
@@ -25,6 +27,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 
 /// Compares the content of a local zone with the same zone on another server. Equal serials prove
 /// nothing, because PowerDNS changes its native zones without a new serial. Blocks; thread-safe.
@@ -39,7 +42,21 @@ public final class ZoneComparer {
   /// The types that are queried even if the local name lacks them. Servers answer ANY queries
   /// incompletely (RFC 8482).
   private static final Set<Integer> COMMON_TYPES =
-      Set.of(RrType.A, RrType.AAAA, RrType.CNAME, RrType.MX, RrType.TXT);
+      Set.of(
+          RrType.A,
+          RrType.AAAA,
+          RrType.CNAME,
+          RrType.MX,
+          RrType.TXT,
+          RrType.SRV,
+          RrType.HTTPS,
+          RrType.CAA);
+
+  /// The names below the apex that are queried even if the local zone lacks them.
+  private static final List<String> COMMON_NAMES = List.of("www", "_dmarc");
+
+  /// A label that only a wildcard matches. Some providers do not answer queries for `*` itself.
+  private static final String UNUSED_LABEL = "swarmdns-wildcard-probe";
 
   private final DnsClient client;
   private final PrimaryProxies proxies;
@@ -66,8 +83,8 @@ public final class ZoneComparer {
     return new Comparison(group, local, reached.primary(), isCancelled).byAxfr();
   }
 
-  /// Compares by AXFR or, if the transfer fails, by querying every local name. Queries cannot find
-  /// names that exist only on the other server, and do not cover glue records.
+  /// Compares by AXFR or, if the transfer fails, by querying every local name and a few common
+  /// ones. Queries cannot find other names that only the server has, and do not cover glue records.
   ///
   /// @param local the local version, on which the caller holds a lease
   public Result byAxfrOrQueries(
@@ -79,6 +96,7 @@ public final class ZoneComparer {
     } catch (TransferFailed e) {
       var comparison = new Comparison(group, local, reached.primary(), isCancelled);
       comparison.queryNames(_ -> true);
+      comparison.queryMissingNames();
       return new Result(reached.answer().serial(), comparison.changes, Optional.of(e.reason()));
     }
   }
@@ -178,10 +196,52 @@ public final class ZoneComparer {
     private void queryRRset(DomainName owner, int type, NodeRRsets rrsets) throws TransferFailed {
       var ours = rrsets.ofType(type);
       var theirs = new RRsetClient(client).lookUp(server, owner, type).orElse(null);
+      if (ours != null && theirs != null && hasSourceRecord(rrsets) && isDerived(type)) {
+        // The TTL of a derived RRset depends on the time of the lookup of its target.
+        theirs = new RRsetData(ours.ttlSeconds(), theirs.records());
+      }
       if (ours == null ? theirs != null : theirs == null || !ours.isSame(type, theirs)) {
         var _ = add(new RRsetChange(owner, type, theirs, ours));
       }
     }
+
+    /// Finds the wildcard and the common names that only the server has.
+    void queryMissingNames() throws TransferFailed {
+      var origin = local.origin();
+      if (origin.wireLength() + 1 + UNUSED_LABEL.length() > DomainName.LENGTH_MAX) {
+        return;
+      }
+      var queries = new RRsetClient(client);
+      for (int type : new TreeSet<>(COMMON_TYPES)) {
+        var wildcard = queries.lookUp(server, child(UNUSED_LABEL), type).orElse(null);
+        if (wildcard != null && isMissing("*")) {
+          var _ = add(new RRsetChange(child("*"), type, wildcard, null));
+        }
+        for (var label : COMMON_NAMES.stream().filter(this::isMissing).toList()) {
+          var theirs = queries.lookUp(server, child(label), type).orElse(null);
+          if (theirs != null && (wildcard == null || !wildcard.isSame(type, theirs))) {
+            var _ = add(new RRsetChange(child(label), type, theirs, null));
+          }
+        }
+      }
+    }
+
+    private DomainName child(String label) {
+      var origin = local.origin();
+      return DomainName.parse(label + "." + (origin.equals(DomainName.ROOT) ? "" : origin));
+    }
+
+    private boolean isMissing(String label) {
+      return new OwnerLookup(group.store().hasher()).find(local, child(label)) == 0;
+    }
+  }
+
+  private static boolean hasSourceRecord(NodeRRsets rrsets) {
+    return IntStream.range(0, rrsets.count()).map(rrsets::type).anyMatch(RrType::isPseudo);
+  }
+
+  private static boolean isDerived(int type) {
+    return type == RrType.A || type == RrType.AAAA || type == RrType.CNAME;
   }
 
   private static Set<Integer> types(NodeRRsets rrsets) {
@@ -192,6 +252,7 @@ public final class ZoneComparer {
     // An online signer generates the DNSSEC records of each response.
     types.removeIf(type ->
         NoteKind.isNote(type)
+            || RrType.isPseudo(type)
             || COMPUTED_TYPES.contains(type)
             || SigningPlan.isOurs(type, /* atApex= */ false));
     return types;

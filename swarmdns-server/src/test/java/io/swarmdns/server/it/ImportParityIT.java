@@ -1,5 +1,6 @@
 package io.swarmdns.server.it;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -117,7 +118,35 @@ final class ImportParityIT {
           Entry.PAGE,
           Entry.MERGE);
       assertErrorsNameTheLinesOfTheRequest();
+      assertTheDefaultNameServersAreUsed();
+      assertTheDoctorFindsForeignNameServers();
     }
+  }
+
+  private void assertTheDefaultNameServersAreUsed() throws Exception {
+    ctl("zone", "defaults", "--ns", "ns.example.net");
+    var own = "ZONE. 3600 IN NS ns.example.net.";
+    var withoutNs = APEX.replaceFirst("@ 3600 NS .*\n", "") + "@ 60 A 192.0.2.1\n";
+    assertParity(new Sample(withoutNs, own, 1), Entry.IMPORT, Entry.APPLY, Entry.PAGE);
+    assertParity(
+        new Sample(withoutNs + "@ 3600 NS ns.hoster.example.\n", own, 1),
+        Entry.MERGE,
+        Entry.PAGE_MERGE);
+  }
+
+  private void assertTheDoctorFindsForeignNameServers() throws Exception {
+    // The doctor lists only 20 findings.
+    for (int i = 0; i < zones; i++) {
+      ctl("zone", "delete", "z" + i + ".test", "--yes");
+    }
+    var apex = APEX.replace("NS ns.example.net.", "NS ns");
+    api.expect(200, "PUT zones/node.test/import " + apex + "ns 60 A " + node.address());
+    api.expect(200, "PUT zones/typo.test/import " + apex + "ns 60 A 127.0.0.99");
+    api.expect(200, "PUT zones/old.test/import " + APEX.replace("NS ns.", "NS old."));
+    var report = api.expect(200, "GET doctor");
+    assertTrue(report.contains("old.test. (old.example.net.) lead to no node and"), report);
+    assertTrue(report.contains("typo.test. (ns.typo.test.) lead to no node and"), report);
+    assertFalse(report.contains("(ns.node.test.)") || report.contains("(ns.example.net.)"), report);
   }
 
   private void assertErrorsNameTheLinesOfTheRequest() throws Exception {

@@ -1,9 +1,11 @@
 package io.swarmdns.zone.text;
 
 import io.swarmdns.zone.name.DomainName;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /// Rewrites the entries of a DNS provider's export into standard syntax. BIND would give these
 /// entries another meaning, so the rules apply only to imports and never to a node's zone files.
@@ -12,12 +14,15 @@ import java.util.regex.Pattern;
 final class ExportConventions {
   private static final Pattern NUMERIC_ESCAPE = Pattern.compile("\\\\[0-3][0-7]{2}");
 
+  private static final Pattern RECORD_IN_COMMENT =
+      Pattern.compile("(?i)\\s*;\\s*((\\S+\\.)\\s+\\d+\\s+IN\\s+(ALIAS|URL|POOL)\\s+(\\S.*?))\\s*");
+
   private final byte[] zone;
   private final String zoneWithoutDot;
   private final RecordParser records;
   private final RecordParser.Warnings warnings;
   private boolean hasSeenRecord;
-  private boolean warnsOfEscapes;
+  private ExportDialect dialect = ExportDialect.STANDARD;
 
   ExportConventions(DomainName zone, RecordParser records, RecordParser.Warnings warnings) {
     this.zone = zone.wire();
@@ -27,20 +32,23 @@ final class ExportConventions {
   }
 
   void enable(ExportDialect dialect) {
+    this.dialect = dialect;
     switch (dialect) {
-      case STANDARD -> {}
-      case AZURE -> records.fields().completeNamesWith(this::originAtAzure);
-      case CLOUDFLARE -> records.fields().splitLongStrings();
-      case WINDOWS -> {
-        records.takeDefaultTtlFromSoa();
-        warnsOfEscapes = true;
+      case STANDARD, DNSIMPLE -> {}
+      case AZURE -> {
+        records.fields().completeNamesWith((tokens, at) -> originAt("Azure DNS", tokens, at));
+        records.fields().splitLongStrings();
       }
+      case CLOUDFLARE, DIGITALOCEAN -> records.fields().splitLongStrings();
+      case GODADDY ->
+          records.fields().completeNamesWith((tokens, at) -> originAt("GoDaddy", tokens, at));
+      case WINDOWS -> records.takeDefaultTtlFromSoa();
     }
   }
 
   /// A single label stays relative, because it was more likely added to the file later than meant
   /// as a top-level domain.
-  private byte[] originAtAzure(ZoneTokenizer tokens, int token) {
+  private byte[] originAt(String provider, ZoneTokenizer tokens, int token) {
     var name = tokens.text(token);
     if (name.endsWith(".") || name.equals("@")) {
       return records.origin();
@@ -48,8 +56,8 @@ final class ExportConventions {
     boolean isAbsolute = name.contains(".");
     var reading =
         isAbsolute
-            ? "but is read as an absolute name, as in Azure DNS"
-            : "and is read as a name in the zone, unlike in Azure DNS";
+            ? "but is read as an absolute name, as in " + provider
+            : "and is read as a name in the zone, unlike in " + provider;
     warnings.warn(tokens.line(token), tokens.shown(token) + " has no final dot, " + reading, "");
     return isAbsolute ? DomainName.ROOT.wire() : records.origin();
   }
@@ -72,12 +80,105 @@ final class ExportConventions {
     }
   }
 
-  void adaptRecord(ZoneTokenizer tokens) {
+  /// Reads a line without tokens, in which DNSimple exports a record.
+  void readComment(ZoneTokenizer tokens) throws SyntaxException {
+    if (dialect != ExportDialect.DNSIMPLE) {
+      return;
+    }
+    var record = RECORD_IN_COMMENT.matcher(tokens.trailingText());
+    if (!record.matches()) {
+      return;
+    }
+    var type = record.group(3).toUpperCase(Locale.ROOT);
+    if (!type.equals("ALIAS")) {
+      warnings.warn(
+          tokens.firstLine(),
+          "the %s record of %s, which DNSimple exports as a comment, is skipped: %s"
+              .formatted(type, record.group(2), record.group(4)),
+          type.equals("URL")
+              ? "give the name the addresses of a web server that redirects"
+              : "recreate it with swarmctl pool create --mode weighted");
+      return;
+    }
+    byte[] text = record.group(1).getBytes(StandardCharsets.ISO_8859_1);
+    var alias = new ZoneTokenizer();
+    if (alias.scan(text, 0, text.length, true, tokens.firstLine()) != ZoneTokenizer.Outcome.ENTRY) {
+      throw new SyntaxException(0, alias.error(), alias.errorAdvice());
+    }
+    byte[] previousOwner = records.owner();
+    records.parse(alias);
+    records.owner(previousOwner);
+    warnings.warn(
+        tokens.firstLine(),
+        "DNSimple exports the ALIAS record of %s as a comment, so this comment is imported"
+            .formatted(record.group(2)),
+        "");
+  }
+
+  /// Passes a record to the parser, unless only its provider can serve it.
+  void readRecord(ZoneTokenizer tokens) throws SyntaxException {
+    adaptRecord(tokens);
+    int type = typeToken(tokens);
+    if (isWord(tokens, type, "AZURE") && type + 4 == tokens.count()) {
+      warnings.warn(
+          tokens.firstLine(),
+          "the %s alias of %s is skipped, because the export names only the Azure resource %s"
+              .formatted(tokens.text(type + 2), records.skip(tokens), tokens.text(type + 3)),
+          "add an ALIAS or CNAME record with the resource's host name");
+    } else if (isWord(tokens, type, "WINS") || isWord(tokens, type, "WINSR")) {
+      warnings.warn(
+          tokens.firstLine(),
+          "the %s record of %s is skipped, so the names that Windows DNS looked up through NetBIOS have no answer"
+              .formatted(tokens.text(type), records.skip(tokens)),
+          "add records for these names");
+    } else if (isWord(tokens, type, "AWS") || tokens.trailingText().contains("; AWS routing=")) {
+      throw new SyntaxException(
+          type,
+          "the aliases and routing policies of cli53 are not supported",
+          "export the zone with: aws route53 list-resource-record-sets");
+    } else {
+      if (dialect == ExportDialect.DIGITALOCEAN && isWord(tokens, type, "TXT")) {
+        quoteText(tokens, type + 1);
+      }
+      records.parse(tokens);
+    }
+  }
+
+  /// Returns the index after the owner, the TTL and the class.
+  private static int typeToken(ZoneTokenizer tokens) {
+    int at = tokens.leadingBlank() ? 0 : 1;
+    while (at < tokens.count()
+        && tokens.length(at) > 0
+        && (tokens.isWord(at, "IN") || Character.isDigit(tokens.bytes()[tokens.start(at)]))) {
+      at++;
+    }
+    return at;
+  }
+
+  private static boolean isWord(ZoneTokenizer tokens, int token, String word) {
+    return token < tokens.count() && tokens.isWord(token, word);
+  }
+
+  private void quoteText(ZoneTokenizer tokens, int first) {
+    boolean isUnquotedLine =
+        first < tokens.count()
+            && tokens.nextLine() <= tokens.firstLine() + 1
+            && IntStream.range(first, tokens.count()).noneMatch(tokens::quoted);
+    if (isUnquotedLine && (first + 1 < tokens.count() || tokens.trailingText().contains(";"))) {
+      tokens.quoteRestOfLine(first);
+      warnings.warn(
+          tokens.firstLine(),
+          "the TXT data has no quotes, so the rest of the line is read as one text, as at DigitalOcean",
+          "");
+    }
+  }
+
+  private void adaptRecord(ZoneTokenizer tokens) {
     if (!tokens.leadingBlank() && !tokens.quoted(0)) {
       adaptOwner(tokens);
     }
     hasSeenRecord = true;
-    if (warnsOfEscapes) {
+    if (dialect == ExportDialect.WINDOWS) {
       warnOfEscapes(tokens);
     }
     var comment = tokens.trailingText();

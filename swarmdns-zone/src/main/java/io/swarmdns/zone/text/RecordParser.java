@@ -86,16 +86,7 @@ final class RecordParser {
 
   /// Parses the entry and passes the record to the sink.
   void parse(ZoneTokenizer tokens) throws SyntaxException {
-    at = 0;
-    if (!tokens.leadingBlank()) {
-      ownerLength = NameParser.parse(tokens, at++, origin, owner, 0);
-    } else if (ownerLength == 0) {
-      throw new SyntaxException(
-          0,
-          "the record has no owner name",
-          "a line that begins with white space inherits the owner"
-              + " of the previous record, but there is none");
-    }
+    parseOwner(tokens);
     header(tokens);
     fields.begin(tokens, at, origin);
     rdata.parse(type, fields);
@@ -108,6 +99,25 @@ final class RecordParser {
     int seconds = ttl(tokens, data);
     sink.record(
         owner, ownerLength, type, seconds, data.bytes(), 0, data.length(), tokens.firstLine());
+  }
+
+  /// Parses and returns only the owner, which the next entry may inherit.
+  DomainName skip(ZoneTokenizer tokens) throws SyntaxException {
+    parseOwner(tokens);
+    return DomainName.ofWire(owner, 0, ownerLength);
+  }
+
+  private void parseOwner(ZoneTokenizer tokens) throws SyntaxException {
+    at = 0;
+    if (!tokens.leadingBlank()) {
+      ownerLength = NameParser.parse(tokens, at++, origin, owner, 0);
+    } else if (ownerLength == 0) {
+      throw new SyntaxException(
+          0,
+          "the record has no owner name",
+          "a line that begins with white space inherits the owner"
+              + " of the previous record, but there is none");
+    }
   }
 
   private void warnOfRdata(ZoneTokenizer tokens) {

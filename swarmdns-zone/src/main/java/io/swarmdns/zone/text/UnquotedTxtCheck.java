@@ -3,6 +3,7 @@ package io.swarmdns.zone.text;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.text.RecordParser.Warnings;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 
 /// Warns about unquoted TXT data that will not be served as its author intended, for example
 /// because a semicolon starts a comment. This mistake mainly breaks mail policies and keys (SPF,
@@ -10,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 final class UnquotedTxtCheck {
   private static final String QUOTES = "\u2018\u2019\u201a\u201c\u201d\u201e\u201f\u00ab\u00bb";
   private static final String ADVICE = "enclose the whole text in quotes: \"v=... ...\"";
+  private static final Pattern NEXT_TAG = Pattern.compile("[ \\t]*;[ \\t]*[A-Za-z]\\w*[ \\t]*=");
 
   private UnquotedTxtCheck() {}
 
@@ -24,25 +26,31 @@ final class UnquotedTxtCheck {
     }
     byte[] text = tokens.bytes();
     int start = tokens.start(first);
-    if (tokens.length(first) > 2 && (text[start] | 32) == 'v' && text[start + 1] == '=') {
-      int last = tokens.count() - 1;
-      int end = tokens.end(last);
-      if (!tokens.quoted(last) && end < tokens.next() && text[end] == ';') {
-        warnings.warn(
-            tokens.line(last),
-            "the TXT data ends after "
-                + tokens.shown(last)
-                + ", because an unquoted ';' starts a comment",
-            ADVICE);
-      } else if (tokens.count() - first > 1) {
-        warnings.warn(
-            tokens.line(first),
-            ("the unquoted TXT data is split into %d strings,"
-                    + " which clients join without the spaces")
-                .formatted(tokens.count() - first),
-            ADVICE);
-      }
+    boolean isPolicy =
+        tokens.length(first) > 2 && (text[start] | 32) == 'v' && text[start + 1] == '=';
+    int last = tokens.count() - 1;
+    if (!tokens.quoted(last) && isCut(tokens, last, isPolicy)) {
+      warnings.warn(
+          tokens.line(last),
+          "the TXT data ends after "
+              + tokens.shown(last)
+              + ", because an unquoted ';' starts a comment",
+          ADVICE);
+    } else if (isPolicy && last > first) {
+      warnings.warn(
+          tokens.line(first),
+          ("the unquoted TXT data is split into %d strings,"
+                  + " which clients join without the spaces")
+              .formatted(tokens.count() - first),
+          ADVICE);
     }
+  }
+
+  /// A DKIM key need not begin with `v=` (RFC 6376 §3.6.1), so any list of tags counts.
+  private static boolean isCut(ZoneTokenizer tokens, int last, boolean isPolicy) {
+    var rest = tokens.trailingText();
+    return (isPolicy && rest.startsWith(";"))
+        || (NEXT_TAG.matcher(rest).lookingAt() && tokens.text(last).contains("="));
   }
 
   /// Warns if a field of any record type starts with a typographic quote, as word processors insert

@@ -172,29 +172,34 @@ final class ZoneLoad {
   }
 
   private void entry(ZoneTokenizer tokens, ZoneFileBuffer text, int line) {
-    if (tokens.count() == 0) {
-      if (!problems.comments().read(tokens.trailingText(), line)) {
-        problems.error(
-            file,
-            line,
-            "this comment of an export is malformed, or names a second view",
-            "correct it, or export the zone again");
-      }
-      return;
-    }
     try {
+      if (tokens.count() == 0) {
+        comment(tokens, line);
+        return;
+      }
       if (isDirective(tokens)) {
         directive(tokens);
+      } else if (conventions != null) {
+        conventions.readRecord(tokens);
       } else {
-        if (conventions != null) {
-          conventions.adaptRecord(tokens);
-        }
         records.parse(tokens);
       }
       hasValidEntry = true;
     } catch (SyntaxException e) {
       var unseen = InvisibleCharacters.in(tokens);
       syntaxError(text, tokens.line(e.token()), e.message() + unseen.orElse(""), e.advice());
+    }
+  }
+
+  private void comment(ZoneTokenizer tokens, int line) throws SyntaxException {
+    if (!problems.comments().read(tokens.trailingText(), line)) {
+      problems.error(
+          file,
+          line,
+          "this comment of an export is malformed, or names a second view",
+          "correct it, or export the zone again");
+    } else if (conventions != null) {
+      conventions.readComment(tokens);
     }
   }
 

@@ -319,6 +319,17 @@ final class ZoneTokenizer {
     ends[token] = starts[token] + length;
   }
 
+  /// Turns a token and the rest of the entry, including any comment, into one quoted string.
+  void quoteRestOfLine(int token) {
+    int end = next;
+    while (end > ends[token] && (bytes[end - 1] & 0xff) <= ' ') {
+      end--;
+    }
+    ends[token] = end;
+    flags[token] = QUOTED | ESCAPED;
+    count = token + 1;
+  }
+
   /// Returns the line number of a token. An index past the end refers to the last token of the
   /// entry.
   int line(int token) {

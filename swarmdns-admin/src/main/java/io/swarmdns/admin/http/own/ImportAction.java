@@ -13,6 +13,7 @@ import io.swarmdns.convert.SourceLines;
 import io.swarmdns.convert.ZoneConverter;
 import io.swarmdns.gossip.log.ratis.RatisLogOptions.DiskReserve;
 import io.swarmdns.proto.ChangeResult;
+import io.swarmdns.proto.GetZoneDefaultsRequest;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.TextProblem;
@@ -78,7 +79,14 @@ record ImportAction(ApiCall call, List<String> overrides) {
           "only a zone file may exceed %d MiB; import this file with swarmctl zone import"
               .formatted(ApiCall.BODY_BYTES_MAX >> 20));
     }
-    return new ZoneConverter(source, call.zone(), List.of());
+    return new ZoneConverter(
+        source,
+        call.zone(),
+        List.of(),
+        () ->
+            call.admin()
+                .getZoneDefaults(GetZoneDefaultsRequest.getDefaultInstance())
+                .getNameServersList());
   }
 
   /// Limits the concurrent conversions. A long conversion leaves some memory to other requests.
