@@ -168,11 +168,11 @@ groups:
           summary: "The node certificate of {{ $labels.instance }} was not renewed and has less than five days left"
           description: "Check the node's clock, and check that it can connect to a primary node. Its log shows why the renewal fails. If the certificate expires, the node must rejoin the cluster with a new join token."
       - alert: SwarmdnsTlsCertificateExpires
-        expr: swarmdns_certificate_expiry_seconds{certificate="tls"} < 5 * 86400
+        expr: swarmdns_certificate_expiry_seconds{certificate="tls"} < 5 * 86400 unless on (job, instance) swarmdns_certificates_overdue == 0
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "A TLS certificate that {{ $labels.instance }} presents to clients has expired or expires within five days"
+          summary: "A TLS certificate that {{ $labels.instance }} presents to clients was not renewed in time"
           description: "For an automatic certificate, run swarmctl certificate show. Otherwise, renew the files that are configured as certificate and private-key in the tls, doh, api or dyndns section. The node reloads them automatically and logs the reload. A node without configured files uses a self-signed certificate, and creates a new one when it restarts."
       - alert: SwarmdnsClusterCertificateExpires
         expr: min by (job, certificate) (swarmdns_certificate_expiry_seconds{certificate=~"issuer|administrator"}) < 30 * 86400

@@ -279,12 +279,13 @@ openid:
   # [text of at most 1000 characters] SWARMDNS_OPENID_SCOPES
   #scopes: "openid email"
 
-  # Whether e-mail addresses count even if the claim email_verified is missing (Entra ID) or
-  # false (Authentik). Enable this only if users cannot choose their own addresses.
+  # Whether e-mail addresses count even if the claim email_verified is missing or false. Enable
+  # this only if users cannot choose their own addresses. With Entra ID, use roles or groups.
   # [true or false] SWARMDNS_OPENID_TRUST_EMAIL
   #trust-email: false
 
-  # Users with full access. Each entry is a verified e-mail address, group:NAME or subject:ID.
+  # Users with full access. Each entry is a verified e-mail address, group:NAME, role:NAME or
+  # subject:ID.
   # [list of: text of at most 255 characters] SWARMDNS_OPENID_OWNERS
   #owners: []
 

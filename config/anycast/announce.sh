@@ -4,10 +4,16 @@ set -u
 
 : "${SERVING_URL:=http://127.0.0.1:9153/serving}"
 : "${BIRD_SOCKET:=/run/bird/bird.ctl}"
+: "${STATE_FILE:=/run/bird/swarmdns.state}"
 readonly FAILURES_MAX=2
 
 # Sends the command every time, because BIRD may have restarted. Prints changes and errors.
 switch_routes() {
+  if [ "$1" = disable ]; then
+    rm -f "$STATE_FILE"
+  elif [ ! -s "$STATE_FILE" ]; then
+    echo 'disabled no;' >"$STATE_FILE"
+  fi
   birdc -s "$BIRD_SOCKET" "$1 \"swarmdns*\"" 2>&1 | grep -v -e '^BIRD .* ready' -e ': already '
 }
 

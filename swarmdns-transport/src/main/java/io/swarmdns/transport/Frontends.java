@@ -7,6 +7,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.swarmdns.system.TaskFailure;
 import io.swarmdns.system.TaskMonitor;
+import io.swarmdns.system.pki.CertificateValidity;
 import io.swarmdns.transport.core.ConnectionLimits;
 import io.swarmdns.transport.core.DnsEventLoop;
 import io.swarmdns.transport.core.FrontendCounters;
@@ -41,9 +42,7 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -357,9 +356,8 @@ public final class Frontends implements AutoCloseable {
     return identities.getLast();
   }
 
-  /// Returns the earliest expiry time of the TLS certificates; empty if TLS is not in use.
-  public Optional<Instant> certificateExpiry() {
-    return identities.stream().map(TlsIdentity::expiry).min(Comparator.naturalOrder());
+  public List<CertificateValidity> certificates() {
+    return identities.stream().map(TlsIdentity::validity).toList();
   }
 
   public Optional<TaskFailure> xdpFailure() {

@@ -163,7 +163,8 @@ public final class CertificateCommand extends CommandGroup {
 
     @Option(
         names = "--allow-private",
-        description = "Allow names of private zones and views, although CAs publish all names.")
+        description =
+            "Allow names of private zones and views, although public CAs publish all names. These zones also get the challenges, for an internal CA.")
     private boolean allowPrivate;
 
     @Override
@@ -213,7 +214,7 @@ public final class CertificateCommand extends CommandGroup {
 
   @Command(
       name = "renew",
-      description = "Orders a certificate with a new key now, or retries a failed order.",
+      description = "Orders a certificate with a new key now, and abandons any unfinished order.",
       footer = {"", "Example:", "  swarmctl certificate renew"})
   static final class Renew extends Ordering {
     @Override

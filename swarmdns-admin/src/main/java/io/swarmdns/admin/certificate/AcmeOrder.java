@@ -4,31 +4,34 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.proto.ManagedCertificate;
 import io.swarmdns.system.ExceptionText;
 import io.swarmdns.system.NodeClock;
-import io.swarmdns.system.pki.TrustStore;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import org.shredzone.acme4j.AccountBuilder;
 import org.shredzone.acme4j.Login;
 import org.shredzone.acme4j.Order;
 import org.shredzone.acme4j.Session;
 import org.shredzone.acme4j.Status;
-import org.shredzone.acme4j.challenge.Dns01Challenge;
 import org.shredzone.acme4j.exception.AcmeException;
 import org.shredzone.acme4j.exception.AcmeLazyLoadingException;
-import org.shredzone.acme4j.provider.GenericAcmeProvider;
+import org.shredzone.acme4j.exception.AcmeProtocolException;
+import org.shredzone.acme4j.exception.AcmeRateLimitedException;
+import org.shredzone.acme4j.exception.AcmeServerException;
 
 /// Starts or continues an order at the CA (RFC 8555 §7.4), and saves the certificate. Blocks.
 record AcmeOrder(
-    OrderProgress progress, CertificateKeys keys, ChallengeRecords records, NodeClock clock) {
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    AcmeSession ca,
+    OrderProgress progress,
+    CertificateKeys keys,
+    OrderChallenges challenges,
+    NodeClock clock) {
+  /// A validation usually ends within this time, so the challenges are not fetched earlier.
+  private static final Duration VALIDATION_USUAL = Duration.ofSeconds(5);
+
   private static final Duration STEP_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration POLL = Duration.ofSeconds(1);
 
@@ -45,26 +48,10 @@ record AcmeOrder(
   }
 
   void run() throws AcmeException, IOException, GeneralSecurityException, InterruptedException {
-    var request = progress.state().getRequest();
-    records.check(request);
-    var http =
-        HttpClient.newBuilder()
-            .connectTimeout(CONNECT_TIMEOUT)
-            .followRedirects(HttpClient.Redirect.NORMAL)
-            .sslContext(TrustStore.ofPem(request.getCaPem()).context())
-            .build();
     try {
-      var order =
-          order(
-              logIn(
-                  new Session(URI.create(request.getDirectory()), new GenericAcmeProvider()) {
-                    @Override
-                    public HttpClient getHttpClient() {
-                      return http;
-                    }
-                  }));
+      var order = order(logIn(ca.session()));
       if (order.getStatus() == Status.PENDING) {
-        answerChallenges(order);
+        challenges.answer(order);
         waitWhile(order, Status.PENDING);
       }
       if (order.getStatus() == Status.READY) {
@@ -72,7 +59,13 @@ record AcmeOrder(
       }
       waitWhile(order, Status.PROCESSING);
       if (order.getStatus() != Status.VALID) {
-        throw new InvalidOrderException("the CA has rejected the order: " + problem(order));
+        challenges.checkErrors(order);
+        throw new InvalidOrderException(
+            "the CA has rejected the order: "
+                + order
+                    .getError()
+                    .map(Object::toString)
+                    .orElse("its status is " + order.getStatus()));
       }
       order.getCertificate().download();
       store(order.getCertificate().getCertificateChain());
@@ -80,8 +73,6 @@ record AcmeOrder(
       throw e.getCause() instanceof AcmeException cause
           ? cause
           : new AcmeException(ExceptionText.of(e), e);
-    } finally {
-      http.shutdownNow();
     }
   }
 
@@ -125,56 +116,27 @@ record AcmeOrder(
       return login.bindOrder(URI.create(progress.state().getOrderUrl()).toURL());
     }
     var key = keys.generate();
-    var order = login.newOrder().domains(progress.state().getRequest().getNamesList()).create();
+    var order = create(login);
     progress.save(next -> next.setOrderUrl(order.getLocation().toString()).setOrderKey(key));
     return order;
   }
 
-  private void answerChallenges(Order order)
-      throws AcmeException, IOException, InterruptedException {
-    var open = new ArrayList<Dns01Challenge>();
-    var wanted = new ArrayList<ManagedCertificate.Challenge>();
-    for (var authorization : order.getAuthorizations()) {
-      if (authorization.getStatus() == Status.PENDING) {
-        var host = authorization.getIdentifier().getDomain();
-        if (Collections.disjoint(
-            progress.state().getRequest().getNamesList(), List.of(host, "*." + host))) {
-          throw new InvalidOrderException(
-              "the CA asks for a challenge for " + host + ", which was not requested");
+  /// Names the replaced certificate, which exempts the order from some rate limits (RFC 9773 §5).
+  private Order create(Login login) throws AcmeException, GeneralSecurityException {
+    var names = progress.state().getRequest().getNamesList();
+    var issued = progress.state().getIssued();
+    if (!Collections.disjoint(names, issued.getNamesList()) && ca.hasRenewalInfo()) {
+      try {
+        return login.newOrder().domains(names).replaces(CertificateSetting.leaf(issued)).create();
+      } catch (AcmeServerException | AcmeProtocolException e) {
+        // Another CA or account may have issued the certificate, or an abandoned order may have
+        // named it.
+        if (e instanceof AcmeRateLimitedException || ca.lastResponse().retryAfter().isPositive()) {
+          throw e;
         }
-        var challenge =
-            authorization
-                .findChallenge(Dns01Challenge.class)
-                .orElseThrow(() ->
-                    new InvalidOrderException("the CA offers no DNS-01 challenge for " + host));
-        open.add(challenge);
-        wanted.add(records.locate(host).setDigest(challenge.getDigest()).build());
       }
     }
-    progress.save(next ->
-        next.addAllChallenges(
-            wanted.stream().filter(each -> !next.getChallengesList().contains(each)).toList()));
-    awaitSecondaries(records.publish(wanted));
-    for (var challenge : open) {
-      if (challenge.getStatus() == Status.PENDING) {
-        challenge.trigger();
-      }
-    }
-  }
-
-  private void awaitSecondaries(Map<String, Integer> serials)
-      throws IOException, InterruptedException {
-    var deadline = clock.monotonic().instant().plus(STEP_TIMEOUT);
-    for (var lagging = records.laggingServers(serials);
-        !lagging.isEmpty();
-        lagging = records.laggingServers(serials)) {
-      if (clock.monotonic().instant().isAfter(deadline)) {
-        throw new IOException(
-            "these secondary servers have not transferred the challenge: "
-                + String.join(", ", lagging));
-      }
-      progress.sleep(POLL);
-    }
+    return login.newOrder().domains(names).create();
   }
 
   private void waitWhile(Order order, Status status)
@@ -186,24 +148,18 @@ record AcmeOrder(
               List.of(
                   POLL.plus(waited.dividedBy(2)), retry.map(clock.instant()::until).orElse(POLL)));
       waited = waited.plus(pause);
+      var error =
+          status == Status.PENDING && waited.compareTo(VALIDATION_USUAL) > 0
+              ? challenges.checkErrors(order)
+              : "";
       if (waited.compareTo(STEP_TIMEOUT) > 0) {
-        throw new IOException("the CA is still working on the order");
+        throw new IOException(error.isEmpty() ? "the CA is still working on the order" : error);
+      }
+      if (!error.isEmpty() && !error.equals(progress.state().getFailure())) {
+        progress.save(next -> next.setFailure(error));
       }
       progress.sleep(pause);
     }
-  }
-
-  private static String problem(Order order) throws AcmeException {
-    for (var authorization : order.getAuthorizations()) {
-      var _ = authorization.fetch();
-      var error =
-          authorization.findChallenge(Dns01Challenge.class).flatMap(Dns01Challenge::getError);
-      if (error.isPresent()) {
-        return "%s: %s (check the delegation with swarmctl zone check --external)"
-            .formatted(authorization.getIdentifier().getDomain(), error.get());
-      }
-    }
-    return order.getError().map(Object::toString).orElse("its status is " + order.getStatus());
   }
 
   private void store(List<X509Certificate> chain)
@@ -233,6 +189,7 @@ record AcmeOrder(
             .clearOrderKey()
             .clearFailure()
             .clearFailures()
+            .clearRefusals()
             .setDueMillis(dueMillis));
   }
 }

@@ -2,6 +2,7 @@ package io.swarmdns.admin.certificate;
 
 import io.grpc.BindableService;
 import io.grpc.Status;
+import io.swarmdns.admin.check.ClusterRecords;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminChannel;
 import io.swarmdns.admin.rpc.AdminContext;
@@ -31,7 +32,7 @@ public record CertificateHandler(AdminContext context, BindableService service) 
           now -> {
             var state = CertificateSetting.in(now).orElse(ManagedCertificate.getDefaultInstance());
             var wanted = CertificateRequests.normalize(request, state.getRequest());
-            new ChallengeRecords(context, channel.stub()).check(wanted);
+            new ChallengeLocator(new ClusterRecords(context, channel.stub()), wanted).check();
             return wanted.equals(state.getRequest()) && state.getFailures() == 0
                 ? Optional.empty()
                 : Optional.of(replace(now, state, wanted, request.getEabKey()));
@@ -59,7 +60,7 @@ public record CertificateHandler(AdminContext context, BindableService service) 
       next.clearAccountUrl();
     }
     if (!wanted.equals(previous)) {
-      next.clearOrderUrl().clearLimitedUntilMillis();
+      next.clearLimitedUntilMillis();
     }
     if (!bindingKey.isEmpty()) {
       next.setSealedEabKey(keys.sealBinding(CertificateRequests.bindingKey(bindingKey)));
@@ -67,6 +68,7 @@ public record CertificateHandler(AdminContext context, BindableService service) 
     return change.addSet(dueNow(next));
   }
 
+  /// Abandons an unfinished order, which the CA may never complete.
   private Setting dueNow(ManagedCertificate.Builder next) {
     long nowMillis = context.clock().millis();
     if (next.getLimitedUntilMillis() > nowMillis) {
@@ -77,7 +79,12 @@ public record CertificateHandler(AdminContext context, BindableService service) 
               + "; the cluster retries then");
     }
     return CertificateSetting.of(
-        next.setDueMillis(nowMillis).clearFailure().clearFailures().build());
+        next.setDueMillis(nowMillis)
+            .clearFailure()
+            .clearFailures()
+            .clearRefusals()
+            .clearOrderUrl()
+            .build());
   }
 
   public TlsCertificateStatus renew(Actor actor) throws InterruptedException {

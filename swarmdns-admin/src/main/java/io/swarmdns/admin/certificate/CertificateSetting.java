@@ -5,6 +5,9 @@ import io.swarmdns.proto.ManagedCertificate;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingsChange;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -32,7 +35,11 @@ public final class CertificateSetting {
     return Setting.newBuilder().setKey(KEY).setTlsCertificate(value).build();
   }
 
-  /// Omits the CA's message, because it can quote names that not every reader may see.
+  static X509Certificate leaf(ManagedCertificate.Issued issued) throws CertificateException {
+    return (X509Certificate)
+        CertificateFactory.getInstance("X.509").generateCertificate(issued.getChain(0).newInput());
+  }
+
   public static Optional<String> warning(Settings settings, Instant now) {
     return in(settings)
         .filter(it ->

@@ -50,7 +50,7 @@ final class OrderProgress {
 
   void sleep(Duration time) throws InterruptedException {
     for (var left = time; left.isPositive(); left = left.minus(POLL)) {
-      Thread.sleep(POLL);
+      context.sleeper().sleep(POLL);
       requireCurrent();
     }
   }

@@ -2,10 +2,13 @@ package io.swarmdns.admin.check;
 
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.ZoneVisibility;
+import io.swarmdns.authority.settings.ViewSettings;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
 import io.swarmdns.proto.NameLookup;
 import io.swarmdns.proto.NameLookupReply.Kind;
 import io.swarmdns.proto.ReadZoneRequest;
+import io.swarmdns.proto.ZoneInfo;
+import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
 import java.util.HashMap;
@@ -13,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Reads records of the default view from any placement group. Blocks.
+/// Reads records from any placement group. Blocks.
 public record ClusterRecords(AdminContext context, AdminBlockingStub admin) {
   /// Returns the closest zone of a name that all clients can query.
   public Optional<ZoneId> publicZone(DomainName name) {
@@ -24,6 +27,16 @@ public record ClusterRecords(AdminContext context, AdminBlockingStub admin) {
                 && !ZoneVisibility.isPrivate(context.clusterSettings(), zone)
                 && !context.served().isPrivate(zone))
         .findFirst();
+  }
+
+  /// Returns the closest zone of a name in a view, even if that zone is private.
+  public Optional<ZoneId> zoneInView(String view, DomainName name) {
+    return ViewSettings.views(context.clusterSettings())
+        .closest(view, name, context.locator()::isKnown);
+  }
+
+  public ZoneInfo info(ZoneId zone) {
+    return admin.getZone(ZoneRequest.newBuilder().setOrigin(zone.toString()).build());
   }
 
   /// Whether the closest zone of a name is private, or exists only in views.

@@ -17,6 +17,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -127,6 +128,12 @@ final class OutsideQueries {
   /// See [DelegationClient#serial].
   int serial(InetAddress address, DomainName zone) throws IOException, TransferFailed {
     return new DelegationClient(resolver.client()).serial(server(address, zone), zone);
+  }
+
+  /// See [DelegationClient#texts].
+  List<byte[]> texts(InetAddress address, DomainName zone, DomainName owner)
+      throws IOException, TransferFailed {
+    return new DelegationClient(resolver.client()).texts(server(address, zone), owner);
   }
 
   DelegationClient.Delegation delegation(InetAddress parent, DomainName zone)

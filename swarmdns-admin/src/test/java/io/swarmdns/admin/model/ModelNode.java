@@ -164,6 +164,7 @@ final class ModelNode implements HealthView, AutoCloseable {
         context.served(),
         context::clusterSettings,
         _ -> List.of(),
+        _ -> {},
         transfers,
         responder::answer,
         (_, _) -> false,

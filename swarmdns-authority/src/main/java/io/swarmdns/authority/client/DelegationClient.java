@@ -9,8 +9,10 @@ import java.net.InetAddress;
 import java.net.PortUnreachableException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -40,6 +42,25 @@ public record DelegationClient(DnsClient client) {
         response.rcode() == Rcode.NOERROR
             ? "its response has no authoritative SOA record"
             : "it responds with " + Rcode.name(response.rcode()));
+  }
+
+  /// Returns the TXT records in a server's answer for a name.
+  ///
+  /// @throws TransferFailed if the server gives no authoritative answer
+  public List<byte[]> texts(ServerAddress server, DomainName owner)
+      throws IOException, TransferFailed {
+    var response = send(server, OutboundQuery.rrset(owner, RrType.TXT));
+    if (!response.isAuthoritative()
+        || (response.rcode() != Rcode.NOERROR && response.rcode() != Rcode.NXDOMAIN)) {
+      throw new TransferFailed("it gives no authoritative answer");
+    }
+    var records = new ArrayList<byte[]>();
+    while (response.next()) {
+      if (response.type() == RrType.TXT) {
+        records.add(response.dataCopy());
+      }
+    }
+    return records;
   }
 
   /// Returns the delegation at a server of the parent zone. It has no servers if the parent denies

@@ -35,6 +35,10 @@ final class NotifyQueue {
   /// down.
   private static final int UNANSWERED_MAX = 8;
 
+  /// The pause after a failure, if there is a reason to contact a server that is down.
+  private static final long EARLY_RETRY_MILLIS = 3_000;
+
+  private static final int DOUBLINGS_MAX = 20;
   private static final int EXAMPLES_MAX = 5;
 
   private final Map<ZoneId, PendingNotify> pending = new HashMap<>();
@@ -52,6 +56,11 @@ final class NotifyQueue {
   private String problem = "";
   private int inFlight;
   private int unanswered;
+
+  /// The failed attempts since the server is considered down. Concurrent messages are one attempt.
+  private int failedRounds;
+
+  private long failedMillis;
   private long readyMillis = Long.MIN_VALUE;
 
   /// One message to the secondary server.
@@ -94,6 +103,25 @@ final class NotifyQueue {
       known.changed(zone, nowMillis);
     }
     enqueue(known);
+    if (isDown() && zone.knownChanged()) {
+      // The server may have contacted only other nodes since its return.
+      retryEarly();
+    }
+  }
+
+  /// Shortens the backoff, because the server has sent a request. A firewall may still block our
+  /// messages.
+  void onRequest(long nowMillis) {
+    if (isDown()) {
+      retryEarly();
+    } else if (unanswered > 0 && pending.size() < UNANSWERED_MAX) {
+      // With so few zones, their own backoff grows before the server is considered down.
+      retryNow(nowMillis);
+    }
+  }
+
+  private void retryEarly() {
+    readyMillis = Math.min(readyMillis, failedMillis + EARLY_RETRY_MILLIS);
   }
 
   private void enqueue(PendingNotify zone) {
@@ -217,9 +245,13 @@ final class NotifyQueue {
         contact = Reachability.UNREACHABLE;
         unanswered++;
         if (isDown()) {
-          int failures = Math.min(unanswered - UNANSWERED_MAX, 20);
           readyMillis =
-              nowMillis + Math.min(PendingNotify.BACKOFF_MAX.toMillis(), 1_000L << failures);
+              nowMillis
+                  + Math.min(
+                      PendingNotify.BACKOFF_MAX.toMillis(),
+                      1_000L << Math.min(failedRounds, DOUBLINGS_MAX));
+          failedRounds += inFlight == 0 ? 1 : 0;
+          failedMillis = nowMillis;
         }
       }
       case SecondaryReply.Refused(String reason) -> {
@@ -242,6 +274,7 @@ final class NotifyQueue {
 
   /// Makes all pending zones due immediately, cancelling any backoff.
   private void retryNow(long nowMillis) {
+    failedRounds = 0;
     readyMillis = nowMillis;
     queue.clear();
     for (var zone : pending.values()) {

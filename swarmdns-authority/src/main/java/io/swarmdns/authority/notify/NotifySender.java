@@ -20,6 +20,7 @@ import io.swarmdns.zone.name.ZoneId;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.Soa;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.PortUnreachableException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -207,6 +208,16 @@ final class NotifySender {
   /// Drops the zones for which another node has become responsible.
   synchronized void forgetIf(Predicate<ChangedZone> gone) {
     queues.values().forEach(queue -> queue.forgetIf(gone));
+  }
+
+  /// See [NotifyQueue#onRequest].
+  synchronized void onRequest(InetAddress source) {
+    queues.forEach((address, queue) -> {
+      if (address.ip().equals(source)) {
+        queue.onRequest(scheduler.nowMillis());
+        job.wake();
+      }
+    });
   }
 
   private synchronized Duration sendDue() {

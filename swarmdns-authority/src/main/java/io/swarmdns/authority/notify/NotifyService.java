@@ -145,6 +145,11 @@ public final class NotifyService implements GroupEvents.Listener {
     sender.changed(List.of(zone));
   }
 
+  /// Resumes NOTIFY for an unreachable server that has requested a transfer.
+  public void onTransferRequest(InetAddress source) {
+    sender.onRequest(source);
+  }
+
   /// Queues the zones whose ALSO-NOTIFY servers have changed.
   private void syncAlsoNotify(List<SettingKey> metadata) {
     var changed = reloadAlsoNotify(metadata);

@@ -114,6 +114,9 @@ public final class FeatureLevel {
   /// its plan.
   public static final int MANAGED_SCOPES = 12;
 
+  /// The setting of the TLS certificate counts the CA's refusals separately from other failures.
+  public static final int ORDER_REFUSALS = 12;
+
   /// A key can be exempt from the guard in-use alone.
   public static final int CONTROLLER_KEYS = 12;
 

@@ -277,4 +277,42 @@ class NotifyQueueTest {
     assertEquals(List.of(), sent);
     assertTrue(queue.isIdle());
   }
+
+  private void recoverAfter(int zones, Duration outage) {
+    secondary = _ -> TIMEOUT;
+    for (int i = 0; i < zones; i++) {
+      queue.changed(new ChangedZone(ZoneId.ofOrigin("z" + i + ".example"), 0, 1, true), now);
+    }
+    advance(outage);
+    secondary =
+        task ->
+            task.type() == NotifyAction.NOTIFY
+                ? new SecondaryReply.Acknowledged()
+                : new SecondaryReply.Serial(1);
+  }
+
+  private void assertCatchesUp() {
+    advance(Duration.ofSeconds(8));
+    assertTrue(queue.isIdle(), sent::toString);
+  }
+
+  @Test
+  void aShortOutageCausesAShortPauseWithAnyNumberOfZones() {
+    for (int zones : List.of(1, 8, 20, 500)) {
+      recoverAfter(zones, Duration.ofSeconds(3));
+      assertCatchesUp();
+    }
+  }
+
+  @Test
+  void aRequestOfTheServerOrANewChangeEndsALongPause() {
+    for (int zones : List.of(1, 20)) {
+      recoverAfter(zones, Duration.ofSeconds(100));
+      queue.onRequest(now);
+      assertCatchesUp();
+    }
+    recoverAfter(20, Duration.ofHours(1));
+    queue.changed(changed(1), now);
+    assertCatchesUp();
+  }
 }

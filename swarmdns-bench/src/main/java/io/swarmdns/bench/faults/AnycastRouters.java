@@ -39,12 +39,14 @@ public final class AnycastRouters implements AutoCloseable {
       startBird(
           node,
           Files.readString(recipe.resolve("bird.conf"))
+              .replace("/run/bird/swarmdns", socket(node))
               .replace("198.51.100.11", network.address(node))
               .replace("198.51.100.1", network.address(UPSTREAM)));
       spawn(
           node,
           "env",
           "BIRD_SOCKET=" + socket(node),
+          "STATE_FILE=" + socket(node) + ".state",
           "sh",
           recipe.resolve("announce.sh").toString());
       upstream.append(

@@ -38,7 +38,7 @@ record AlertScenarios(MonitoredCluster cluster) {
         new AlertScenario(
             "tls-certificate-ends",
             "TlsCertificateExpires",
-            "TLS certificate .* expires at",
+            "TLS certificate .* expired at",
             this::expireCertificate),
         new AlertScenario(
             "included-file-gone", "BackupFails", "customers.db", this::hideIncludedFile),
@@ -163,7 +163,7 @@ record AlertScenarios(MonitoredCluster cluster) {
   }
 
   private AutoCloseable expireCertificate() throws Exception {
-    cluster.certify(3, Duration.ofDays(2));
+    cluster.certify(3, Duration.ZERO);
     return () -> cluster.certify(3, Duration.ofDays(90));
   }
 

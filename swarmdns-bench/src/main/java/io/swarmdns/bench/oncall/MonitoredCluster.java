@@ -91,8 +91,11 @@ public final class MonitoredCluster implements AutoCloseable {
     run(
         files(number),
         "openssl",
-        "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout tls.key -out tls.pem -subj /CN=ns.test -days "
-            + life.toDays());
+        "genpkey -algorithm ec -pkeyopt ec_paramgen_curve:P-256 -out tls.key");
+    run(
+        files(number),
+        "openssl",
+        "x509 -new -key tls.key -out tls.pem -subj /CN=ns.test -days " + life.toDays());
   }
 
   void join(int number) throws IOException, InterruptedException {

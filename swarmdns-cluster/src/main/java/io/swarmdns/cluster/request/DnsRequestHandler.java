@@ -27,6 +27,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -38,6 +39,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param settings supplies the cluster's settings, which contain the TSIG keys and grants
 /// @param nameServers returns the addresses of a zone's name servers, for the ACL
+/// @param transferListener receives the source of each permitted transfer request
 /// @param queries answers ordinary queries after the TSIG record has been removed
 /// @param notifies receives NOTIFY messages from primary servers
 /// @param forwards forwards UPDATE messages for secondary zones to the primary server
@@ -45,6 +47,7 @@ public record DnsRequestHandler(
     ServedZones zones,
     Supplier<Settings> settings,
     Function<ZoneId, List<InetAddress>> nameServers,
+    Consumer<InetAddress> transferListener,
     XfrResponder transfers,
     QueryResponder queries,
     NotifyListener notifies,
@@ -336,6 +339,7 @@ public record DnsRequestHandler(
       sink.send(request.response(Rcode.REFUSED));
       return Outcome.ANSWERED;
     }
+    transferListener.accept(requester.address());
     if (zone.hidden().isPresent()) {
       REFUSAL_LOG.warn(
           TRANSFER_DENIED,

@@ -8,6 +8,7 @@ import java.util.Optional;
 /// Early-warning data of a node: upcoming expiries and reduced redundancy.
 ///
 /// @param certificates the time until each certificate expires, by purpose; negative after expiry
+/// @param certificatesOverdue the number of TLS certificates that should have been replaced
 /// @param zoneExpiries the time until the first zone expires, by cause: "leader" if no leader is
 ///   reachable, or "primary" if a primary server is unreachable
 /// @param zonesUnconfirmed the number of secondary zones for which the last refresh failed
@@ -19,6 +20,7 @@ import java.util.Optional;
 /// @param cluster the health of the cluster; empty on a standalone node
 public record HealthSnapshot(
     Map<String, Duration> certificates,
+    long certificatesOverdue,
     Map<String, Duration> zoneExpiries,
     int zonesUnconfirmed,
     long diskWarningBytes,

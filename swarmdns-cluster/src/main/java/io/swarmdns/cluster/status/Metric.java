@@ -65,6 +65,10 @@ public enum Metric {
       "swarmdns_certificate_expiry_seconds",
       "Time until a certificate expires.",
       "certificate"),
+  CERTIFICATES_OVERDUE(
+      Kind.GAUGE,
+      "swarmdns_certificates_overdue",
+      "TLS certificates that should have been replaced."),
   CLOCK_OFFSET(
       Kind.GAUGE,
       "swarmdns_swarm_clock_offset_seconds",

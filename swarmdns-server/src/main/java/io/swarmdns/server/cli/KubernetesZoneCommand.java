@@ -4,6 +4,7 @@ import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
 import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.HttpDeadline;
 import io.swarmdns.system.pki.TrustStore;
 import java.io.IOException;
 import java.net.URI;
@@ -76,7 +77,7 @@ public final class KubernetesZoneCommand implements Callable<Integer> {
             .build();
     var tls = TrustStore.of(Optional.of(account.resolve("ca.crt"))).context();
     try (var client = HttpClient.newBuilder().sslContext(tls).connectTimeout(TIMEOUT).build()) {
-      var response = client.send(request, HttpResponse.BodyHandlers.ofString());
+      var response = HttpDeadline.send(client, request, HttpResponse.BodyHandlers.ofString());
       if (response.statusCode() != 200) {
         throw new IOException(
             "HTTP status "

@@ -66,14 +66,14 @@ public record OpenIdSection(
           ValueTypes.flag(),
           "false",
           """
-          Whether e-mail addresses count even if the claim email_verified is missing (Entra ID) or
-          false (Authentik). Enable this only if users cannot choose their own addresses.\
+          Whether e-mail addresses count even if the claim email_verified is missing or false. Enable
+          this only if users cannot choose their own addresses. With Entra ID, use roles or groups.\
           """);
   private static final ConfigKey<List<String>> OWNERS =
       principalsKey(
           "owners",
           "Users with full access. Each entry is a verified"
-              + " e-mail address, group:NAME or subject:ID.");
+              + " e-mail address, group:NAME, role:NAME or subject:ID.");
 
   private static final ConfigKey<List<String>> EDITORS =
       principalsKey("editors", "Users who may edit all zones. Same format as owners.");

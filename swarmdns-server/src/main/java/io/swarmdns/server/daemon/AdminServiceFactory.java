@@ -117,7 +117,7 @@ record AdminServiceFactory(
             context.random());
     context.options().bootstrap().ifPresent(plan -> new ScaleDownJob(admin, plan).start());
     var service = new AdminService(admin);
-    new CertificateJob(admin, service).start();
+    new CertificateJob(admin, service, CertificateJob.RESPONSE_TIMEOUT).start();
     return service;
   }
 

@@ -204,6 +204,7 @@ final class AuthorityServices {
             served,
             this::settings,
             notifier::nameServerAddresses,
+            notifier::onTransferRequest,
             new XfrResponder(served.hasher(), ixfrSource(context), served::secondsUntilExpiry),
             responder::answer,
             (zone, requester) ->

@@ -18,6 +18,7 @@ import io.swarmdns.server.warning.NodeWarnings;
 import io.swarmdns.server.warning.RecoveryWarnings;
 import io.swarmdns.server.warning.TrafficWarnings;
 import io.swarmdns.system.SharedTimer;
+import io.swarmdns.system.pki.CertificateValidity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,9 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /// Checks the node's health every five seconds, for the [ProblemReporter]. Thread-safe.
 final class HealthMonitor implements AutoCloseable {
@@ -127,7 +129,7 @@ final class HealthMonitor implements AutoCloseable {
     geo.warning().ifPresent(all::add);
     tasks.flatMap(running -> running.servers().steeringWarning()).ifPresent(all::add);
     all.addAll(traffic.check());
-    all.addAll(NodeWarnings.ofCertificates(certificateExpiries(), now));
+    all.addAll(NodeWarnings.ofCertificates(certificateExpiries(tls -> tls.isOverdue(now)), now));
     heapWarning().ifPresent(all::add);
     memoryWarning().ifPresent(all::add);
     mode.cluster()
@@ -180,7 +182,8 @@ final class HealthMonitor implements AutoCloseable {
   HealthSnapshot snapshot() {
     var now = Instant.now();
     var certificates = new TreeMap<String, Duration>();
-    certificateExpiries().forEach((use, end) -> certificates.put(use, Duration.between(now, end)));
+    certificateExpiries(_ -> true)
+        .forEach((use, end) -> certificates.put(use, Duration.between(now, end)));
     var unconfirmed = unconfirmedZones();
     var expiries = new TreeMap<String, Duration>();
     view()
@@ -192,6 +195,7 @@ final class HealthMonitor implements AutoCloseable {
         .ifPresent(end -> expiries.put("primary", Duration.between(now, end)));
     return new HealthSnapshot(
         certificates,
+        tlsCertificates().filter(tls -> tls.isOverdue(now)).distinct().count(),
         expiries,
         unconfirmed.size(),
         NodeWarnings.diskWarningBytes(context.diskReserveBytes()),
@@ -211,14 +215,20 @@ final class HealthMonitor implements AutoCloseable {
         .orElse(List.of());
   }
 
-  private Map<String, Instant> certificateExpiries() {
+  private Map<String, Instant> certificateExpiries(Predicate<CertificateValidity> selectsTls) {
     var ends = new TreeMap<>(view().map(ClusterHealth::certificateExpiries).orElse(Map.of()));
-    context.queries().certificateExpiry().ifPresent(end -> ends.put("tls", end));
-    mode.tasks()
-        .flatMap(ClusterTasks::web)
-        .flatMap(WebServices::certificateExpiry)
-        .ifPresent(end -> ends.merge("tls", end, BinaryOperator.minBy(Comparator.naturalOrder())));
+    tlsCertificates()
+        .filter(selectsTls)
+        .map(CertificateValidity::end)
+        .min(Comparator.naturalOrder())
+        .ifPresent(end -> ends.put("tls", end));
     return ends;
+  }
+
+  private Stream<CertificateValidity> tlsCertificates() {
+    var ofWeb =
+        mode.tasks().flatMap(ClusterTasks::web).map(WebServices::certificates).orElse(List.of());
+    return Stream.concat(context.queries().certificates().stream(), ofWeb.stream());
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.swarmdns.server.observe.QueryLog;
 import io.swarmdns.server.observe.TopQueries;
 import io.swarmdns.server.warning.TrafficWarnings;
 import io.swarmdns.system.TaskFailure;
+import io.swarmdns.system.pki.CertificateValidity;
 import io.swarmdns.transport.Frontends;
 import io.swarmdns.transport.core.DnsEventLoop;
 import io.swarmdns.transport.core.FrontendCounters;
@@ -24,7 +25,6 @@ import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.usage.TrafficSink;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -121,9 +121,8 @@ final class QueryServer implements AutoCloseable {
     return topQueries;
   }
 
-  /// Returns the earliest expiry time of the TLS certificates for DNS; empty if none is in use.
-  Optional<Instant> certificateExpiry() {
-    return Optional.ofNullable(frontends).flatMap(Frontends::certificateExpiry);
+  List<CertificateValidity> certificates() {
+    return Optional.ofNullable(frontends).map(Frontends::certificates).orElse(List.of());
   }
 
   private List<FrontendCounters> frontendCounters() {

@@ -22,10 +22,10 @@ import io.swarmdns.admin.rpc.AdminChannel;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.system.BuildInfo;
+import io.swarmdns.system.pki.CertificateValidity;
 import io.swarmdns.transport.core.SocketAddressText;
 import io.swarmdns.transport.http.WebServer;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -140,9 +140,8 @@ final class WebServices implements AutoCloseable {
     return routes;
   }
 
-  /// Returns the earliest expiry time of the TLS certificates; empty if TLS is not in use.
-  Optional<Instant> certificateExpiry() {
-    return server.certificateExpiry();
+  List<CertificateValidity> certificates() {
+    return server.certificates();
   }
 
   @Override

@@ -15,6 +15,7 @@ public record HealthMetrics(Supplier<HealthSnapshot> snapshot) implements Metric
         .forEach((use, left) -> samples.add(Metric.CERTIFICATE_EXPIRY, left.toSeconds(), use));
     now.zoneExpiries()
         .forEach((without, left) -> samples.add(Metric.ZONE_EXPIRY, left.toSeconds(), without));
+    samples.add(Metric.CERTIFICATES_OVERDUE, now.certificatesOverdue());
     samples.add(Metric.ZONES_UNCONFIRMED, now.zonesUnconfirmed());
     samples.add(Metric.SWARM_DISK_WARNING, now.diskWarningBytes());
     now.memorySpareRatio().ifPresent(ratio -> samples.addFraction(Metric.MEMORY_SPARE, ratio));

@@ -75,4 +75,13 @@ class YamlFileTest {
   private static String failure(String yaml) {
     return assertThrows(ConfigurationException.class, () -> YamlFile.parse("f.yaml", yaml)).text();
   }
+
+  @Test
+  void anEmojiAtTheEndOfTheParsersBufferIsRead() {
+    for (int length = 1_015; length < 1_030; length++) {
+      assertTrue(
+          failure("# " + "x".repeat(length) + "🚀\na: !tag x\n")
+              .contains("tags are not supported"));
+    }
+  }
 }

@@ -57,7 +57,7 @@ final class CertificateIT {
       owner.run("group spread 2");
       owner.load(
           "acme.test --group 1",
-          "@ NS ns1\nns1 A "
+          "@ NS ns1\n@ NS outside\noutside A 127.0.0.1\nns1 A "
               + first.address()
               + "\n*.app A 192.0.2.1\n_acme-challenge TXT foreign\n_acme-challenge.www CNAME proof\n");
 

@@ -117,6 +117,7 @@ class MetricsTest {
   private final HealthSnapshot health =
       new HealthSnapshot(
           Map.of("tls", Duration.ofDays(1)),
+          1,
           Map.of("primary", Duration.ofSeconds(-5)),
           1,
           1L << 30,

@@ -141,6 +141,18 @@ tests:
           - {labels: '{alertname="SwarmdnsMemoryLimitNear"}', value: 1}
           - {labels: '{alertname="SwarmdnsRestartsOften"}', value: 1}
 
+  - name: a short-lived certificate raises an alert only when its renewal is overdue
+    interval: 1m
+    input_series:
+      - {series: 'swarmdns_certificate_expiry_seconds{instance="n1", certificate="tls"}', values: "15600-60x30"}
+      - {series: 'swarmdns_certificates_overdue{instance="n1"}', values: "0x19 1x10"}
+    promql_expr_test:
+      - {eval_time: 19m, expr: 'count by (alertname) (ALERTS{alertstate="firing"})'}
+      - eval_time: 30m
+        expr: count by (alertname) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - {labels: '{alertname="SwarmdnsTlsCertificateExpires"}', value: 1}
+
   - name: the signatures of a zone that is signed elsewhere expire, and are then renewed
     interval: 1m
     input_series:

@@ -7,6 +7,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.swarmdns.system.pki.CertificateValidity;
 import io.swarmdns.transport.core.ChannelListener;
 import io.swarmdns.transport.core.ClientPrefix;
 import io.swarmdns.transport.core.ConnectionLimits;
@@ -19,8 +20,6 @@ import io.swarmdns.transport.tls.TlsIdentity;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -119,9 +118,8 @@ public final class WebServer implements AutoCloseable {
     return !limits.isOverLimit();
   }
 
-  /// Returns the earliest expiry time of the TLS certificates; empty if TLS is not in use.
-  public Optional<Instant> certificateExpiry() {
-    return identities.stream().map(TlsIdentity::expiry).min(Comparator.naturalOrder());
+  public List<CertificateValidity> certificates() {
+    return identities.stream().map(TlsIdentity::validity).toList();
   }
 
   @Override

@@ -9,11 +9,18 @@ import java.net.URI;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 
 /// Follows HTTP redirects without leaving the target: a Location header can change the request and
 /// the port, but never the address.
 record RedirectingProber(Prober prober, AddressGuard guard) implements Prober {
   private static final int REDIRECTS_MAX = 10;
+
+  /// An authority can have brackets, for an IPv6 address.
+  private static final Pattern PARTS = Pattern.compile("(?s)((?:\\w+:)?//[^/?#]*|)([^#]*).*");
+
+  private static final Pattern UNESCAPED =
+      Pattern.compile("[^\\w.~:/?@!$&'()*+,;=%-]|%(?!\\p{XDigit}{2})");
 
   @Override
   public CompletableFuture<ProbeResult> probe(
@@ -60,8 +67,7 @@ record RedirectingProber(Prober prober, AddressGuard guard) implements Prober {
     try {
       var from = URI.create(check.protocol() + "://" + host.header() + check.path());
       // `URI` follows RFC 2396, which drops the last path segment before a bare query.
-      var reference =
-          (location.startsWith("?") ? from.getRawPath() : "") + location.replace(" ", "%20");
+      var reference = (location.startsWith("?") ? from.getRawPath() : "") + escape(location);
       var to = URI.create(from.resolve(reference).toASCIIString()).toURL();
       var protocol = Protocol.valueOf(to.getProtocol().toUpperCase(Locale.ROOT));
       return Optional.of(
@@ -81,5 +87,15 @@ record RedirectingProber(Prober prober, AddressGuard guard) implements Prober {
     } catch (IllegalArgumentException | MalformedURLException _) {
       return Optional.empty();
     }
+  }
+
+  /// Escapes the octets that RFC 3986 forbids, but servers send. Netty maps each octet of a header
+  /// to one character.
+  private static String escape(String location) {
+    var parts = PARTS.matcher(location).results().findFirst().orElseThrow();
+    return parts.group(1)
+        + UNESCAPED
+            .matcher(parts.group(2))
+            .replaceAll(octet -> "%%%02X".formatted((int) octet.group().charAt(0)));
   }
 }

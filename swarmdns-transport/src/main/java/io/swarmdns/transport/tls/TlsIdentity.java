@@ -15,6 +15,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.pki.CertificateValidity;
 import io.swarmdns.transport.core.TlsOptions;
 import io.swarmdns.zone.text.SourceFile;
 import java.io.IOException;
@@ -69,7 +70,7 @@ public final class TlsIdentity {
   private final Executor handshakeExecutor;
   private final Profile profile;
   private volatile SslContext current;
-  private volatile Instant expiry = Instant.MAX;
+  private volatile CertificateValidity validity = new CertificateValidity(Instant.MIN, Instant.MAX);
   private List<?> sources;
   private @Nullable OpenSslSessionTicketKey ticketKey;
   private long ticketsRotatedNanos;
@@ -119,9 +120,8 @@ public final class TlsIdentity {
     return this;
   }
 
-  /// Returns the expiry time of the certificate that new connections receive.
-  public Instant expiry() {
-    return expiry;
+  public CertificateValidity validity() {
+    return validity;
   }
 
   /// Returns the TLS context for new connections.
@@ -147,7 +147,8 @@ public final class TlsIdentity {
     try {
       if (!sources.equals(sources())) {
         reload();
-        LOG.info("new TLS certificate loaded: {}, valid until {}", options.identity(), expiry);
+        LOG.info(
+            "new TLS certificate loaded: {}, valid until {}", options.identity(), validity.end());
       }
     } catch (IOException e) {
       LOG.error(
@@ -192,7 +193,7 @@ public final class TlsIdentity {
           case TlsOptions.PemFiles(Path chain, Path key) -> PemIdentity.read(chain, key);
         };
     var context = profile.equals(Profile.DOQ) ? DoqServer.context(identity) : forTcp(identity);
-    expiry = identity.chain().getFirst().getNotAfter().toInstant();
+    validity = CertificateValidity.of(identity.chain().getFirst());
     rotateTicketKeys(context);
     return context;
   }

@@ -73,4 +73,10 @@ final class RedirectingProberTest {
     follow(List.of("/a", "/b")).complete(new ProbeResult.Failed("timed out"));
     assertTrue(last.isDone());
   }
+
+  @Test
+  void unescapedOctetsAreEscapedOnce() {
+    var _ = follow(List.of("http://a.test/[\u00c3\u00bc]%41 5%?a|{b}#c#d"));
+    assertEquals("HTTP a.test:80/%5B%C3%BC%5D%41%205%25?a%7C%7Bb%7D", requests.getLast());
+  }
 }

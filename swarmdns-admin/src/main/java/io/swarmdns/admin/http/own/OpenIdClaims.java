@@ -21,7 +21,8 @@ record OpenIdClaims(OpenIdClient.Client options, List<JWTClaimsSet> sources) {
         Stream.of(
                 addresses(),
                 Stream.of("subject:" + sources.getFirst().getSubject()),
-                groups().map(group -> "group:" + group))
+                values("groups").map(group -> "group:" + group),
+                values("roles").map(role -> "role:" + role))
             .flatMap(each -> each)
             .distinct()
             .toList();
@@ -55,8 +56,16 @@ record OpenIdClaims(OpenIdClient.Client options, List<JWTClaimsSet> sources) {
     return texts(claims, "email").filter(address -> address.matches("[^:]+@[^:]+"));
   }
 
-  private Stream<String> groups() {
-    return sources.stream().flatMap(claims -> texts(claims, "groups"));
+  private Stream<String> values(String name) {
+    return sources.stream().flatMap(claims -> texts(claims, name));
+  }
+
+  /// Entra ID replaces more than 200 groups with a reference (OpenID Connect Core §5.6.2) or a
+  /// flag.
+  private static boolean hasGroupOverage(JWTClaimsSet claims) {
+    return claims.getClaim("hasgroups") != null
+        || (claims.getClaim("_claim_names") instanceof Map<?, ?> names
+            && names.containsKey("groups"));
   }
 
   /// Returns the strings of a claim. Some providers send a list of one element as a plain string.
@@ -78,19 +87,26 @@ record OpenIdClaims(OpenIdClient.Client options, List<JWTClaimsSet> sources) {
       missing.add(
           sources.stream().flatMap(OpenIdClaims::address).findAny().isEmpty()
               ? "the claim 'email' is missing: check openid.scopes and the user's account"
-              : "the claim 'email_verified' is missing or false: verify the address, or set"
+              : "the claim 'email_verified' is missing or false: verify the address, use group:NAME or role:NAME, or set"
                   + " openid.trust-email if users cannot choose their own addresses");
     }
     if (entries.stream().anyMatch(entry -> entry.startsWith("group:"))
-        && groups().findAny().isEmpty()) {
+        && values("groups").findAny().isEmpty()) {
       missing.add(
-          "the claim 'groups' is missing or empty: some providers send it only if openid.scopes"
-              + " includes 'groups'");
+          sources.stream().anyMatch(OpenIdClaims::hasGroupOverage)
+              ? "the provider has omitted the claim 'groups', because the user is in too many groups: let it send only the groups that are assigned to the application, or use role:NAME"
+              : "the claim 'groups' is missing or empty: some providers send it only if openid.scopes"
+                  + " includes 'groups'");
+    }
+    if (entries.stream().anyMatch(entry -> entry.startsWith("role:"))
+        && values("roles").findAny().isEmpty()) {
+      missing.add(
+          "the claim 'roles' is missing or empty: assign a role of the application to the user");
     }
     return missing;
   }
 
-  /// Compares email addresses ignoring ASCII case, and `group:` and `subject:` entries exactly.
+  /// Compares email addresses ignoring ASCII case, and all other entries exactly.
   private static boolean isSame(String listed, String name) {
     return Pattern.compile(
             listed, Pattern.LITERAL | (listed.contains(":") ? 0 : Pattern.CASE_INSENSITIVE))

@@ -15,6 +15,7 @@ import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.JsonFields;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.system.ExceptionText;
+import io.swarmdns.system.HttpDeadline;
 import io.swarmdns.system.pki.TrustStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -203,7 +204,8 @@ public final class OpenIdClient implements AutoCloseable {
   private String fetch(HttpRequest.Builder request) throws InterruptedException {
     try {
       var response =
-          http.send(
+          HttpDeadline.send(
+              http,
               request.build(),
               HttpResponse.BodyHandlers.limiting(
                   HttpResponse.BodyHandlers.ofString(), RESPONSE_BYTES_MAX));

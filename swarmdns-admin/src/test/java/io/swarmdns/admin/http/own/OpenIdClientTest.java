@@ -113,7 +113,7 @@ final class OpenIdClientTest {
             trustEmail,
             List.of(BOSS),
             List.of("group:web"),
-            List.of());
+            List.of("role:Dns.Read"));
     var answer = Json.object("code", "c", "code_verifier", "v", "redirect_uri", "r", "nonce", "n");
     try (var client = new OpenIdClient(options)) {
       return client.redeem(JsonFields.parse(Json.text(answer)));
@@ -220,5 +220,15 @@ final class OpenIdClientTest {
     server = ca.serve("192.0.2.7", this::respond);
     issuer = PrivateCa.url(server);
     assertFails(502, "No subject alternative names matching");
+  }
+
+  @Test
+  void rolesWorkForAUserWithTooManyGroups() throws Exception {
+    userInfo("sub", "7");
+    var overage = Json.object("groups", "src1");
+    assertFails(403, "too many groups", "_claim_names", overage);
+    assertEquals(
+        new User("subject:7", Level.READER),
+        signIn("_claim_names", overage, "roles", List.of("Dns.Read")));
   }
 }
