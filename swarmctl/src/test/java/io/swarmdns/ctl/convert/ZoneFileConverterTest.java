@@ -165,7 +165,8 @@ class ZoneFileConverterTest {
 
   @Test
   void tinydnsHostLinesFillTheReverseZone() throws IOException {
-    var text = "Z2.0.192.in-addr.arpa:ns.a.test:h.a.test:7::5\n&2.0.192.in-addr.arpa::ns.a.test\n=h.a.test:192.0.2.3\n";
+    var text =
+        "Z2.0.192.in-addr.arpa:ns.a.test:h.a.test:7::5\n&2.0.192.in-addr.arpa::ns.a.test\n=h.a.test:192.0.2.3\n";
     assertEquals(
         """
         2.0.192.in-addr.arpa. 2560 IN SOA ns.a.test. h.a.test. 7 16384 5 1048576 2560

@@ -170,7 +170,7 @@ final class DanglingTargets {
   private void report(Chain chain, String problem) {
     var record = chain.record();
     var via = chain.end().equals(record.target()) ? "" : " leads to " + chain.end() + ", which";
-    var severity = record.isDkimSelector() ? Severity.WARNING : Severity.ERROR;
+    var severity = record.mayBeUnused() ? Severity.WARNING : Severity.ERROR;
     var advice =
         Optional.ofNullable(ownFindings.remove(record))
             .filter(_ -> via.isEmpty())

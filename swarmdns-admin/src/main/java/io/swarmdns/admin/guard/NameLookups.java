@@ -59,13 +59,13 @@ public final class NameLookups {
       throw Arguments.invalid("a lookup can have at most " + NAMES_MAX + " names");
     }
     var id = Arguments.zone(request.getOrigin());
-    var store =
+    var group =
         context
             .groups()
             .apply(request.getGroup())
             .orElseThrow(
-                () -> RemoteGroupClient.unreachable(request.getGroup()).asRuntimeException())
-            .store();
+                () -> RemoteGroupClient.unreachable(request.getGroup()).asRuntimeException());
+    var store = group.store();
     var reply = NameLookupReply.newBuilder();
     if (request.getTargetsCount() > 0) {
       try (var zone =
@@ -85,7 +85,9 @@ public final class NameLookups {
           indexes.compute(
               request.getGroup(),
               (_, known) ->
-                  known != null && known.store.equals(store) ? known : new ReferenceIndex(store));
+                  known != null && known.store.equals(store)
+                      ? known
+                      : new ReferenceIndex(group.state()));
       var visibility = ZoneVisibility.ofCaller(context);
       new ReferenceSearch(request, reply)
           .run(

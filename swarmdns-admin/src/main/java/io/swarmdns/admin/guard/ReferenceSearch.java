@@ -1,6 +1,7 @@
 package io.swarmdns.admin.guard;
 
 import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.authority.guard.Dependencies;
 import io.swarmdns.authority.guard.RecordTarget;
 import io.swarmdns.proto.NameLookup;
 import io.swarmdns.proto.NameLookupReply;
@@ -12,6 +13,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,23 +68,30 @@ final class ReferenceSearch {
           reply.setIncomplete(true);
         } else if (zone != null) {
           // A change can remove any of the references in its own zone, so all of them are needed.
-          search(zone.get(), id.origin().equals(owner.origin()) ? TOTAL_MAX : EACH_MAX);
+          search(index, zone.get(), id.origin().equals(owner.origin()) ? TOTAL_MAX : EACH_MAX);
         }
       }
     }
   }
 
-  private void search(ZoneVersion zone, int limit) {
+  private void search(ReferenceIndex index, ZoneVersion zone, int limit) {
+    var records = new Dependencies(zone, index.store.hasher());
     var counts = new HashMap<DomainName, Integer>();
-    RecordTarget.forEachWithPools(
-        zone,
+    Consumer<RecordTarget> visitor =
         record -> {
           var target = record.target();
-          if (names.contains(target)
-              || (!trees.isEmpty() && target.upwards().anyMatch(trees::contains))) {
+          boolean isWanted =
+              names.contains(target)
+                  || (!trees.isEmpty() && target.upwards().anyMatch(trees::contains));
+          if (isWanted && !records.isOccluded(record.owner())) {
             add(zone.id(), record, counts.merge(target, 1, Integer::sum), limit);
           }
-        });
+        };
+    index
+        .owners(zone.id(), names, trees, limit + 1)
+        .ifPresentOrElse(
+            owners -> owners.forEach(owner -> records.at(owner).forEach(visitor)),
+            () -> records.forEach(visitor));
   }
 
   private void add(ZoneId zone, RecordTarget record, int count, int limit) {

@@ -12,8 +12,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,6 +33,10 @@ public final class NeededRecords {
   private final Predicate<ZoneId> isReadable;
   private final Predicate<NameReference> stays;
   private final long sinceMillis;
+
+  /// The origins of all zones; filled on first use.
+  private final NavigableSet<DomainName> origins = new TreeSet<>();
+
   private int steps;
 
   /// @param isReadable selects the zones whose records may be named to the caller
@@ -78,9 +84,8 @@ public final class NeededRecords {
           rrset.getType().equals("NS")
               ? ZoneNeighbours.at(context.state(), zone, DomainName.parse(rrset.getOwner()))
               : Optional.<ZoneId>empty();
-      if (child.isPresent() && mayBeQueried(child.get())) {
-        users.put(rrset, isReadable.test(child.get()) ? "zone " + child.get() : "another zone");
-      }
+      var user = child.isPresent() ? queriedZoneAtOrBelow(child.get()) : child;
+      user.ifPresent(it -> users.put(rrset, isReadable.test(it) ? "zone " + it : "another zone"));
     }
     var found =
         references.to(zone, rrsets.stream().filter(rrset -> !users.containsKey(rrset)).toList());
@@ -93,8 +98,27 @@ public final class NeededRecords {
     return users;
   }
 
-  /// A resolver needs the NS records of a zone, but a server that has the zone never sends a
-  /// referral.
+  /// A resolver needs the NS records of a zone and of its ancestors, but a server that has the zone
+  /// never sends a referral.
+  private Optional<ZoneId> queriedZoneAtOrBelow(ZoneId top) throws InterruptedException {
+    if (mayBeQueried(top)) {
+      return Optional.of(top);
+    }
+    if (origins.isEmpty()) {
+      context.locator().names().forEach(zone -> origins.add(zone.origin()));
+    }
+    for (var origin : origins.tailSet(top.origin(), false)) {
+      if (!origin.isAtOrBelow(top.origin())) {
+        break;
+      }
+      var zone = ZoneNeighbours.at(context.state(), top, origin);
+      if (zone.isPresent() && mayBeQueried(zone.get())) {
+        return zone;
+      }
+    }
+    return Optional.empty();
+  }
+
   private boolean mayBeQueried(ZoneId zone) throws InterruptedException {
     var twins =
         context.served().views().names().stream()

@@ -1,6 +1,7 @@
 package io.swarmdns.admin.stats;
 
 import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.authority.guard.Dependencies;
 import io.swarmdns.authority.state.ZoneTargetLookup;
 import io.swarmdns.authority.state.ZoneTargetLookup.Match;
 import io.swarmdns.proto.NameLookup;
@@ -9,16 +10,20 @@ import io.swarmdns.proto.NameReference;
 import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.ZoneId;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /// Finds the records in all zones that depend on given RRsets. Blocks; not thread-safe.
 public final class RRsetReferences {
@@ -42,16 +47,57 @@ public final class RRsetReferences {
   }
 
   public Map<RRsetKey, List<NameReference>> to(ZoneId zone, Collection<RRsetKey> rrsets) {
-    var byOwner = byAnsweringOwner(zone, search(zone, rrsets));
+    var dnameKeys =
+        rrsets.stream()
+            .flatMap(rrset -> DomainName.parse(rrset.getOwner()).upwards().skip(1))
+            .distinct()
+            .flatMap(ancestor -> Dependencies.below(ancestor).stream())
+            .map(DomainName::toString)
+            .collect(Collectors.toSet());
+    var found = search(zone, rrsets, dnameKeys);
+    var result = assign(zone, rrsets, found);
+    for (var reference : found) {
+      if (reference.getType().equals("DNAME") && dnameKeys.contains(reference.getTarget())) {
+        addRedirected(reference, result);
+      }
+    }
+    return result;
+  }
+
+  private Map<RRsetKey, List<NameReference>> assign(
+      ZoneId zone, Collection<RRsetKey> rrsets, List<NameReference> references) {
+    var byOwner = byAnsweringOwner(zone, references);
     var result = new HashMap<RRsetKey, List<NameReference>>();
     for (var rrset : rrsets) {
       result.put(
           rrset,
           byOwner.getOrDefault(rrset.getOwner(), Set.of()).stream()
               .filter(reference -> needs(reference, rrset))
-              .toList());
+              .collect(Collectors.toCollection(ArrayList::new)));
     }
     return result;
+  }
+
+  /// Adds the references that reach the RRsets through a DNAME record (RFC 6672 §2.2).
+  private void addRedirected(NameReference dname, Map<RRsetKey, List<NameReference>> result) {
+    var target = DomainName.parse(dname.getTarget()).parent().orElseThrow();
+    int growth = DomainName.parse(dname.getOwner()).wireLength() - target.wireLength();
+    var byAlias = new HashMap<RRsetKey, RRsetKey>();
+    for (var rrset : result.keySet()) {
+      var owner = DomainName.parse(rrset.getOwner());
+      if (owner.isAtOrBelow(target)
+          && !owner.equals(target)
+          && !target.equals(DomainName.ROOT)
+          && owner.wireLength() + growth <= DomainName.LENGTH_MAX) {
+        var prefix = owner.toString().substring(0, owner.toString().lastIndexOf(target.toString()));
+        byAlias.put(rrset.toBuilder().setOwner(prefix + dname.getOwner()).build(), rrset);
+      }
+    }
+    var zone = ZoneId.parse(dname.getZone());
+    var redirected = assign(zone, byAlias.keySet(), search(zone, byAlias.keySet(), Set.of()));
+    byAlias.forEach((alias, rrset) ->
+        Objects.requireNonNull(result.get(rrset))
+            .addAll(redirected.getOrDefault(alias, List.of())));
   }
 
   /// Whether further records have the same target, which were not returned.
@@ -64,18 +110,29 @@ public final class RRsetReferences {
     return List.copyOf(limits);
   }
 
-  private List<NameReference> search(ZoneId zone, Collection<RRsetKey> rrsets) {
+  private List<NameReference> search(
+      ZoneId zone, Collection<RRsetKey> rrsets, Set<String> furtherNames) {
+    var names = new LinkedHashSet<>(furtherNames);
+    var trees = new LinkedHashSet<String>();
+    for (var rrset : rrsets) {
+      var owner = rrset.getOwner();
+      if (owner.startsWith("*.")) {
+        trees.add(DomainName.parse(owner).parent().orElseThrow().toString());
+      } else if (isCut(rrset) && !owner.equals(zone.origin().toString())) {
+        trees.add(owner);
+      } else {
+        names.add(owner);
+      }
+    }
     var found = NameLookupReply.newBuilder();
-    for (var batch : rrsets.stream().gather(Gatherers.windowFixed(NAMES_PER_CALL)).toList()) {
+    var all = Stream.concat(names.stream(), trees.stream()).distinct();
+    for (var batch : all.gather(Gatherers.windowFixed(NAMES_PER_CALL)).toList()) {
       var request = NameLookup.newBuilder().setOrigin(zone.toString());
-      for (var rrset : batch) {
-        var owner = rrset.getOwner();
-        if (owner.startsWith("*.")) {
-          request.addReferencedTrees(DomainName.parse(owner).parent().orElseThrow().toString());
-        } else if (isCut(rrset) && !owner.equals(zone.origin().toString())) {
-          request.addReferencedTrees(owner);
+      for (var name : batch) {
+        if (trees.contains(name)) {
+          request.addReferencedTrees(name);
         } else {
-          request.addReferenced(owner);
+          request.addReferenced(name);
         }
       }
       searchGroup(request.setGroup(0).build(), found);
@@ -145,6 +202,7 @@ public final class RRsetReferences {
           // its TXT records.
           case "CNAME" -> type.equals("PTR") || ("." + reference.getOwner()).contains("._");
           case "TXT" -> type.equals("TXT") || type.equals("MX");
+          case "NAPTR" -> type.equals("SRV") || type.equals("NAPTR");
           case "HTTPS", "SVCB" -> type.equals(reference.getType());
           default -> false;
         };

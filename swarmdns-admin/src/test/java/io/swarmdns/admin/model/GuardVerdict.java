@@ -93,14 +93,13 @@ final class GuardVerdict {
     return !model.answer(id, key, Model.Client.trustedFor(id)).orElseThrow().isEmpty();
   }
 
-  /// Whether the change creates a separate zone in the view, which the guards of the default view's
-  /// zone judge.
+  /// Whether the change creates a zone in the view, which the guards of the default view's zone
+  /// judge.
   boolean hidesBaseZone() {
     return id.equals(Model.IN_VIEW)
         && !before.zones.containsKey(id)
         && before.zones.containsKey(Model.BASE)
-        && after.zones.containsKey(id)
-        && !after.zone(id).isOverlay;
+        && after.zones.containsKey(id);
   }
 
   /// The model does not know the age of an RRset.

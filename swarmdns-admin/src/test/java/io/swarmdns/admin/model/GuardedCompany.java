@@ -9,6 +9,7 @@ import io.swarmdns.proto.RRsetPatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,16 @@ site STEER web
 *.wild A 192.0.2.1
 *.relay A 192.0.2.1
 old CNAME idle
+_dmarc.news CNAME policy
+policy TXT "v=DMARC1; p=none"
+six AAAA 2001:db8::1
+@ NAPTR 1 1 "s" "SIP+D2U" "" _sip._udp
+_sip._udp SRV 1 1 5060 voice
+moved DNAME site2.a.test.
+news MX 10 mx.moved
+news TXT "v=spf1 exists:allowed.a.test -all exp=why.a.test"
+why TXT reason
+deep NS ns1
 app# A 192.0.2.1
 a-app# TXT owner
 child# NS ns.hoster.example.
@@ -62,6 +73,9 @@ child# NS ns.hoster.example.
                   "spare",
                   "idle",
                   "green",
+                  "voice",
+                  "mx.site2",
+                  "allowed",
                   "laptop",
                   "host.lab")
               .map(name -> name + " A 192.0.2.1\n")
@@ -103,11 +117,13 @@ pools: [{name: main, targets: [{address: main.a.test.}]}, {name: spare, targets:
     ctl(0, "steering create web --default main,spare");
     load(ZONE, 0, String.join("\n", records()));
     load("team.a.test.", 1, ZoneOperations.apex(1) + "www A 192.0.2.1");
+    load("deep.a.test.", 1, ZoneOperations.apex(1) + "x NS ns1.a.test.");
+    load("x.deep.a.test.", 1, ZoneOperations.apex(1) + "www A 192.0.2.1");
     load(
         "b.test.",
         ModelCluster.LAST_GROUP,
         ZoneOperations.apex(1)
-            + "@ MX 10 mx2.a.test.\n@ MX 20 eu.relay.a.test.\nmx A 192.0.2.1\nspf TXT \"v=spf1 a a a a a a a a a a -all\"");
+            + "@ MX 10 mx2.a.test.\n@ MX 20 eu.relay.a.test.\nsix AAAA 2001:db8::1\nmx A 192.0.2.1\nspf TXT \"v=spf1 a a a a a a a a a a -all\"");
     ctl(0, "api-key create terraform --zone a.test");
     ctl(0, "api-key create lego --zone a.test");
     ctl(
@@ -153,6 +169,11 @@ pools: [{name: main, targets: [{address: main.a.test.}]}, {name: spare, targets:
                     "_acme-challenge.shop TXT",
                     "shop A",
                     "www.team A",
+                    "www.x.deep A",
+                    "_dmarc.news TXT",
+                    "@ NAPTR",
+                    "news MX",
+                    "news TXT",
                     "broken MX",
                     "site A",
                     "any.wild A",
@@ -171,7 +192,7 @@ pools: [{name: main, targets: [{address: main.a.test.}]}, {name: spare, targets:
   /// Queries every holder, because on a busy machine the leader judges without the other node.
   String query(String name, String type) throws IOException {
     var absolute = Name.fromString(name, Name.fromString(ZONE)).toString();
-    if (absolute.endsWith(ZONE)) {
+    if (absolute.endsWith(ZONE) || absolute.equals("c.test.")) {
       cluster.node("n1").query(absolute, Type.value(type), Model.Client.OUTSIDE);
     }
     return cluster
@@ -183,6 +204,11 @@ pools: [{name: main, targets: [{address: main.a.test.}]}, {name: spare, targets:
         .sorted()
         .toList()
         .toString();
+  }
+
+  /// All nodes share the clock.
+  void advance(Duration time) {
+    cluster.holder().node.clockAheadMillis.addAndGet(time.toMillis());
   }
 
   /// Queries the names that a change writes.

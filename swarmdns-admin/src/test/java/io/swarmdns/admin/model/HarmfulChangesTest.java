@@ -3,13 +3,18 @@ package io.swarmdns.admin.model;
 import static io.swarmdns.admin.model.SettingsFilesFixture.assertMentions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -50,6 +55,18 @@ class HarmfulChangesTest {
           set _spf TXT "v=spf1 a a a a a a a a -all"    | more than 10 DNS lookups
           set @ TXT verification                        | loses its SPF record
           set shop CNAME b.test.                        | has no A or AAAA
+          delete deep NS                                | needed by zone x.deep.a.test.
+          delete mx.site2 A                             | needed by news.a.test. MX
+          delete allowed A                              | needed by news.a.test. TXT
+          delete why TXT                                | needed by news.a.test. TXT
+          delete voice A                                | needed by _sip._udp.a.test. SRV
+          set shop CNAME six                            | becomes NODATA
+          delete shop CNAME & add shop AAAA 2001:db8::2 | becomes NODATA
+          set shop CNAME six.b.test.                    | has no A record
+          set @ MX 0 .                                  | service does not exist
+          set _dmarc.news CNAME www                     | loses its DMARC record
+          set policy TXT verification                   | loses its DMARC record
+          add *.test A 192.0.2.1 & set shop CNAME www.a.test.a.test. | name twice
           delete ns1 A                                  | needed by a.test. NS
           delete *.wild A                               | becomes NXDOMAIN
           delete _acme-challenge.shop CNAME             | becomes NXDOMAIN
@@ -81,6 +98,74 @@ class HarmfulChangesTest {
   void aViewsNewZoneCannotHideQueriedNames() throws Exception {
     assertMentions(
         company.ctl(3, "zone create a.test --view office --ns ns.example."), "guard in-use");
+  }
+
+  @Test
+  void aNewOverlayCannotHideQueriedNames() throws Exception {
+    var file =
+        company.file("; swarmdns: view office differences\n; swarmdns: hidden laptop.a.test. A");
+    for (var option : List.of("--dry-run", "--yes")) {
+      assertMentions(
+          company.ctl(3, "zone import a.test --view office " + option + " " + file),
+          "laptop.a.test. A becomes NXDOMAIN");
+    }
+  }
+
+  @Test
+  void theRefusalOfANewZoneRevealsNothingOfAHiddenParent() throws Exception {
+    company.ctl(0, "api-key create lab --zone lab.a.test");
+    company.command.caller = new Caller.KeyHolder("lab");
+    try {
+      var refusal = company.ctl(3, "zone create lab.a.test --ns ns.example.");
+      assertMentions(refusal, "a zone that you cannot read");
+      assertFalse(refusal.contains("host.lab"), refusal);
+    } finally {
+      company.command.caller = new Caller.LocalOwner();
+    }
+  }
+
+  @Test
+  void neitherReplacingNorRetryingCompletesAWipe(@TempDir Path home) throws Exception {
+    try (var fresh = new GuardedCompany(home)) {
+      Predicate<String> passes =
+          change -> fresh.patch(new Caller.KeyHolder("terraform"), change).hasCommitted();
+      assertTrue(
+          passes.test(
+              "delete app# A & delete a-app# TXT & add app# CNAME lb.example. & add cname-app# TXT owner"));
+      assertFalse(passes.test("delete app# CNAME & delete cname-app# TXT"));
+      // This batch alone is within the limit.
+      for (int retry = 0; retry < 3; retry++) {
+        fresh.advance(Duration.ofMinutes(6));
+        assertFalse(passes.test("delete app# CNAME"));
+      }
+      fresh.advance(Duration.ofMinutes(2));
+      assertTrue(passes.test("delete app1 CNAME"));
+      fresh.advance(Duration.ofMinutes(9));
+      assertTrue(passes.test("delete cname-app# TXT"));
+    }
+  }
+
+  /// The index of a large zone is updated from the zone's history.
+  @Test
+  void theReferencesOfALargeZoneFollowItsChanges(@TempDir Path home) throws Exception {
+    try (var fresh = new GuardedCompany(home)) {
+      var padding = IntStream.range(0, 600).mapToObj("p%d CNAME lb.example.\n"::formatted);
+      var text = ZoneOperations.apex(1) + padding.collect(Collectors.joining());
+      fresh.ctl(0, "zone import c.test --group 0 --yes " + fresh.file(text));
+      fresh.ctl(0, "zone set c.test --protect");
+      fresh.ctl(0, "record add c.test host A 192.0.2.1");
+      fresh.ctl(0, "record delete a.test green A --dry-run");
+      fresh.ctl(0, "record add c.test @ MX 10 green.a.test.");
+      fresh.command.expect(0, "record", "add", "c.test", "@", "TXT", "\"v=spf1 a:host.c.test\"");
+      fresh.query("c.test.", "TXT");
+      fresh.query("c.test.", "MX");
+      assertMentions(fresh.ctl(3, "record delete a.test green A"), "needed by c.test. MX");
+      assertMentions(fresh.ctl(3, "record delete c.test host A"), "needed by c.test. TXT");
+      fresh.ctl(0, "record set c.test @ MX 10 mx.example.");
+      fresh.command.expect(0, "record", "set", "c.test", "@", "TXT", "\"v=spf1 -all\"");
+      fresh.ctl(0, "record delete a.test green A");
+      fresh.ctl(0, "record delete c.test host A");
+    }
   }
 
   @Test
@@ -174,10 +259,10 @@ class HarmfulChangesTest {
               includer.formatted("x#"),
               includer.formatted("y#"),
               includer.formatted("z#"),
-              "add news TXT \"v=spf1 a a a a a a a a include:z39.a.test -all\"")) {
+              "add list TXT \"v=spf1 a a a a a a a a include:z39.a.test -all\"")) {
         assertEquals("NOERROR", fresh.update("", change));
       }
-      fresh.query("news", "TXT");
+      fresh.query("list", "TXT");
       assertEquals("REFUSED", fresh.update("", "set _base TXT \"v=spf1 a:www.a.test -all\""));
     }
   }

@@ -55,6 +55,7 @@ class RoutineChangesTest {
           certbot      | add _acme-challenge TXT one > add _acme-challenge TXT two > delete _acme-challenge TXT
           certbot      | add _acme-challenge.h#.wild TXT token > delete _acme-challenge.h#.wild TXT
           certbot      | add shop.dv TXT token > delete shop.dv TXT
+          certbot      | add h#.dv TXT LoqXcYV8q5ONbJQxbmR7SCTNo3tiAXDfowyjxAjEuX0 > delete h#.dv TXT
           lego         | set _acme-challenge.www TXT token > delete _acme-challenge.www TXT
           lego         | set shop.dv TXT token > delete shop.dv TXT
           person       | set @ TXT "v=spf1 mx -all" & delete sender A
@@ -77,6 +78,21 @@ class RoutineChangesTest {
       }
       company.use(change);
     }
+  }
+
+  @Test
+  void correctZonesPassTheirCheck() throws Exception {
+    var reverse = ZoneOperations.apex(1) + "1 CNAME 1.0-63\n2 CNAME 2.0-63\n1.0-63 PTR www.a.test.";
+    company.ctl(0, "zone import 2.0.192.in-addr.arpa --yes " + company.file(reverse));
+    company.ctl(0, "zone check 2.0.192.in-addr.arpa");
+    var parent =
+        ZoneOperations.apex(1)
+            + "@ TXT \"v=spf1 -all redirect=gone.c.test\"\n"
+            + "moving NS ns.provider.example.\nmoving DS 4240 13 2 "
+            + "AB".repeat(32);
+    company.ctl(0, "zone import c.test --yes " + company.file(parent));
+    company.ctl(0, "zone create moving.c.test --ns ns.example.");
+    assertMentions(company.ctl(0, "zone check c.test"), "no DS record matches");
   }
 
   @Test
@@ -125,7 +141,11 @@ class RoutineChangesTest {
                               + " "
                               + rrset.getType())));
       assertEquals(
-          Set.of("delete a-app#.a.test. TXT", "delete idle.a.test. A", "delete old.a.test. CNAME"),
+          Set.of(
+              "delete a-app#.a.test. TXT",
+              "delete six.a.test. AAAA",
+              "delete idle.a.test. A",
+              "delete old.a.test. CNAME"),
           unused);
       var answers = fresh.queryUsualNames();
       assertEquals("NOERROR", fresh.update("", String.join(" & ", unused)));

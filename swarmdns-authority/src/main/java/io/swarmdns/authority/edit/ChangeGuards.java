@@ -32,6 +32,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -48,6 +49,9 @@ final class ChangeGuards {
 
   /// A further round is needed only if a concurrent change adds to the losses.
   private static final int ROUNDS_MAX = 3;
+
+  private static final String HIDDEN_PARENT =
+      "the new zone would hide protected records of a zone that you cannot read (an owner can see them in swarmctl status)";
 
   private final GroupContents state;
   private final InstantSource clock;
@@ -221,7 +225,7 @@ final class ChangeGuards {
 
     private Finding assess(GuardCheck check, ChangeImpact impact) {
       var needed = check.openQuestions(impact);
-      var isReadable = request.scope().readable(state.clusterSettings(), check.author().apiKey());
+      var isReadable = readableZones(check);
       try {
         return new Finding(
             impact,
@@ -261,11 +265,12 @@ final class ChangeGuards {
                 check.refusals(impact, finding.assessment().usage()))) {
           // The remedy is part of the message, because logs and alerts omit the advice.
           var text = "%s (%s)".formatted(refusal.getReason(), refusal.getRemedy());
+          var shown = judgesHiddenParent(zone, check) ? HIDDEN_PARENT : text;
           refused
               .setOrigin(zone.toString())
               .addProblemsBuilder()
               .setCode("guard-" + refusal.getGuard())
-              .setMessage("guard " + refusal.getGuard() + ": " + text);
+              .setMessage("guard " + refusal.getGuard() + ": " + shown);
           services()
               .refused(
                   check.protection().zone(),
@@ -280,6 +285,15 @@ final class ChangeGuards {
       return refused.getProblemsCount() > 0
           ? new Stopped(new EditOutcome.Rejected(refused.build()))
           : new Passed(this::accept);
+    }
+
+    private boolean judgesHiddenParent(ZoneId changed, GuardCheck check) {
+      var guarded = check.protection().zone();
+      return !guarded.equals(changed) && !readableZones(check).test(guarded);
+    }
+
+    private Predicate<ZoneId> readableZones(GuardCheck check) {
+      return request.scope().readable(state.clusterSettings(), check.author().apiKey());
     }
 
     private FinishedChangeset accept(FinishedChangeset changeset) {
@@ -303,6 +317,10 @@ final class ChangeGuards {
                   finding.impact().with(finding.assessment()), finding.assessment().usage()));
           if (!result.getWarning().isEmpty()) {
             LOG.warn("zone {}, change by {}: {}", zone, request.author(), result.getWarning());
+            if (judgesHiddenParent(zone, check)) {
+              result.setWarning(
+                  "the guards of the parent zone have a warning, which the leader logs");
+            }
           }
           resolveAlerts(check);
         }

@@ -4,6 +4,8 @@ import io.swarmdns.authority.guard.ChangeImpact;
 import io.swarmdns.authority.guard.GuardCheck;
 import io.swarmdns.authority.settings.Guard;
 import io.swarmdns.authority.settings.Protection;
+import io.swarmdns.authority.state.RecentDeletions;
+import io.swarmdns.proto.GuardEvent;
 import io.swarmdns.proto.GuardRefusal;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -11,16 +13,17 @@ import io.swarmdns.zone.name.ZoneId;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 
-/// The keys that may delete nothing in a zone, because their mass deletion has just been refused. A
-/// controller continues with its next batch, which could remove the ownership records of the names
-/// that stay. Confined to the [Editor]'s serial executor.
+/// The keys whose mass deletion in a zone has just been refused. A controller continues with its
+/// next batch, which could remove the ownership records of the names that stay, and then retries
+/// for ever. Confined to the [Editor]'s serial executor.
 final class DeletionPauses {
   private static final Duration LENGTH = Duration.ofMinutes(1);
 
-  /// The starts of the pauses, oldest first.
+  /// The time of each key's last refused mass deletion, oldest first.
   private final SequencedMap<Key, Long> startMillis = new LinkedHashMap<>();
 
   private record Key(ZoneId zone, String tsigKey, String apiKey) {}
@@ -33,21 +36,37 @@ final class DeletionPauses {
       return refusals;
     }
     while (!startMillis.isEmpty()
-        && Math.abs(check.nowMillis() - startMillis.firstEntry().getValue()) >= LENGTH.toMillis()) {
+        && !isWithin(RecentDeletions.WINDOW, startMillis.firstEntry().getValue(), check)) {
       startMillis.pollFirstEntry();
+    }
+    if (!check.applies(Guard.MASS_DELETION)) {
+      startMillis.remove(key);
+      return refusals;
     }
     if (refusals.stream()
         .anyMatch(refusal -> Guard.parse(refusal.getGuard()) == Guard.MASS_DELETION)) {
       startMillis.putLast(key, check.nowMillis());
       return refusals;
     }
-    return startMillis.containsKey(key) || hasStoredRefusal(author, check)
-        ? Stream.concat(refusals.stream(), check.refusalDuringPause(impact).stream()).toList()
-        : refusals;
+    var start =
+        Optional.ofNullable(startMillis.get(key))
+            .or(() -> storedStartMillis(author, check))
+            .filter(millis -> isWithin(RecentDeletions.WINDOW, millis, check));
+    var refusal = start.flatMap(_ -> check.refusalOfRetry(impact));
+    if (refusal.isPresent()) {
+      startMillis.putLast(key, check.nowMillis());
+    } else if (start.filter(millis -> isWithin(LENGTH, millis, check)).isPresent()) {
+      refusal = check.refusalDuringPause(impact);
+    }
+    return Stream.concat(refusals.stream(), refusal.stream()).toList();
+  }
+
+  private static boolean isWithin(Duration period, long millis, GuardCheck check) {
+    return Math.abs(check.nowMillis() - millis) < period.toMillis();
   }
 
   /// A new leader continues the pause from the alert that its predecessor has stored.
-  private static boolean hasStoredRefusal(String author, GuardCheck check) {
+  private static Optional<Long> storedStartMillis(String author, GuardCheck check) {
     var protection = check.protection();
     return protection
         .settings()
@@ -56,7 +75,6 @@ final class DeletionPauses {
         .filter(event ->
             event.getAuthor().equals(author)
                 && !event.getText().startsWith(GuardCheck.PAUSE_REASON))
-        .filter(event -> Math.abs(check.nowMillis() - event.getTimeMillis()) < LENGTH.toMillis())
-        .isPresent();
+        .map(GuardEvent::getTimeMillis);
   }
 }

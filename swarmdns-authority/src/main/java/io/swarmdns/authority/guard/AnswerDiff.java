@@ -6,6 +6,7 @@ import io.swarmdns.authority.state.ZoneTargetLookup.Match;
 import io.swarmdns.proto.AnswerEffect;
 import io.swarmdns.proto.AnswerEffect.Outcome;
 import io.swarmdns.proto.RRsetKey;
+import io.swarmdns.zone.check.StoredZoneChecks;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.steer.HealthCheck.Reach;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 final class AnswerDiff {
   /// Bounds the memory and the lookups of usage.
   static final int LOSSES_MAX = 100_000;
+
+  private static final Pattern DIGEST = Pattern.compile("[\\w-]{43}");
 
   private final ZoneAnswers before;
   private final Optional<ZoneAnswers> after;
@@ -55,6 +59,12 @@ final class AnswerDiff {
   /// Also matches the names of dns-account-01, which have a further label in front.
   static boolean isAcmeChallenge(DomainName name) {
     return ("." + name).contains("._acme-challenge.");
+  }
+
+  /// Whether all records of a TXT RRset have the form of a DNS-01 digest (RFC 8555 §8.4).
+  static boolean hasOnlyDigests(List<byte[]> texts) {
+    return !texts.isEmpty()
+        && texts.stream().map(StoredZoneChecks::text).allMatch(DIGEST.asMatchPredicate());
   }
 
   /// Whether a change leaves an answer at its own name, and affects no name below it.
@@ -144,16 +154,12 @@ final class AnswerDiff {
       return challengeAliasEffect(name);
     }
     var old = before.answer(name, type);
-    // The alias of a host is lost if its new target has no addresses.
     var next =
         after
             .map(zone ->
                 zone.answer(
                     name,
-                    type == RrType.CNAME
-                            && before.isHost(name)
-                            && !zone.isHost(name)
-                            && old.result() == Result.DATA
+                    type == RrType.CNAME && old.result() == Result.DATA && losesIpv4(name, zone)
                         ? RrType.A
                         : type))
             .orElse(new Answer(Result.NO_ZONE, List.of(), name));
@@ -181,6 +187,17 @@ final class AnswerDiff {
                     : next.end().toString())
             .setCachedSeconds(
                 cachedSeconds(old, isReferred ? before.rrsets(name).get(type) : null)));
+  }
+
+  /// Whether a host's alias no longer leads to addresses, or only to IPv6 addresses.
+  private boolean losesIpv4(DomainName name, ZoneAnswers next) {
+    if (!before.isHost(name)) {
+      return false;
+    }
+    return !next.isHost(name)
+        || (before.answer(name, RrType.A).result() == Result.DATA
+            && next.answer(name, RrType.AAAA).result() == Result.DATA
+            && next.answer(name, RrType.A).result() != Result.DATA);
   }
 
   /// The target of such a record exists only during a challenge, so only the record itself can be

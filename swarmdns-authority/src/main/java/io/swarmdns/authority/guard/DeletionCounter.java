@@ -3,6 +3,7 @@ package io.swarmdns.authority.guard;
 import io.swarmdns.authority.settings.Protection;
 import io.swarmdns.authority.state.GroupContents;
 import io.swarmdns.authority.state.RecentDeletions;
+import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.AliasFamilies;
@@ -14,8 +15,12 @@ import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SourceRecord;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Counts the deletions of one change for the guard mass-deletion. Only the RRsets that existed at
@@ -25,6 +30,12 @@ final class DeletionCounter {
   private final GuardCheck check;
   private final ZoneVersion zone;
   private final List<String> examples = new ArrayList<>();
+  private final List<String> textExamples = new ArrayList<>();
+
+  /// The number of TXT RRsets with each fingerprint.
+  private final Map<Integer, Integer> deletedTexts = new HashMap<>();
+
+  private final Map<Integer, Integer> addedTexts = new HashMap<>();
   private int deleted;
 
   /// Set by the first deletion, so that other changes do not read the history.
@@ -46,17 +57,38 @@ final class DeletionCounter {
   }
 
   void add(RRsetChange change, ZoneAnswers after) {
-    boolean isChallenge = change.type() == RrType.TXT && AnswerDiff.isAcmeChallenge(change.owner());
-    if (change.after() != null
-        || isChallenge
+    var old = change.before();
+    var next = change.after();
+    boolean isText = change.type() == RrType.TXT;
+    if (old == null && next != null && isText) {
+      addedTexts.merge(fingerprint(next.records()), 1, Integer::sum);
+    }
+    if (old == null
+        || next != null
         || !check.protection().isEnabled()
+        || (isText && isChallenge(change.owner(), old.records()))
         || isReplaced(change, after)
         || recent().wasAdded(change.owner(), change.type())) {
       return;
     }
-    if (deleted++ < GuardCheck.NAMED_MAX) {
-      examples.add(Protection.lock(change.owner(), change.type()));
+    deleted++;
+    var named = isText ? textExamples : examples;
+    if (named.size() < GuardCheck.NAMED_MAX) {
+      named.add(Protection.lock(change.owner(), change.type()));
     }
+    if (isText) {
+      deletedTexts.merge(fingerprint(old.records()), 1, Integer::sum);
+    }
+  }
+
+  static boolean isChallenge(DomainName owner, List<byte[]> texts) {
+    return AnswerDiff.isAcmeChallenge(owner) || AnswerDiff.hasOnlyDigests(texts);
+  }
+
+  /// Identifies the data of a TXT RRset, which a controller moves to another name when the type of
+  /// the record that it owns changes.
+  static int fingerprint(List<byte[]> texts) {
+    return texts.stream().mapToInt(Arrays::hashCode).sum();
   }
 
   void addWholeZone() {
@@ -67,9 +99,15 @@ final class DeletionCounter {
     if (recent == null) {
       return ChangeImpact.Deletions.NONE;
     }
+    int moved = 0;
+    for (var texts : deletedTexts.entrySet()) {
+      moved += Math.min(texts.getValue(), addedTexts.getOrDefault(texts.getKey(), 0));
+    }
+    int count = deleted - moved;
+    var named = Stream.concat(examples.stream(), textExamples.stream()).limit(count).toList();
     long missing = Math.max(0, check.earlier().rrsets() - recent.restored());
     return new ChangeImpact.Deletions(
-        true, deleted, examples, missing, countOldRRsets(check.sizeThatAllows(deleted, missing)));
+        true, count, named, missing, countOldRRsets(check.sizeThatAllows(count, missing)));
   }
 
   private long countOldRRsets(long enough) {

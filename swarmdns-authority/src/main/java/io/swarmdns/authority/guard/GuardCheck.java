@@ -27,7 +27,7 @@ public record GuardCheck(
   static final int NAMED_MAX = 5;
 
   public static final String PAUSE_REASON =
-      "the key can delete nothing for one minute after a refused mass deletion";
+      "the key can delete no RRset for one minute after a refused mass deletion";
 
   private static final int DELETIONS_ALLOWED = 10;
   private static final int PERCENT_ALLOWED = 30;
@@ -69,6 +69,19 @@ public record GuardCheck(
   public Optional<GuardRefusal> refusalDuringPause(ChangeImpact impact) {
     return impact.deletions().any() && applies(Guard.MASS_DELETION)
         ? Optional.of(refusal(Guard.MASS_DELETION, PAUSE_REASON))
+        : Optional.empty();
+  }
+
+  /// Returns the refusal of a change by a key that keeps repeating a refused mass deletion, which
+  /// would otherwise succeed in parts as the earlier deletions leave the window.
+  public Optional<GuardRefusal> refusalOfRetry(ChangeImpact impact) {
+    return impact.deletions().count() > DELETIONS_ALLOWED && applies(Guard.MASS_DELETION)
+        ? Optional.of(
+            refusal(
+                Guard.MASS_DELETION,
+                "the change deletes %d RRsets within %s of the key's last refused mass deletion"
+                    .formatted(
+                        impact.deletions().count(), EffectText.duration(RecentDeletions.WINDOW))))
         : Optional.empty();
   }
 

@@ -71,7 +71,7 @@ public final class ImpactAnalysis {
   }
 
   /// Returns the zone that has answered for the names of a new zone so far, which can be in another
-  /// view. An overlay keeps the answers of its base zone.
+  /// view.
   public static Optional<ZoneId> parent(GroupContents state, ZoneVersion child) {
     var view = child.id().view();
     var views = ViewSettings.views(state.clusterSettings());
@@ -79,12 +79,7 @@ public final class ImpactAnalysis {
     var servedView = views.named(view) == null ? ZoneId.of(child.origin()).view() : view;
     return views
         .closest(
-            servedView,
-            child.origin(),
-            id ->
-                !id.equals(child.id())
-                    && state.existsInAnyGroup(id)
-                    && (!child.isOverlay() || id.view().equals(view)))
+            servedView, child.origin(), id -> !id.equals(child.id()) && state.existsInAnyGroup(id))
         .filter(parent -> !child.isPrivate() || state.clusterSettings().isPrivate(parent));
   }
 
@@ -262,6 +257,11 @@ public final class ImpactAnalysis {
 
   private void compareSubtree(DomainName top) {
     answers.addSubtree(top);
+    if (after
+        .filter(next -> next.zone.isOverlay() && !next.zone.id().equals(before.zone.id()))
+        .isPresent()) {
+      return; // An overlay exists to override records, and has its own locks.
+    }
     var lookup = new OwnerLookup(state.hasher());
     var served = after.map(it -> it.zone).filter(zone -> !Placeholders.isSuspended(zone));
     addLocksBelow(
@@ -297,6 +297,14 @@ public final class ImpactAnalysis {
             rrset ->
                 rrset.getType().equals("TXT")
                     && !AnswerDiff.isAcmeChallenge(DomainName.parse(rrset.getOwner())));
+    for (var rrset : youngTexts) {
+      var texts = before.names.records(DomainName.parse(rrset.getOwner()), RrType.TXT);
+      // The CNAME record of a delegated challenge can be outside the cluster.
+      if (AnswerDiff.hasOnlyDigests(texts)) {
+        answers.losses.computeIfPresent(
+            rrset, (_, loss) -> loss.toBuilder().setExempt(true).build());
+      }
+    }
     return new ChangeImpact(
         List.copyOf(answers.losses.values()),
         List.copyOf(answers.others.values()),

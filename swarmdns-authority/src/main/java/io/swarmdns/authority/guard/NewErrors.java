@@ -7,6 +7,7 @@ import io.swarmdns.proto.NameLookupReply.Kind;
 import io.swarmdns.proto.NameLookupReply.TargetState;
 import io.swarmdns.proto.NameReference;
 import io.swarmdns.proto.RRsetKey;
+import io.swarmdns.zone.check.MissingDots;
 import io.swarmdns.zone.check.StoredZoneChecks;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class NewErrors {
 
   private final DomainName origin;
+  private final MissingDots missingDots;
   private final List<RRsetChange> suspects = new ArrayList<>();
   private final Map<DomainName, TargetState> namesBefore = new HashMap<>();
   private final Map<DomainName, TargetState> namesAfter = new HashMap<>();
@@ -42,6 +44,7 @@ public final class NewErrors {
 
   NewErrors(DomainName origin) {
     this.origin = origin;
+    missingDots = new MissingDots(origin);
   }
 
   /// Whether a change could break an existing answer. A new DS RRset affects the delegation, and a
@@ -186,22 +189,53 @@ public final class NewErrors {
   }
 
   private Optional<String> newError(RRsetChange change, RRsetErrors before, RRsetErrors after) {
-    var owner = change.owner();
     var errors = errors(change, change.after(), after);
     errors.keySet().removeAll(errors(change, change.before(), before).keySet());
     for (var host : newPoolHosts.getOrDefault(change, List.of())) {
       after.ofTarget(host).ifPresent(error -> errors.putIfAbsent("", error));
     }
+    return errors.values().stream().findFirst().or(() -> lostPurpose(change, before, after));
+  }
+
+  /// Finds an answer that stays valid, but no longer gives its clients what they query it for.
+  private static Optional<String> lostPurpose(
+      RRsetChange change, RRsetErrors before, RRsetErrors after) {
+    var owner = change.owner();
+    int type = change.type();
+    if (type == RrType.MX || type == RrType.SRV) {
+      return Optional.of("the target '.' declares that the service does not exist")
+          .filter(_ -> hasTarget(change, change.before()) && !hasTarget(change, change.after()));
+    }
     if (changesSpf(change, before, after) && spf(after, owner).isEmpty()) {
-      errors.putIfAbsent("", "the name loses its SPF record");
+      return Optional.of("the name loses its SPF record");
     }
-    if (change.type() == RrType.CNAME
-        && !ZoneAnswers.isUnderscored(owner)
-        && List.of(before.end(owner), after.end(owner))
-            .equals(List.of(Kind.ADDRESS, Kind.NO_ADDRESS))) {
-      errors.putIfAbsent("", "the new target has no A or AAAA record");
+    if (type != RrType.TXT && type != RrType.CNAME) {
+      return Optional.empty();
     }
-    return errors.values().stream().findFirst();
+    var old = before.end(owner);
+    var next = after.end(owner);
+    boolean isAnswered = next.getKind() == Kind.ADDRESS || next.getKind() == Kind.NO_ADDRESS;
+    boolean isDmarcName = owner.toString().startsWith("_dmarc.");
+    if (old.getDmarc()
+        && (type == RrType.TXT || isDmarcName)
+        && isAnswered
+        && next.getDetailed()
+        && !next.getDmarc()) {
+      return Optional.of("the name loses its DMARC record");
+    }
+    if (type == RrType.TXT || ZoneAnswers.isUnderscored(owner) || old.getKind() != Kind.ADDRESS) {
+      return Optional.empty();
+    }
+    if (next.getKind() == Kind.NO_ADDRESS) {
+      return Optional.of("the new target has no A or AAAA record");
+    }
+    return Optional.of("the new target has no A record")
+        .filter(_ -> next.getIpv6Only() && !old.getIpv6Only());
+  }
+
+  private static boolean hasTarget(RRsetChange change, @Nullable RRsetData data) {
+    return data != null
+        && !RecordTarget.all(change.owner(), change.type(), data.records()).isEmpty();
   }
 
   /// Returns the errors by their subject, so that an existing error is recognized even if its text
@@ -216,7 +250,15 @@ public final class NewErrors {
     int type = change.type();
     var records = data.records();
     for (var record : RecordTarget.all(owner, type, records)) {
-      checks.ofTarget(record).ifPresent(error -> errors.put(record.target().toString(), error));
+      var target = record.target();
+      // A wildcard can answer for such a name.
+      var doubled =
+          Optional.of("the target " + target + " ends in the zone's name twice")
+              .filter(_ -> missingDots.isIn(target));
+      checks
+          .ofTarget(record)
+          .or(() -> doubled)
+          .ifPresent(error -> errors.put(target.toString(), error));
     }
     var ofRRset =
         switch (type) {

@@ -20,11 +20,11 @@ public record RRsetErrors(Function<DomainName, TargetState> names) {
   public static final int HOPS_MAX = 16;
 
   Optional<String> ofTarget(RecordTarget record) {
-    if (record.isAcmeChallenge() || record.isDkimSelector()) {
+    if (record.isAcmeChallenge() || record.mayBeUnused()) {
       return Optional.empty();
     }
     var subject = "the target " + record.target();
-    return switch (end(record.target())) {
+    return switch (end(record.target()).getKind()) {
       case NXDOMAIN -> Optional.of(subject + " does not exist, or leads to a missing name");
       case NO_ADDRESS ->
           Optional.of(subject + " has no A or AAAA record")
@@ -35,8 +35,8 @@ public record RRsetErrors(Function<DomainName, TargetState> names) {
   }
 
   /// Returns the state at the end of a chain of aliases.
-  Kind end(DomainName name) {
-    return follow(name, Set.of(Kind.CNAME, Kind.ALIAS)).getKind();
+  TargetState end(DomainName name) {
+    return follow(name, Set.of(Kind.CNAME, Kind.ALIAS));
   }
 
   private TargetState follow(DomainName name, Set<Kind> aliases) {

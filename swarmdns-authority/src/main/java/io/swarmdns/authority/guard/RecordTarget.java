@@ -117,9 +117,12 @@ public record RecordTarget(DomainName owner, int type, DomainName target, ByteSt
     return AnswerDiff.isAcmeChallenge(owner);
   }
 
-  /// Mail providers publish the key of a spare DKIM selector only when they use it.
-  public boolean isDkimSelector() {
-    return owner.toString().contains("._domainkey.");
+  /// Mail providers publish the key of a spare DKIM selector only when they use it, and a classless
+  /// delegation (RFC 2317) has an alias for every address, even without a PTR record.
+  public boolean mayBeUnused() {
+    var name = owner.toString();
+    return name.contains("._domainkey.")
+        || (type == RrType.CNAME && name.endsWith(".in-addr.arpa."));
   }
 
   /// Visits the served records and the ALIAS records. The caller must hold a lease.

@@ -40,7 +40,7 @@ public final class RemovedReferences {
         source
             .map(it -> RecordTarget.inPools(zone, it))
             .orElseGet(() ->
-                RecordTarget.all(
+                Dependencies.of(
                     change.owner(), change.type(), data == null ? List.of() : data.records()));
     records.forEach(record ->
         references.add(

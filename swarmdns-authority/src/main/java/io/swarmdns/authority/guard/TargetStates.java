@@ -21,8 +21,17 @@ public final class TargetStates {
         kind(zone, name).setDetailed(true).setApex(!zone.records(name, RrType.SOA).isEmpty());
     zone.records(name, RrType.DNSKEY).forEach(key -> state.addDnskeys(ByteString.copyFrom(key)));
     var match = zone.match(name);
-    return (match.answers() ? state.addAllSpf(spf(zone.records(match.owner(), RrType.TXT))) : state)
-        .build();
+    if (match.answers()) {
+      var texts = zone.records(match.owner(), RrType.TXT);
+      state
+          .addAllSpf(spf(texts))
+          .setDmarc(texts.stream().anyMatch(StoredZoneChecks::isDmarc))
+          .setIpv6Only(
+              zone.source(name).isEmpty()
+                  && zone.records(match.owner(), RrType.A).isEmpty()
+                  && !zone.records(match.owner(), RrType.AAAA).isEmpty());
+    }
+    return state.build();
   }
 
   static List<String> spf(List<byte[]> records) {

@@ -9,6 +9,7 @@ import io.swarmdns.bench.cluster.RecordEdits;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.Wait;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "guards",
     description =
-        "Measures changes in protected and unprotected zones, beside 1,000 and 10,000 other zones.",
+        "Measures changes in protected and unprotected zones, beside 1,000 and 10,000 other zones, and in a large zone.",
     footer = "%nExample:%n  scripts/bench guards --baseline /opt/swarmdns-0.2.0")
 public final class GuardsBench extends ClusterBenchCommand {
 
@@ -50,33 +51,39 @@ public final class GuardsBench extends ClusterBenchCommand {
       description = "another installation, with which the unprotected zone is compared")
   @Nullable Path baseline;
 
-  private record Case(String name, NodeLauncher program, int zones) {}
+  private record Case(String name, NodeLauncher program, int zones, int aliases) {}
 
   @Override
   public Integer call() throws Exception {
     IdleMachineCheck.warnIfBusy();
-    var unprotected = new ArrayList<>(List.of(new Case("unprotected", program(), 1_000)));
+    var unprotected = new ArrayList<>(List.of(new Case("unprotected", program(), 1_000, 0)));
     if (baseline != null) {
-      unprotected.add(new Case("baseline", NodeLauncher.installed(baseline), 1_000));
+      unprotected.add(new Case("baseline", NodeLauncher.installed(baseline), 1_000, 0));
     }
     compare(unprotected, "--no-protect");
     compare(
         List.of(
-            new Case("protected-1000", program(), 1_000),
-            new Case("protected-10000", program(), 10_000)),
+            new Case("protected-1000", program(), 1_000, 0),
+            new Case("protected-10000", program(), 10_000, 0),
+            new Case("protected-large", program(), 1_000, 100_000)),
         "--protect");
     return 0;
   }
 
   private void compare(List<Case> cases, String protection)
       throws IOException, InterruptedException {
-    var homes = homes(bench.freshDirectory("guards"), cases.size());
+    var directory = bench.freshDirectory("guards");
+    var homes = homes(directory, cases.size());
     var clusters = new LinkedHashMap<String, BenchCluster>();
     try {
       for (var each : cases) {
         var cluster = BenchCluster.create(each.program(), List.of(homes.get(clusters.size())));
         clusters.put(each.name(), cluster);
         cluster.edit(RecordEdits.create(ZONE));
+        if (each.aliases() > 0) {
+          var file = Files.write(directory.resolve("large.zone"), largeZone(each.aliases()));
+          swarmctl(cluster.node(0), "zone", "import", ZONE, file.toString());
+        }
         swarmctl(cluster.node(0), "zone", "set", ZONE, protection);
         fill(cluster, each.zones());
       }
@@ -89,6 +96,15 @@ public final class GuardsBench extends ClusterBenchCommand {
         cluster.close();
       }
     }
+  }
+
+  private static List<String> largeZone(int aliases) {
+    var lines = new ArrayList<>(CUSTOMER.lines().toList());
+    lines.add("ns1 60 A 192.0.2.1");
+    for (int i = 0; i < aliases; i++) {
+      lines.add("alias%d 60 CNAME app%<d.example.net.".formatted(i));
+    }
+    return lines;
   }
 
   private static void fill(BenchCluster cluster, int count)

@@ -15,9 +15,11 @@ import java.util.stream.Stream;
 /// names.
 record MailPolicyChecks(DomainName owner, Findings findings) {
 
+  private static final String MACRO = "%\\{[slodiphv]\\d{0,3}r?[-.+,/_=]{0,7}}|%[%_-]";
+
   /// Ends in a macro or in a top-level label (RFC 7208 §7.1).
   private static final String DOMAIN =
-      "[!-~]{0,255}(%\\{[!-|]{1,20}}|\\.(?=[0-9-]*[a-z])[a-z0-9-]{1,63}\\.?)";
+      "(%1$s|[!-$&-~]){0,255}(%1$s|\\.(?=[0-9-]*[a-z])[a-z0-9-]{1,63}\\.?)".formatted(MACRO);
 
   private static final String LENGTHS = "(/([12]?\\d|3[0-2]))?(//(\\d\\d?|1[01]\\d|12[0-8]))?";
   static final Pattern LOOKUP_TERM =
@@ -26,13 +28,13 @@ record MailPolicyChecks(DomainName owner, Findings findings) {
               .formatted(DOMAIN, LENGTHS));
   private static final Pattern NETWORK_TERM =
       Pattern.compile(
-          "[-+?~]?ip(?:4:((?:\\d{1,3}\\.){3}\\d{1,3})|6:([0-9a-f]*:[0-9a-f:.]+))(?:/(\\d{1,3}))?");
+          "[-+?~]?ip(?:4:((?:(?!0\\d)\\d{1,3}\\.){3}(?!0\\d)\\d{1,3})|6:([0-9a-f]*:[0-9a-f:.]+))(?:/(\\d{1,3}))?");
   private static final Pattern OTHER_TERM =
-      Pattern.compile("[-+?~]?all|(?!redirect=|include=|ip[46]=|v=)[a-z][\\w.-]*=[!-~]*");
-
-  private static final Pattern SPF_TARGET =
       Pattern.compile(
-          " [-+?~]?(?:include:|a:|mx:|redirect=)((?:[\\w-]{1,63}\\.){1,30}[\\w-]{1,63})\\.?(?=[ /]|$)");
+          "[-+?~]?all|exp="
+              + DOMAIN
+              + "|(?!redirect=|exp=|include=|ip[46]=|v=)[a-z][\\w.-]*=[!-~]*");
+
   private static final String POLICY = "none|quarantine|reject";
   private static final String URI = "mailto:[^@\\s,]+@[^@\\s,]+|https?://[^\\s,]+";
   private static final Map<String, String> DMARC_VALUES =
@@ -58,21 +60,13 @@ record MailPolicyChecks(DomainName owner, Findings findings) {
           "ruf",
           URI);
 
-  /// Returns the names that an SPF record needs, except those with macros.
-  static Stream<DomainName> spfTargets(String text) {
-    return !SpfRecord.is(text)
-        ? Stream.empty()
-        : SPF_TARGET
-            .matcher(text.toLowerCase(Locale.ROOT))
-            .results()
-            .map(term -> term.group(1) + ".")
-            .filter(name -> name.length() < DomainName.LENGTH_MAX)
-            .map(DomainName::parse);
+  static boolean isDmarc(String text) {
+    return text.matches("(?is)\\W*v\\s*=\\s*dmarc.*");
   }
 
   void check(List<String> texts) {
     var spf = texts.stream().filter(text -> text.matches("(?is)\\W*v\\s*=\\s*spf1.*")).toList();
-    var dmarc = texts.stream().filter(text -> text.matches("(?is)\\W*v\\s*=\\s*dmarc.*")).toList();
+    var dmarc = texts.stream().filter(MailPolicyChecks::isDmarc).toList();
     if (spf.size() > 1) {
       error(NodeChecks.SEVERAL_SPF, "merge them into one record; see RFC 7208 §4.5");
     }
@@ -108,7 +102,7 @@ record MailPolicyChecks(DomainName owner, Findings findings) {
       return Optional.of(
           "does not start with v=spf1 and a space; separate strings are joined without spaces");
     }
-    if (terms.stream().filter(LOOKUP_TERM.asMatchPredicate()).count() > SpfRecord.LOOKUPS_MAX) {
+    if (SpfRecord.parse(text).lookups() > SpfRecord.LOOKUPS_MAX) {
       return Optional.of("needs more than " + SpfRecord.LOOKUPS_MAX + " DNS lookups");
     }
     if (Stream.of("redirect=", "exp=")

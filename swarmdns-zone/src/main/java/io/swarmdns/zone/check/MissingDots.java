@@ -27,7 +27,7 @@ public final class MissingDots {
   /// Warns about the owner and the names in the data of a record, as the load of a whole zone does.
   public void check(
       DomainName owner, int type, byte[] rdata, String file, int line, Problems problems) {
-    if (isIn(owner.wire(), 0, owner.wireLength())) {
+    if (isIn(owner)) {
       warn(owner.wire(), 0, file, line, problems);
     }
     int at = in(RecordTable.form(type), rdata, 0, rdata.length);
@@ -48,6 +48,10 @@ public final class MissingDots {
   /// Returns the length in bytes of the shortest name that ends in the zone name twice.
   int lengthMin() {
     return isCheckable ? 2 * zone.length + 1 : Integer.MAX_VALUE;
+  }
+
+  public boolean isIn(DomainName name) {
+    return isIn(name.wire(), 0, name.wireLength());
   }
 
   /// Returns whether a wire-format name ends in the zone name twice.

@@ -85,7 +85,12 @@ public final class StoredZoneChecks {
 
   /// Returns the names to which a TXT record refers if it is an SPF record.
   public static Stream<DomainName> spfTargets(byte[] rdata) {
-    return MailPolicyChecks.spfTargets(text(rdata));
+    return SpfRecord.requiredTargets(text(rdata));
+  }
+
+  /// Whether a TXT record is meant as a DMARC record.
+  public static boolean isDmarc(byte[] rdata) {
+    return MailPolicyChecks.isDmarc(text(rdata));
   }
 
   /// Returns the first error in the mail policy of one RRset that needs no lookup.
@@ -124,7 +129,7 @@ public final class StoredZoneChecks {
   }
 
   private void check(DomainName owner, int type, List<byte[]> rrset) {
-    if (missingDots.isIn(owner.wire(), 0, owner.wireLength())) {
+    if (missingDots.isIn(owner)) {
       records.warning(
           owner,
           type,

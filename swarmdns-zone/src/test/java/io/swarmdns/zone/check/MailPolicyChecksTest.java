@@ -18,6 +18,12 @@ class MailPolicyChecksTest {
           a.test. | V=SPF1  +MX a:mail.a.test/24//64 ip4:192.0.2.0/24 ip6:2001:db8::/32 include:_spf.b.test. ~all |
           a.test. | v=spf1 exists:%{ir}.%{l1r+-}._spf.%{d} ra=postmaster redirect=b.test |
           a.test. | spf2.0/pra ~all |
+          a.test. | v=spf1 a:%{d}%- exp=why.%{d} -all |
+          a.test. | v=spf1 a a a a a a a a a a -all redirect=b.test |
+          a.test. | v=spf1 ip4:192.0.2.01 | invalid term
+          a.test. | v=spf1 include:%{z}.b.test | invalid term
+          a.test. | v=spf1 include:%.b.test | invalid term
+          a.test. | v=spf1 -all exp= | invalid term
           a.test. | v=spf1mx-all | does not start
           a.test. | "v=spf1 -all" | does not start
           a.test. | v=spf1 include: b.test -all | invalid term
