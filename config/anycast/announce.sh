@@ -12,6 +12,7 @@ switch_routes() {
   if [ "$1" = disable ]; then
     rm -f "$STATE_FILE"
   elif [ ! -s "$STATE_FILE" ]; then
+    mkdir -p "${STATE_FILE%/*}"
     echo 'disabled no;' >"$STATE_FILE"
   fi
   birdc -s "$BIRD_SOCKET" "$1 \"swarmdns*\"" 2>&1 | grep -v -e '^BIRD .* ready' -e ': already '

@@ -39,7 +39,7 @@ public final class AnycastRouters implements AutoCloseable {
       startBird(
           node,
           Files.readString(recipe.resolve("bird.conf"))
-              .replace("/run/bird/swarmdns", socket(node))
+              .replace("/run/bird*/swarmdns", socket(node) + "*")
               .replace("198.51.100.11", network.address(node))
               .replace("198.51.100.1", network.address(UPSTREAM)));
       spawn(
