@@ -41,7 +41,10 @@ final class Nsec3Prefetcher {
       var pending = window[i];
       var zone = pending.zone;
       pending.proofLabel = QueryState.NO_PROOF;
-      if (zone != null && pending.query.isDnssecOk() && begin(zone, pending)) {
+      if (zone != null
+          && pending.query.isDnssecOk()
+          && !pending.isSuspect
+          && begin(zone, pending)) {
         searches[started] = pending.proof;
         chains[started++] = zone.chains();
       }

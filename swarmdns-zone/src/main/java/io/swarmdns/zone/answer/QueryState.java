@@ -67,6 +67,12 @@ final class QueryState {
   /// Whether the client's source address is known not to be spoofed.
   boolean verified;
 
+  /// Whether the response would be signed, and the client's network has just exceeded a limit.
+  boolean isSuspect;
+
+  /// The decision of the rate limits, if it was made before the response was written.
+  RateLimiter.@Nullable Action action;
+
   /// The length of the response in bytes, or 0 if there is no response.
   int length;
 

@@ -2,6 +2,8 @@ package io.swarmdns.zone.answer;
 
 import io.swarmdns.zone.limit.RateLimiting;
 import io.swarmdns.zone.limit.RatePolicy;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /// Applies the rate limits to the responses and handshakes of one [Responder]. Does not allocate.
 /// Confined to one thread.
@@ -15,11 +17,52 @@ final class RateLimiter {
     DROP
   }
 
+  private static final int SUSPECT_BITS = 10;
+  private static final int SUSPECT_MILLIS = 1_000;
+
+  /// The multiplier of Fibonacci hashing.
+  private static final long GOLDEN_RATIO = 0x9e37_79b9_7f4a_7c15L;
+
   private final QueryCounters counters;
+
+  /// For each hash of a network, the time until which it is suspect. A collision only costs time.
+  private final long[] suspectUntilMillis = new long[1 << SUSPECT_BITS];
+
+  private long anySuspectUntilMillis = Long.MIN_VALUE;
   private int limitedCount;
 
   RateLimiter(QueryCounters counters) {
     this.counters = counters;
+    Arrays.fill(suspectUntilMillis, Long.MIN_VALUE);
+  }
+
+  /// Marks the queries for signed answers from networks that have just exceeded a limit. Their
+  /// accounts are charged first, so that a flood causes no proofs that are then discarded.
+  void markSuspects(
+      Batch batch,
+      int from,
+      QueryState[] window,
+      int count,
+      @Nullable RateLimiting limiting,
+      long nowMillis) {
+    if (limiting == null || nowMillis >= anySuspectUntilMillis) {
+      return;
+    }
+    for (int i = 0; i < count; i++) {
+      var pending = window[i];
+      var zone = pending.zone;
+      pending.isSuspect =
+          zone != null
+              && !pending.verified
+              && pending.query.isDnssecOk()
+              && zone.isSigned()
+              && nowMillis < suspectUntilMillis[suspectIndex(batch, from + i, limiting)];
+    }
+  }
+
+  private static int suspectIndex(Batch batch, int slot, RateLimiting limiting) {
+    long network = limiting.network(batch.clientHigh(slot), batch.clientLow(slot));
+    return (int) ((network * GOLDEN_RATIO) >>> (Long.SIZE - SUSPECT_BITS));
   }
 
   /// Computes the account of each response and prefetches its table entry.
@@ -27,7 +70,7 @@ final class RateLimiter {
       Batch batch, int from, QueryState[] window, int count, RateLimiting limiting) {
     for (int i = 0; i < count; i++) {
       var pending = window[i];
-      if (pending.isLimited()) {
+      if (pending.isLimited() && pending.action == null) {
         findAccount(batch, from + i, pending, limiting);
       }
     }
@@ -56,6 +99,8 @@ final class RateLimiter {
         || isOnlyCounted(limiting)) {
       return Action.SEND;
     }
+    anySuspectUntilMillis = nowMillis + SUSPECT_MILLIS;
+    suspectUntilMillis[suspectIndex(batch, slot, limiting)] = anySuspectUntilMillis;
     // The total covers flooded and other names alike, so every client must be able to retry.
     int slip = limiting.limits().slip();
     return slipOrDrop(isWithinAccount ? Math.min(slip, 1) : slip);

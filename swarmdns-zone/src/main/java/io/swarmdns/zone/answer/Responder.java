@@ -30,9 +30,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Most of the cost of a response is memory latency, so a batch is processed in stages. All queries
 /// are parsed, the zone memory that they need is prefetched ([MemoryPrefetcher],
-/// [Nsec3Prefetcher]), all responses are written, and finally rate limits are applied. The engine
-/// does not allocate, does not lock, and does not throw for any input. Each instance is confined to
-/// one thread.
+/// [Nsec3Prefetcher]), all responses are written, and finally rate limits are applied. In a flood,
+/// the limits precede proofs and signatures ([RateLimiter#markSuspects]). The engine does not
+/// allocate, does not lock, and does not throw for any input. Each instance is confined to one
+/// thread.
 public final class Responder implements AutoCloseable {
   /// The number of queries that pass through the stages together.
   private static final int WINDOW = 32;
@@ -180,6 +181,7 @@ public final class Responder implements AutoCloseable {
   private void answerWindow(Batch batch, int from, int count, ResolvedSettings rules) {
     try {
       locate(batch, from, count);
+      limiter.markSuspects(batch, from, window, count, rules.settings().limiting(), nowMillis);
       readAhead.touch(window, count);
       proofs.prefetch(window, count);
       steered.prefetch(window, from, count);
@@ -289,6 +291,8 @@ public final class Responder implements AutoCloseable {
       pending.mayRelay = false;
       pending.expireSeconds = OptWriter.NO_EXPIRE;
       pending.verified = proven;
+      pending.isSuspect = false;
+      pending.action = null;
       pending.view = viewOf(batch, from + i);
       batch.view(from + i, pending.view == null ? ZoneId.DEFAULT_VIEW : pending.view.name());
       if (pending.verdict == Verdict.WELL_FORMED && query.qclass() == CLASS_IN) {
@@ -387,10 +391,12 @@ public final class Responder implements AutoCloseable {
       counters.happened(QueryEvent.RELAYED);
       batch.answerLength(slot, 0);
       return;
+    } else if (limiting == null) {
+      action = RateLimiter.Action.SEND;
     } else {
       action =
-          limiting == null
-              ? RateLimiter.Action.SEND
+          pending.action != null
+              ? pending.action
               : limiter.charge(batch, slot, pending, limiting, nowMillis);
     }
     int length =
@@ -451,11 +457,23 @@ public final class Responder implements AutoCloseable {
     finder.setRequester(view, batch.clientHigh(slot), batch.clientLow(slot));
     zoneAnswer.allowOtherZones(rules.settings().leavesZone());
     steered.beginQuery(slot, pending);
+    var limiting = rules.settings().limiting();
+    if (pending.isSuspect && !pending.verified && limiting != null) {
+      // Proofs and signatures are most of the work, but do not affect the account.
+      zoneAnswer.writeUnsigned(zone, pending, all);
+      selectAccount(pending);
+      RateLimiter.findAccount(batch, slot, pending, limiting);
+      pending.action = limiter.charge(batch, slot, pending, limiting, nowMillis);
+      if (pending.action != RateLimiter.Action.SEND) {
+        return query.questionEnd(); // applyRateLimit replaces or drops the response.
+      }
+      out.begin(answer, query.name().length(), limit - optBytes);
+      steered.beginQuery(slot, pending);
+      traffic.restartQuery(pending);
+    }
     boolean fits = zoneAnswer.write(zone, pending, all);
     int flags = zoneAnswer.isAuthoritative() ? ResponseWriter.FLAG_AUTHORITATIVE : 0;
-    pending.rcode = zoneAnswer.rcode();
-    pending.skippedLabels = zoneAnswer.commonLabel();
-    pending.account.of(zoneAnswer.kind(), query.name().hash(pending.skippedLabels));
+    selectAccount(pending);
     if (!fits) {
       return writer.finishTruncated(answer, pending, flags, limit);
     }
@@ -466,6 +484,12 @@ public final class Responder implements AutoCloseable {
         zoneAnswer.authorityCount(),
         zoneAnswer.additionalCount());
     return writer.finish(answer, pending, flags, limit);
+  }
+
+  private void selectAccount(QueryState pending) {
+    pending.rcode = zoneAnswer.rcode();
+    pending.skippedLabels = zoneAnswer.commonLabel();
+    pending.account.of(zoneAnswer.kind(), pending.query.name().hash(pending.skippedLabels));
   }
 
   /// Returns whether to relay a query that this node could answer, because other nodes may have a

@@ -88,6 +88,11 @@ final class TrafficRecorder {
     pending.steered = null;
   }
 
+  /// Forgets the RRsets of a response that is written again.
+  void restartQuery(QueryState pending) {
+    creditCount = pending.firstCredit;
+  }
+
   /// Anybody can send the option, so it applies only to the transport and the types of the
   /// cluster's key checks.
   private static boolean isOwnLookup(Batch batch, Query query) {

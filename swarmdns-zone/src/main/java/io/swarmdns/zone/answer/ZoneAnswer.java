@@ -134,13 +134,22 @@ final class ZoneAnswer {
   ///
   /// @param overStream whether an ANY query gets all RRsets, as it does over TCP and TLS
   boolean write(ZoneVersion version, QueryState pending, boolean overStream) {
+    dnssec = pending.query.isDnssecOk() && version.isSigned();
+    return writeSections(version, pending, overStream);
+  }
+
+  /// Like [#write], but omits all DNSSEC records. The response only serves to select the account.
+  void writeUnsigned(ZoneVersion version, QueryState pending, boolean overStream) {
+    dnssec = false;
+    var _ = writeSections(version, pending, overStream);
+  }
+
+  private boolean writeSections(ZoneVersion version, QueryState pending, boolean overStream) {
     var question = pending.query.name();
     int apex = pending.apexLabel;
-    boolean wantsDnssec = pending.query.isDnssecOk();
     zone = version;
     type = pending.query.type();
-    dnssec = wantsDnssec && version.isSigned();
-    mayLeaveZone &= !wantsDnssec;
+    mayLeaveZone &= !pending.query.isDnssecOk();
     stream = overStream;
     chain[0] = question;
     apexLabel = apex;
