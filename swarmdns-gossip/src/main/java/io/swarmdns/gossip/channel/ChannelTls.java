@@ -6,6 +6,8 @@ import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.OpenSsl;
+import io.netty.handler.ssl.OpenSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -18,7 +20,11 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 
-/// Creates TLS 1.3 contexts that use the JDK provider and the certificates of [ClusterTrust].
+/// Creates TLS 1.3 contexts with the certificates of [ClusterTrust].
+///
+/// Connections between nodes use BoringSSL if its library can be loaded, because the JDK's TLS is
+/// slow until the JIT compiler has optimized it. The control port always uses the JDK, which also
+/// accepts the Ed25519 keys of administrators.
 public final class ChannelTls {
   /// The TLS session timeout, chosen so that sessions expire almost immediately. Session resumption
   /// skips certificate validation, so with a longer timeout a revoked peer could reconnect with a
@@ -34,9 +40,29 @@ public final class ChannelTls {
 
   private ChannelTls() {}
 
+  /// Loads BoringSSL in the background, while the node reads its identity and its zones.
+  public static void preload() {
+    Thread.ofPlatform().daemon().name("tls-preload").start(OpenSsl::isAvailable);
+  }
+
+  private static SslProvider provider() {
+    return OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK;
+  }
+
   /// Creates the TLS context of the peer and log ports, which require a node certificate.
   public static SslContext peerServer(KeyManager keys, TrustManager nodes) throws SSLException {
-    return server(keys, nodes, CIPHERS, ClientAuth.REQUIRE);
+    return peerServer(keys, nodes, provider());
+  }
+
+  static SslContext peerServer(KeyManager keys, TrustManager nodes, SslProvider provider)
+      throws SSLException {
+    if (provider == SslProvider.JDK) {
+      return server(keys, nodes, CIPHERS, ClientAuth.REQUIRE);
+    }
+    return withoutSessionCache(
+        GrpcSslContexts.configure(SslContextBuilder.forServer(keys), provider)
+            .trustManager(nodes)
+            .clientAuth(ClientAuth.REQUIRE));
   }
 
   /// Creates the TLS context of the control port, where a client certificate is optional.
@@ -50,25 +76,40 @@ public final class ChannelTls {
 
   /// Creates the TLS context for outgoing connections to nodes.
   public static SslContext client(KeyManager keys, TrustManager nodes) throws SSLException {
-    return clientBuilder(keys, nodes).build();
+    return client(keys, nodes, provider());
   }
 
-  /// Creates the TLS context for outgoing connections that carry queries. It offers only AES-GCM,
-  /// which is faster than ChaCha20 in fully optimized code.
+  static SslContext client(KeyManager keys, TrustManager nodes, SslProvider provider)
+      throws SSLException {
+    return withoutSessionCache(clientBuilder(keys, nodes, provider));
+  }
+
+  /// Creates the TLS context for outgoing connections that carry queries. With the JDK, it offers
+  /// only AES-GCM, which is faster than ChaCha20 in fully optimized code.
   static SslContext busyClient(ClusterTrust trust) throws SSLException {
-    return clientBuilder(trust.keyManager(), trust.trustNodes())
-        .ciphers(
-            CIPHERS.stream().filter(cipher -> cipher.contains("AES")).toList(),
-            SupportedCipherSuiteFilter.INSTANCE)
-        .build();
+    var builder = clientBuilder(trust.keyManager(), trust.trustNodes(), provider());
+    if (provider() == SslProvider.JDK) {
+      builder.ciphers(
+          CIPHERS.stream().filter(cipher -> cipher.contains("AES")).toList(),
+          SupportedCipherSuiteFilter.INSTANCE);
+    }
+    return withoutSessionCache(builder);
   }
 
-  private static SslContextBuilder clientBuilder(KeyManager keys, TrustManager nodes) {
-    return GrpcSslContexts.configure(
-            SslContextBuilder.forClient().keyManager(keys), SslProvider.JDK)
-        .trustManager(nodes)
-        .protocols(VERSION)
-        .sessionTimeout(SESSION_SECONDS);
+  private static SslContextBuilder clientBuilder(
+      KeyManager keys, TrustManager nodes, SslProvider provider) {
+    return GrpcSslContexts.configure(SslContextBuilder.forClient().keyManager(keys), provider)
+        .trustManager(nodes);
+  }
+
+  /// BoringSSL issues tickets even without a cache, so the trust manager also validates the chain
+  /// of a resumed session.
+  private static SslContext withoutSessionCache(SslContextBuilder builder) throws SSLException {
+    var context = builder.protocols(VERSION).sessionTimeout(SESSION_SECONDS).build();
+    if (context instanceof OpenSslContext boringSsl) {
+      boringSsl.sessionContext().setSessionCacheEnabled(false);
+    }
+    return context;
   }
 
   /// Avoids [SslContextBuilder], whose first server context runs a self-test of 230 ms.
