@@ -2,6 +2,7 @@ package io.swarmdns.bench.change;
 
 import io.swarmdns.bench.ClusterBenchCommand;
 import io.swarmdns.bench.IdleMachineCheck;
+import io.swarmdns.bench.Measurements;
 import io.swarmdns.bench.cluster.BenchCluster;
 import io.swarmdns.bench.cluster.ClosedLoop;
 import io.swarmdns.bench.cluster.DiskSync;
@@ -35,6 +36,7 @@ public final class CommitBench extends ClusterBenchCommand {
   private static final String LARGE_ORIGIN = "large.test.";
   private static final String LARGE_AGAIN_ORIGIN = "large-again.test.";
   private static final int SYNCS = 200;
+  private static final int FIRST_CHANGES = 300;
   private static final ClosedLoop.Outcome UNMEASURED =
       new ClosedLoop.Outcome(Double.NaN, Double.NaN, Double.NaN, 0);
 
@@ -84,6 +86,9 @@ public final class CommitBench extends ClusterBenchCommand {
       description = "finally wait this long, and measure PATCH requests again")
   int idleMinutes;
 
+  @Option(names = "--first-only", description = "measure only the first changes of one writer")
+  boolean firstOnly;
+
   private double syncMillis;
   private PeerEditRates powerDns = PeerEditRates.NONE;
   private PeerEditRates knot = PeerEditRates.NONE;
@@ -113,6 +118,10 @@ public final class CommitBench extends ClusterBenchCommand {
       var patches = new OccasionalPatches(apiPort, cluster.node(0).admin().createApiKey());
       cluster.edit(RecordEdits.create(ORIGIN));
       Thread.sleep(NEW_KEY_PAUSE);
+      measureFirstChanges(cluster);
+      if (firstOnly) {
+        return 0;
+      }
       patches.measure("young", 2 * seconds);
       measureAges(cluster);
       cluster.awaitEqual(ORIGIN);
@@ -143,7 +152,25 @@ public final class CommitBench extends ClusterBenchCommand {
     }
   }
 
-  private void measureAges(BenchCluster cluster) throws IOException, InterruptedException {
+  private void measureFirstChanges(BenchCluster cluster) throws Exception {
+    var start = ClusterAge.of(cluster, ORIGIN);
+    var millis = new Measurements();
+    long startNanos = System.nanoTime();
+    try (var edits = new NodeEditWriters(cluster.nodes().getLast(), ORIGIN, 1, Wait.COMMITTED)) {
+      for (int number = 1; number <= FIRST_CHANGES; number++) {
+        millis.add(edits.writers().getFirst().edit(number) / 1e6);
+      }
+    }
+    System.out.printf(
+        "RESULT commit case=first-%d committed_p50_ms=%.2f committed_mean_ms=%.2f etcd_p50_ms=%.2f%s%n",
+        FIRST_CHANGES,
+        millis.median(),
+        (System.nanoTime() - startNanos) / 1e6 / FIRST_CHANGES,
+        etcd.getOrDefault(1, UNMEASURED).p50Millis(),
+        ClusterAge.of(cluster, ORIGIN).since(start));
+  }
+
+  private void measureAges(BenchCluster cluster) throws Exception {
     long warmNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(warmUp);
     measure(cluster, 8, Wait.COMMITTED, seconds);
     measureCases(cluster, "young");
@@ -155,14 +182,12 @@ public final class CommitBench extends ClusterBenchCommand {
     }
   }
 
-  private void measureCases(BenchCluster cluster, String age)
-      throws IOException, InterruptedException {
+  private void measureCases(BenchCluster cluster, String age) throws Exception {
     for (int count : writers) {
-      print(
-          count,
-          age,
-          measure(cluster, count, Wait.COMMITTED, seconds),
-          measure(cluster, count, Wait.LIVE, seconds));
+      var start = ClusterAge.of(cluster, ORIGIN);
+      var committed = measure(cluster, count, Wait.COMMITTED, seconds);
+      var work = ClusterAge.of(cluster, ORIGIN).since(start);
+      print(count, age, committed, measure(cluster, count, Wait.LIVE, seconds), work);
     }
   }
 
@@ -175,7 +200,8 @@ public final class CommitBench extends ClusterBenchCommand {
     }
   }
 
-  private void print(int count, String age, ClosedLoop.Outcome committed, ClosedLoop.Outcome live) {
+  private void print(
+      int count, String age, ClosedLoop.Outcome committed, ClosedLoop.Outcome live, String work) {
     var withTls = etcd.getOrDefault(count, UNMEASURED);
     var plain = plainEtcd.getOrDefault(count, UNMEASURED);
     System.out.printf(
@@ -195,7 +221,7 @@ public final class CommitBench extends ClusterBenchCommand {
             + " committed_p99_ms=%.2f"
             + " live_edits_per_second=%.1f live_p50_ms=%.2f live_p99_ms=%.2f fsync_p50_ms=%.3f"
             + " powerdns_eps=%.1f knot_eps=%.1f etcd_per_second=%.1f etcd_p50_ms=%.2f"
-            + " etcd_ratio=%.2f etcd_plain_per_second=%.1f etcd_plain_p50_ms=%.2f%n",
+            + " etcd_ratio=%.2f etcd_plain_per_second=%.1f etcd_plain_p50_ms=%.2f%s%n",
         count,
         age,
         committed.perSecond(),
@@ -211,7 +237,8 @@ public final class CommitBench extends ClusterBenchCommand {
         withTls.p50Millis(),
         committed.perSecond() / withTls.perSecond(),
         plain.perSecond(),
-        plain.p50Millis());
+        plain.p50Millis(),
+        work);
   }
 
   private static void measureImport(

@@ -40,22 +40,6 @@ public final class UpdateBench extends ClusterBenchCommand {
     System.out.printf("disk: appending and syncing 4 KiB takes %.2f ms (median)%n", sync);
     var knot = PeerEditRates.knot(home, bench, writers, seconds);
     var bind = PeerEditRates.bind(home, bench, writers, seconds);
-    var ours = ours(home, seconds);
-    for (int count : writers) {
-      System.out.printf(
-          "RESULT update case=%d updates_per_second=%.1f knot_ups=%.1f bind_ups=%.1f ratio=%.2f"
-              + " fsync_p50_ms=%.3f%n",
-          count,
-          ours.of(count),
-          knot.of(count),
-          bind.of(count),
-          ours.of(count) / Math.max(knot.of(count), bind.of(count)),
-          sync);
-    }
-    return 0;
-  }
-
-  private PeerEditRates ours(Path home, double seconds) throws Exception {
     try (var cluster = createCluster(home, 1)) {
       cluster.edit(RecordEdits.create(UpdateClients.ZONE));
       var node = cluster.node(0);
@@ -63,8 +47,22 @@ public final class UpdateBench extends ClusterBenchCommand {
       try (var clients = new UpdateClients(node.home().dns())) {
         PeerEditRates.measure(
             "SwarmDNS", clients::writer, List.of(8), seconds); // warms up the JIT compiler
-        return PeerEditRates.measure("SwarmDNS", clients::writer, writers, seconds);
+        for (int count : writers) {
+          var start = ClusterAge.of(cluster, UpdateClients.ZONE);
+          var ours = PeerEditRates.measure("SwarmDNS", clients::writer, List.of(count), seconds);
+          System.out.printf(
+              "RESULT update case=%d updates_per_second=%.1f knot_ups=%.1f bind_ups=%.1f ratio=%.2f"
+                  + " fsync_p50_ms=%.3f%s%n",
+              count,
+              ours.of(count),
+              knot.of(count),
+              bind.of(count),
+              ours.of(count) / Math.max(knot.of(count), bind.of(count)),
+              sync,
+              ClusterAge.of(cluster, UpdateClients.ZONE).since(start));
+        }
       }
     }
+    return 0;
   }
 }

@@ -35,8 +35,14 @@ public record CpuTime(long userMicros, long systemMicros) {
     var all = new CpuTime(0, 0);
     try (var threads = Files.newDirectoryStream(Path.of("/proc", "" + pid, "task"))) {
       for (Path thread : threads) {
-        if (Files.readString(thread.resolve("comm")).startsWith(name)) {
-          all = all.plus(read(thread.resolve("stat"), USER_FIELD, SYSTEM_FIELD));
+        try {
+          if (Files.readString(thread.resolve("comm")).startsWith(name)) {
+            all = all.plus(read(thread.resolve("stat"), USER_FIELD, SYSTEM_FIELD));
+          }
+        } catch (IOException e) {
+          if (Files.exists(thread)) { // Otherwise the thread has just ended.
+            throw e;
+          }
         }
       }
     }
