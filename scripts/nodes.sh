@@ -11,7 +11,11 @@ readonly STATUS_PORT=5380
 readonly API_PORT=5381
 readonly DAEMON=$RUN/install/bin/swarmdnsd
 readonly CTL=$RUN/install/bin/swarmctl
-readonly NODE_JAVA_OPTS=-Xmx256m
+
+# The nodes share one machine, so their optimizing JIT compilers would slow each other down. To measure speed,
+# use scripts/bench, or set SWARMDNS_JAVA_OPTS=-XX:TieredStopAtLevel=4. The classes have just been compiled,
+# and verifying them would take a tenth of the start.
+readonly NODE_JAVA_OPTS="-Xmx256m -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"
 
 # When started by root, each node runs with the group ID GROUP_BASE plus its number. Firewall rules use that
 # ID to identify the node's packets, because all nodes connect from 127.0.0.1 regardless of their listen
@@ -94,6 +98,8 @@ running() {
   printf '%s\n' "$pid"
 }
 
+java_options() { printf '%s %s' "$NODE_JAVA_OPTS" "${SWARMDNS_JAVA_OPTS:-}"; }
+
 # Starts a node, and waits only until its process is running. File descriptor 9 holds the lock of
 # scripts/swarm, so the node must not inherit it.
 launch() {
@@ -101,7 +107,7 @@ launch() {
   if [ "$(id -u)" -eq 0 ] && command -v setpriv > /dev/null; then
     as=(setpriv --regid $((GROUP_BASE + number)) --keep-groups)
   fi
-  SWARMDNS_JAVA_OPTS="$NODE_JAVA_OPTS ${SWARMDNS_JAVA_OPTS:-}" \
+  SWARMDNS_JAVA_OPTS=$(java_options) \
     setsid "${as[@]}" $DAEMON run --config "$(home "$number")/swarmdns.yaml" \
     >> "$(log_of "$number")" 2>&1 < /dev/null 9>&- &
   echo $! > "$(home "$number")/pid"
