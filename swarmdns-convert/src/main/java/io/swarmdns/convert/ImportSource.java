@@ -18,9 +18,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -30,22 +28,11 @@ public final class ImportSource {
   /// The number of bytes from which the format and the provider are detected.
   private static final int HEAD_BYTES = 16 << 10;
 
-  /// The owner, the TTL, the class and the type.
-  private static final int FIELDS_BEFORE_DATA = 4;
-
   private static final int SCAN_BYTES = 64 << 10;
   private static final long BYTES_MAX = 2L << 30;
   private static final String UTF8_NO_BREAK_SPACE = "\u00c2\u00a0";
   private static final String UTF8_BOM = "\u00ef\u00bb\u00bf";
 
-  /// An SOA record that names the server of a well-known provider.
-  private static final Pattern PROVIDER =
-      Pattern.compile(
-          "SOA\\s[\\s(]*\\S*(\\.awsdns-|\\.azure-dns\\."
-              + "|\\.ns\\.cloudflare\\.com|\\.domaincontrol\\.com|\\.googledomains\\.com"
-              + "|\\.digitalocean\\.com|\\.registrar-servers\\.com|\\.dnsimple(?:-edge)?\\.)");
-
-  private static final Pattern WORD_END = Pattern.compile("[\\s;]+");
   private static final Pattern WINDOWS_HEADER = Pattern.compile(";\\s+Database file \\S+ for ");
 
   private final Path path;
@@ -55,6 +42,9 @@ public final class ImportSource {
   private final boolean isHostsFile;
   private final String head;
   private final TextFormat format;
+  private final ZoneFileHead start;
+  private final String provider;
+  private final ExportDialect dialect;
 
   /// @param name the file's name in messages
   public ImportSource(Path path, String name) throws IOException {
@@ -72,6 +62,9 @@ public final class ImportSource {
     } else {
       format = isHostsFile ? TextFormat.ZONE_FILE : TextFormat.of(bytes, bytes.length);
     }
+    start = new ZoneFileHead(text);
+    provider = start.provider();
+    dialect = detectDialect();
   }
 
   private static String withoutMark(String text) {
@@ -120,6 +113,10 @@ public final class ImportSource {
   }
 
   ExportDialect dialect() {
+    return dialect;
+  }
+
+  private ExportDialect detectDialect() {
     // Text that was copied from a web page can have no-break spaces.
     var text = head.replace(UTF8_NO_BREAK_SPACE, " ");
     if (text.contains("Exported zone file from Azure")) {
@@ -127,7 +124,7 @@ public final class ImportSource {
     }
     if (text.contains("cf_tags=")
         || text.contains(";; Exported:")
-        || providerInSoa().contains("cloudflare")
+        || provider.contains("cloudflare")
         || tableHeader.filter(header -> header.has(TableHeader.Column.PROXY)).isPresent()) {
       return ExportDialect.CLOUDFLARE;
     }
@@ -135,10 +132,10 @@ public final class ImportSource {
       return ExportDialect.GODADDY;
     }
     // The SOA record of a zone with vanity name servers names DNSimple only in its mailbox.
-    if (providerInSoa().contains("dnsimple") || text.contains("admin.dnsimple.com.")) {
+    if (provider.contains("dnsimple") || text.contains("admin.dnsimple.com.")) {
       return ExportDialect.DNSIMPLE;
     }
-    if (providerInSoa().contains("digitalocean")) {
+    if (provider.contains("digitalocean")) {
       return ExportDialect.DIGITALOCEAN;
     }
     return text.contains("Database file") && WINDOWS_HEADER.matcher(text).find()
@@ -149,20 +146,8 @@ public final class ImportSource {
   boolean isFromProvider() {
     return switch (dialect()) {
       case AZURE, CLOUDFLARE, DIGITALOCEAN, DNSIMPLE, GODADDY -> true;
-      case STANDARD, WINDOWS -> format == TextFormat.ROUTE_53 || !providerInSoa().isEmpty();
+      case STANDARD, WINDOWS -> format == TextFormat.ROUTE_53 || !provider.isEmpty();
     };
-  }
-
-  /// Returns a part of the provider's domain, or an empty string. `indexOf` is much faster than
-  /// `Matcher.find`, which matters for thousands of files.
-  private String providerInSoa() {
-    for (int at = head.indexOf("SOA"); at >= 0; at = head.indexOf("SOA", at + 1)) {
-      var soa = PROVIDER.matcher(head).region(at, head.length());
-      if (soa.lookingAt()) {
-        return soa.group(1);
-      }
-    }
-    return "";
   }
 
   /// Returns whether a node can read the file without conversion.
@@ -171,59 +156,10 @@ public final class ImportSource {
         && !isHostsFile
         && !isUtf16
         && dialect() == ExportDialect.STANDARD
-        && providerInSoa().isEmpty()
-        && !startsWithUndottedName(origin)
-        && !mayLackNameServers(origin)
+        && provider.isEmpty()
+        && !start.startsWithUndottedName(origin)
+        && !start.mayLackNameServers(origin)
         && !hasMarker();
-  }
-
-  /// Returns whether the initial `$ORIGIN` or the first owner is the zone's name without its final
-  /// dot.
-  private boolean startsWithUndottedName(DomainName origin) {
-    for (var lines = withoutMark(head).lines().iterator(); lines.hasNext(); ) {
-      var line = lines.next().strip();
-      if (line.isEmpty() || line.startsWith(";")) {
-        continue;
-      }
-      var words = WORD_END.split(line, 3);
-      boolean isDirective = line.startsWith("$") && words.length > 1;
-      if (origin.toString().equalsIgnoreCase(words[isDirective ? 1 : 0] + ".")) {
-        return true;
-      }
-      if (!isDirective) {
-        break;
-      }
-    }
-    return false;
-  }
-
-  /// Returns whether the start of the file has an SOA record, but no NS record with the same owner.
-  private boolean mayLackNameServers(DomainName origin) {
-    var owner = "";
-    boolean hasSoa = false;
-    var apexNames = new HashSet<>(List.of("@", origin.toString().toUpperCase(Locale.ROOT)));
-    for (var lines = withoutMark(head).lines().iterator(); lines.hasNext(); ) {
-      var line = lines.next().split(";", 2)[0].toUpperCase(Locale.ROOT);
-      var words = List.of(WORD_END.split(line, FIELDS_BEFORE_DATA + 1));
-      owner = words.getFirst().isEmpty() || line.startsWith("$") ? owner : words.getFirst();
-      if (words.contains("SOA")) {
-        hasSoa = true;
-        apexNames.add(owner);
-      } else if (apexNames.contains(owner) && isOfTypeNs(words)) {
-        return false;
-      }
-    }
-    return hasSoa;
-  }
-
-  /// The first word is the owner, which is empty if the line inherits it.
-  private static boolean isOfTypeNs(List<String> words) {
-    return words.stream()
-        .skip(1)
-        .dropWhile(
-            word -> word.equals("IN") || (!word.isEmpty() && Character.isDigit(word.charAt(0))))
-        .findFirst()
-        .equals(Optional.of("NS"));
   }
 
   /// Searches the whole file for the start of `$INCLUDE` and for GoDaddy's `.@`. A false match only

@@ -16,7 +16,8 @@ record EffectOutput(ChangeEffects effects) {
 
   /// Writes to standard error, because scripts parse the diff.
   void print(CommandSession session) {
-    if (session.isJson()) {
+    // Flushing the output for each of thousands of unchanged zones would be slow.
+    if (session.isJson() || effects.getSerializedSize() == 0) {
       return;
     }
     var altered =

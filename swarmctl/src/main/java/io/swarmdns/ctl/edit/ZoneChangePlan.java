@@ -99,8 +99,12 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
     }
     long added = summary.getRecordsAdded();
     String counts =
-        ": %,d %s added, %,d removed"
-            .formatted(added, added == 1 ? "record" : "records", summary.getRecordsRemoved());
+        ": "
+            + grouped(added)
+            + (added == 1 ? " record" : " records")
+            + " added, "
+            + grouped(summary.getRecordsRemoved())
+            + " removed";
     if (summary.getFromBase()) {
       return summary.getOrigin() + " compared with its base zone" + counts;
     }
@@ -114,6 +118,11 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
         : "%s serial %d -> %d%s"
             .formatted(
                 summary.getOrigin(), Integer.toUnsignedLong(summary.getFromSerial()), to, counts);
+  }
+
+  /// A formatter would take a twentieth of the time for thousands of new zones.
+  private static String grouped(long count) {
+    return count < 1_000 ? Long.toString(count) : "%,d".formatted(count);
   }
 
   private static boolean unchanged(PlanSummary summary) {

@@ -90,6 +90,8 @@ final class DiagnosticsInterceptor implements ServerInterceptor {
     return switch (reply) {
       case Refused refused -> Diagnostics.completed(refused);
       case EditProgress progress when progress.hasCommitted() -> reply;
+      case PlanPiece piece when hasNoProblem(piece) -> reply;
+      case BatchResult result when hasNoProblem(result) -> reply;
       case EditProgress _,
           PlanPiece _,
           BatchResult _,
@@ -102,6 +104,21 @@ final class DiagnosticsInterceptor implements ServerInterceptor {
               ? reply
               : withDiagnostics(reply, zoneOf(reply).isEmpty() ? zone : zoneOf(reply));
     };
+  }
+
+  /// Reflection would take a sixth of the node's time for the preview of many zones.
+  private static boolean hasNoProblem(BatchResult result) {
+    return result.getTextCount() == 0
+        && result.getProgressList().stream().allMatch(EditProgress::hasCommitted)
+        && result.getPlanList().stream().allMatch(DiagnosticsInterceptor::hasNoProblem);
+  }
+
+  private static boolean hasNoProblem(PlanPiece piece) {
+    var summary = piece.getSummary();
+    return !piece.hasRefused()
+        && summary.getWarning().isEmpty()
+        && summary.getWarningsCount() == 0
+        && summary.getDiagnosticsCount() == 0;
   }
 
   private static Message withCompletedParts(Message reply, String zone) {
