@@ -14,7 +14,7 @@ readonly CTL=$RUN/install/bin/swarmctl
 
 # The nodes share one machine, so their optimizing JIT compilers would slow each other down. To measure speed,
 # use scripts/bench, or set SWARMDNS_JAVA_OPTS=-XX:TieredStopAtLevel=4. The classes have just been compiled,
-# and verifying them would take a tenth of the start.
+# so the start skips their verification.
 readonly NODE_JAVA_OPTS="-Xmx256m -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"
 
 # When started by root, each node runs with the group ID GROUP_BASE plus its number. Firewall rules use that

@@ -10,7 +10,6 @@ import io.swarmdns.zone.store.OwnerNode;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Checks the SPF includes and the DS records of a zone against the cluster's zones. Blocks.
 record IncludeAndDsChecks(RRsetErrors errors, FindingList findings) {
@@ -50,8 +49,11 @@ record IncludeAndDsChecks(RRsetErrors errors, FindingList findings) {
   }
 
   private static List<DomainName> nameServers(NodeRRsets rrsets) {
-    return Stream.ofNullable(rrsets.ofType(RrType.NS))
-        .flatMap(rrset -> rrset.records().stream())
+    var rrset = rrsets.ofType(RrType.NS);
+    if (rrset == null) {
+      return List.of();
+    }
+    return rrset.records().stream()
         .map(rdata -> DomainName.ofWire(rdata, 0, rdata.length))
         .toList();
   }

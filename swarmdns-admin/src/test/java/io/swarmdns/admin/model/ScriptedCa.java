@@ -85,6 +85,7 @@ final class ScriptedCa implements AutoCloseable {
   private String challengeResult = "";
 
   private record Reply(int status, String type, String body) {
+    @SuppressWarnings("AnnotateFormatMethod") // The module does not depend on that annotation.
     static Reply json(String format, Object... values) {
       return new Reply(200, "json", format.formatted(values).replace('\'', '"'));
     }
