@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /// @param ipv6 the sets of type AAAA, if the name also has sets of type A
 record Route53Role(List<Route53RecordSet> first, List<Route53RecordSet> ipv6) {
 
-  /// Groups the sets of a name by role. A type that has no set for a role uses those of the role to
-  /// which Route 53 falls back.
+  /// Groups the record sets of a name by role. If a type has no record set for a role, it uses the
+  /// record sets of Route 53's fallback role.
   static NavigableMap<String, Route53Role> of(List<Route53RecordSet> sets) {
     var types = sets.stream().map(Route53RecordSet::type).distinct().sorted().toList();
     var roles = new TreeMap<String, Route53Role>();

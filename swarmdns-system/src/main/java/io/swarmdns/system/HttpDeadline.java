@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /// Applies the timeout of an HTTP request to the whole response. In Java 25, that timeout ends with
-/// the response headers (JDK-8208693), so a stalled body would block for ever.
+/// the response headers (JDK-8208693), so a stalled body would block indefinitely.
 public final class HttpDeadline {
   private HttpDeadline() {}
 

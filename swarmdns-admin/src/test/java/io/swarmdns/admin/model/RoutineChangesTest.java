@@ -176,7 +176,7 @@ class RoutineChangesTest {
         "mx.b.test. TXT breaks");
   }
 
-  /// A restored node has no statistics, so its observation starts anew, as in a new cluster.
+  /// A restored node has no statistics, so its observation starts again, as in a new cluster.
   @Test
   void theGuardWarnsAboutAShortObservationAKillAndAClockStep(@TempDir Path home) throws Exception {
     try (var fresh = new GuardedCompany(home)) {

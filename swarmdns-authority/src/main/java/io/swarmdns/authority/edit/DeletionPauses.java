@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /// The keys whose mass deletion in a zone has just been refused. A controller continues with its
 /// next batch, which could remove the ownership records of the names that stay, and then retries
-/// for ever. Confined to the [Editor]'s serial executor.
+/// indefinitely. Confined to the [Editor]'s serial executor.
 final class DeletionPauses {
   private static final Duration LENGTH = Duration.ofMinutes(1);
 

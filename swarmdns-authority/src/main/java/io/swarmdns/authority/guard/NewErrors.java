@@ -197,7 +197,7 @@ public final class NewErrors {
     return errors.values().stream().findFirst().or(() -> lostPurpose(change, before, after));
   }
 
-  /// Finds an answer that stays valid, but no longer gives its clients what they query it for.
+  /// Finds an answer that stays valid, but loses its address, service or mail policy.
   private static Optional<String> lostPurpose(
       RRsetChange change, RRsetErrors before, RRsetErrors after) {
     var owner = change.owner();
